@@ -334,3 +334,20 @@ fn a_run_changed_by_chance_is_judged_too() {
         }
     });
 }
+
+/// The paper keeps what has a note, and of a long run little else.
+#[test]
+fn every_note_finds_its_event_and_a_question_late_in_a_run_has_some() {
+    let mut faults = Vec::new();
+    every_question(|entry, questions, question, name| {
+        let (mut run, stop) = run_of(entry, questions, question);
+        run.record_to(stop + 40);
+        let notes = question.notes_in(&run);
+        // Of a crowd no single event is spoken of.
+        let lacks = stop > 25 && run.plan().processes < 20 && notes.iter().all(|(event, _)| *event > stop);
+        if lacks || notes.len() < question.notes.len() {
+            faults.push(format!("{name}: {notes:?}"));
+        }
+    });
+    assert!(faults.is_empty(), "\n{}\n", faults.join("\n"));
+}
