@@ -53,6 +53,7 @@ pub(super) fn follow(session: &mut Session, message: &SessionMessage) {
 }
 
 fn follow_tool(session: &mut Session, message: &SessionMessage) {
+    session.tell_change(message);
     session.follow_lesson(message);
     session.follow_challenge(message);
 }

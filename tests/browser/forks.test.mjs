@@ -30,8 +30,11 @@ test("an act in the past forks; the old future is one click away and as it was",
   const { page, context, faults } = await open(site);
   const { event, digest, events } = await where(page);
   const old = await rows(page);
+  const forward = () => page.getByRole("button", { name: "Forward one event" }).boundingBox();
+  const stood = await forward();
   // Not what happens next anyway: the second row.
   await press(page, "2");
+  assert.deepEqual(await forward(), stood, "the play buttons have moved");
   const forked = await where(page);
   assert.equal(forked.event, event + 1);
   assert.equal(forked.forks, 2);

@@ -216,3 +216,39 @@ fn letters_typed_before_the_search_has_the_keyboard_are_in_it() {
     }
     assert_eq!(session.workspace.explore.query, "raft");
 }
+
+#[test]
+fn the_next_question_is_always_a_new_one_of_the_same_algorithm() {
+    let questions = orrery::question::Questions::shipped();
+    for (algorithm, scenario) in [("two-phase-commit", "both-voted-yes"), ("raft", "two-crowns"), ("hlc", "loop")] {
+        let mut session = Session::landing();
+        session.update(QuestionMessage::SetDensity(Density::Simple));
+        session
+            .opening_of(Thing::Scenario(algorithm, scenario))
+            .into_iter()
+            .for_each(|message| session.update(message));
+        let mut seen = Vec::new();
+        for _ in questions.of_algorithm(algorithm) {
+            session.update(QuestionMessage::Arrive);
+            let situation = session.question_view().expect("a question").situation;
+            assert!(session.run.entry.card.id == algorithm && !seen.contains(&situation), "{situation}");
+            seen.push(situation);
+            session.update(QuestionMessage::Answer(orrery::question::Given::Choice(0)));
+            session.update(QuestionMessage::Arrive);
+            session.update(QuestionMessage::Next);
+        }
+        assert!(session.watch_view().is_some_and(|view| view.summary.is_some()), "{algorithm} is not summed up");
+    }
+}
+
+#[test]
+fn among_all_tools_a_change_says_what_comes_of_it() {
+    let mut session = Session::landing();
+    session.update(QuestionMessage::SetDensity(Density::Tools));
+    session.opening_of(Thing::Scenario("raft", "cold-start")).into_iter().for_each(|message| session.update(message));
+    session.update(orrery::session::PlaybackMessage::Seek(1));
+    let crash = serde_json::from_str(r#"{"fault": {"crash": {"process": 1}}}"#).expect("an act");
+    session.update(orrery::session::ActMessage::Action(crash));
+    let said = &session.feedback.notice.as_ref().expect("a notice").text;
+    assert!(said.contains(" leads") && !said.contains("obody"), "{said}");
+}

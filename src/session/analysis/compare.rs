@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use crate::document::Density;
 use crate::model::{IndicationKind, ProcessId};
 use crate::scene::diagram::compare::{ComparedMoments, FOLD, compare, overlay};
 use crate::scene::draw::display_list::{DisplayList, HitTarget};
@@ -16,6 +17,9 @@ use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::sim::EventRow;
 use crate::trace::{Alignment, ComparedSide, EventMatch, RunComparison};
+
+/// Beginning of the notice after a fork, unless it is known what comes of it.
+const CHANGED: &str = "You changed the past.";
 
 /// The table of what differs has at most so many rows.
 const ROWS: usize = 60;
@@ -478,9 +482,22 @@ impl Session {
 
     pub(in crate::session) fn note_ghost(&mut self, left: usize) {
         self.comparison.ghost = Some(left);
-        let text =
-            "You changed the past. The old future is still there, dotted (Shift G hides it). Ctrl Z undoes the change.";
-        self.notify(text.to_owned());
+        self.notify(format!(
+            "{CHANGED} The old future is still there, dotted (Shift G hides it). Ctrl Z undoes the change."
+        ));
+    }
+
+    /// Says what comes of a change of the past, where both futures are drawn anyway.
+    pub(in crate::session) fn tell_change(&mut self, message: &SessionMessage) {
+        let is_drawn = self.view.density == Density::Tools && !self.hides_future() && self.lens.process.is_none();
+        if is_drawn
+            && matches!(message, SessionMessage::Act(_))
+            && self.has_just_changed()
+            && let Some(rest) = self.feedback.notice.as_ref().and_then(|notice| notice.text.strip_prefix(CHANGED))
+            && let Some(outcome) = self.outcome_of_change()
+        {
+            self.notify(format!("{outcome}{rest}"));
+        }
     }
 }
 

@@ -13,7 +13,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             title: "When may B deliver?",
             headline: "A broadcasts to four others, and its message reaches B: when may B deliver it?",
             look: "B knows that two of five have the message, A and itself, and both might crash now. Only when a third \
-                   has passed it on is it certain that a correct process has it. Watch the dots fill up: two message \
+                   has passed it on is it certain that a correct process has it. Count those who have it: two message \
                    delays instead of one is the price of uniformity.",
             ..broadcast(Plan::new(&CARD), 0, A, 7).shows(3..22, AGREED)
         },

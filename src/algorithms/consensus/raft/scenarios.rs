@@ -114,8 +114,8 @@ fn two_crowns() -> BuiltinScenario {
         id: "two-crowns",
         title: "Two leaders at once",
         headline: "Two leaders at once. Is that a bug?",
-        look: "A was cut off and still believes that it leads; the others have elected D in a newer term. Look at the \
-               dots under each crown: how many copies does each leader's write have, and how many does it need? Step \
+        look: "A was cut off and still believes that it leads; the others have elected D in a newer term. Count whom \
+               each of them reaches: how many copies does each leader's write have, and how many does it need? Step \
                on, and only one of the two writes is committed.",
         ..script.0.shows(46..72, ExpectedOutcome::Holds { reached: &["a leader exists", "applied everywhere"] })
     }
