@@ -11,7 +11,7 @@ use crate::scene::draw::theme::Theme;
 use crate::scene::drawing::Blanks;
 use crate::scene::input::arrangement::ArenaLayout;
 use crate::scene::input::time_scale::TimeAxis;
-use crate::session::{ExportColours, ExportViews};
+use crate::session::ExportColours;
 use clap::{Arg, CommandFactory, FromArgMatches, Parser, Subcommand, ValueEnum, ValueHint};
 use clap_complete::Shell;
 
@@ -183,9 +183,9 @@ pub struct RenderArguments {
     /// The diagram begins with this event and ends with the last one: 0 for the whole run. Otherwise it shows what there is room for.
     #[arg(long, value_name = "N", value_parser = number::<u32>(EVENT))]
     pub from: Option<u32>,
-    /// The diagram, the arena, or both below each other.
+    /// The diagram, the arena, both below each other, or the run as it is watched, with its sentence.
     #[arg(long, value_parser = one_of(values::VIEWS), default_value = "space-time")]
-    pub view: ExportViews,
+    pub view: values::PictureView,
     /// The colours of the picture; greys are for print.
     #[arg(long, value_parser = one_of(values::inks()), default_value = "light")]
     pub theme: ExportColours,

@@ -10,13 +10,14 @@ use crate::scene::input::arrangement::ArenaArrangement;
 use crate::scene::input::time_scale::TimeAxis;
 use crate::scene::input::timestamps::TimestampKind;
 use crate::scene::words::sentence;
-use crate::session::{ExportColours, ExportOptions, ExportViews, SIDES, Session, outside};
+use crate::session::{Density, ExportColours, ExportOptions, ExportViews, SIDES, Session, outside};
 
 use super::arguments::{RenderArguments, TimeDirection};
 use super::command::say;
 use super::error::CommandError;
 use super::picture::FinishedPicture;
 use super::source;
+use super::values::PictureView;
 
 /// Share of both views that the diagram takes.
 const DIAGRAM: f32 = 0.63;
@@ -26,11 +27,17 @@ const STEP: f32 = 26.0;
 /// Draws the run.
 pub fn render(options: &RenderArguments, out: &mut impl Write) -> Result<(), CommandError> {
     let (session, title) = opened(options)?;
-    let (session, figure) = framed(session, options)?;
-    let upwards = options.time == TimeDirection::Up;
-    let finish = |diagram: DisplayList| if upwards { upward(&diagram) } else { diagram };
-    let event = session.playback.event;
-    let list = session.figure_with(&figure, event as f32, finish);
+    let (name, event) = (session.card().name.to_owned(), session.playback.event);
+    let description = sentence::event(session.recording(), event);
+    let (list, figure) = match options.view {
+        PictureView::Watch => watched(session, options)?,
+        PictureView::Tools(views) => {
+            let (session, figure) = framed(session, views, options)?;
+            let upwards = options.time == TimeDirection::Up;
+            let finish = |diagram: DisplayList| if upwards { upward(&diagram) } else { diagram };
+            (session.figure_with(&figure, event as f32, finish), figure)
+        }
+    };
     let colours = match figure.ink {
         ExportColours::Theme(theme) => Colours::of(theme),
         ExportColours::Greys => Colours::greys(),
@@ -39,8 +46,8 @@ pub fn render(options: &RenderArguments, out: &mut impl Write) -> Result<(), Com
         list: &list,
         colours: &colours,
         ground: (!figure.clear).then_some(Tone::Canvas),
-        title: &format!("{}: {title}, step {event}", session.card().name),
-        description: &sentence::event(session.recording(), event),
+        title: &format!("{name}: {title}, step {event}"),
+        description: &description,
         sharpness: figure.sharpness,
     };
     picture.write(options.out.as_deref(), out)
@@ -77,21 +84,52 @@ fn opened(options: &RenderArguments) -> Result<(Session, String), CommandError> 
     };
     session.view.looks.turned = Some(options.time != TimeDirection::Right);
     session.run.title = document.title.clone();
+    if options.view == PictureView::Watch {
+        // The story of a scenario has words of its own for its start and its end.
+        let shipped = document.origin.as_deref().and_then(|id| entry.scenario(id));
+        session.run.shipped = shipped.filter(|shipped| shipped.plan == document.plan);
+    }
     Ok((session, document.title))
 }
 
-/// The size of the picture and what is in it. The diagram of the session then shows the stretch that was asked for.
-fn framed(mut session: Session, options: &RenderArguments) -> Result<(Session, ExportOptions), CommandError> {
-    let (views, down) = (options.view, options.time != TimeDirection::Right);
-    let mut figure = ExportOptions {
-        views,
+/// Options that all views share.
+fn common(options: &RenderArguments) -> ExportOptions {
+    ExportOptions {
         ink: options.theme,
         sharpness: options.sharpness,
         words: !options.bare,
         legend: !options.bare,
         clear: options.transparent,
         ..ExportOptions::default()
-    };
+    }
+}
+
+/// The calm view, as large as a slide unless another size is asked for.
+fn watched(mut session: Session, options: &RenderArguments) -> Result<(DisplayList, ExportOptions), CommandError> {
+    let foreign = [
+        ("--from", options.from.is_some()),
+        ("--axis", options.axis.is_some()),
+        ("--layout", options.layout.is_some()),
+        ("--time", options.time != TimeDirection::Right),
+    ];
+    if let Some((name, _)) = foreign.into_iter().find(|(_, is_given)| *is_given) {
+        return Err(CommandError::Picture(format!("--view watch has no {name}; leave it out, or take --view both")));
+    }
+    let usual = common(options);
+    let (width, height) = (options.width.unwrap_or(usual.width), options.height.unwrap_or(usual.height));
+    let figure = ExportOptions { width, height, ..usual };
+    session.view.density = Density::Simple;
+    Ok((session.calm_figure(&figure), figure))
+}
+
+/// The size of the picture and what is in it. The diagram of the session then shows the stretch that was asked for.
+fn framed(
+    mut session: Session,
+    views: ExportViews,
+    options: &RenderArguments,
+) -> Result<(Session, ExportOptions), CommandError> {
+    let down = options.time != TimeDirection::Right;
+    let mut figure = ExportOptions { views, ..common(options) };
     let (theme, event) = (figure.colours(), session.playback.event);
     let scale = theme.enlargement();
     let view = if views == ExportViews::Arena { "arena" } else { "space-time" };

@@ -21,9 +21,22 @@ use thiserror::Error;
 /// Value of `--at` and `--from`, in words.
 pub const EVENT: &str = "the number of an event";
 
+/// What a picture of a run shows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum PictureView {
+    /// The calm view with its sentence.
+    Watch,
+    /// Pictures of all tools.
+    Tools(ExportViews),
+}
+
 /// The views of a run by their names.
-pub const VIEWS: [(&str, ExportViews); 3] =
-    [("space-time", ExportViews::Diagram), ("arena", ExportViews::Arena), ("both", ExportViews::Both)];
+pub const VIEWS: [(&str, PictureView); 4] = [
+    ("space-time", PictureView::Tools(ExportViews::Diagram)),
+    ("arena", PictureView::Tools(ExportViews::Arena)),
+    ("both", PictureView::Tools(ExportViews::Both)),
+    ("watch", PictureView::Watch),
+];
 
 /// The orders of a search by their names.
 pub const ORDERS: [(&str, SearchOrder); 3] =

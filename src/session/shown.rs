@@ -62,6 +62,8 @@ pub struct View {
     pub panel: Panel,
     /// The picture that is to leave the page.
     pub picture: ExportOptions,
+    /// Whether that is a picture of all tools even while the calm view is shown.
+    pub exports_tools: bool,
     /// The person's own keys.
     pub keymap: Keymap,
     /// The run is shown to a room.
@@ -87,6 +89,7 @@ impl Default for View {
             speed: USUAL_SPEED,
             panel: Panel::default(),
             picture: ExportOptions::default(),
+            exports_tools: false,
             keymap: Keymap::default(),
             presenting: None,
             votes: false,

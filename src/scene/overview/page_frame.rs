@@ -1,12 +1,15 @@
-//! Frame of an exported picture: title, sentence and legend.
+//! Frame of an exported picture: title, sentence, answers and legend.
 
 use super::legend::{LegendEntry, SAMPLE};
-use crate::scene::draw::display_list::{DisplayList, Text};
-use crate::scene::draw::path::pt;
+use crate::scene::draw::display_list::{DisplayList, Glyph, Stroke, Text};
+use crate::scene::draw::glyph::GlyphKind;
+use crate::scene::draw::path::{Rect, pt};
 use crate::scene::draw::text::{Font, FontTable, FontWeight, TextMeasure};
 use crate::scene::draw::theme::Tone;
 
 const MARGIN: f32 = 14.0;
+/// Margin of the calm view, at which the names of its lanes stand too.
+const CALM_MARGIN: f32 = 24.0;
 
 /// The title and the sentence over the pictures; of no height when there is neither.
 pub fn head(title: &str, sentence: &str, width: f32, scale: f32) -> DisplayList {
@@ -45,6 +48,66 @@ pub fn foot(entries: &[LegendEntry], width: f32, scale: f32) -> DisplayList {
     }
     if !entries.is_empty() {
         list.height = y + row + margin * 0.6;
+    }
+    list
+}
+
+/// A small line of this size in pixels, and a large sentence under it, as the calm view has them.
+pub fn headline(line: &str, sentence: &str, width: f32, size: f32) -> DisplayList {
+    let mut list = DisplayList::new(width, 0.7 * size);
+    append(&mut list, line, Font::new(size), Tone::Ink1);
+    append(&mut list, sentence, Font::new(1.7 * size).weight(FontWeight::Strong), Tone::Ink0);
+    list.height += size;
+    list
+}
+
+/// Paragraphs in type of this size in pixels.
+pub fn paragraphs(texts: &[String], width: f32, size: f32) -> DisplayList {
+    let mut list = DisplayList::new(width, 0.0);
+    for text in texts {
+        append(&mut list, text, Font::new(size), Tone::Ink0);
+        list.height += 0.7 * size;
+    }
+    list
+}
+
+/// Writes under what is there, and makes the picture higher by it.
+fn append(list: &mut DisplayList, text: &str, face: Font, tone: Tone) {
+    for line in lines(text, face, list.width - 2.0 * CALM_MARGIN) {
+        list.height += 1.35 * face.size;
+        list.text(Text::new(line, pt(CALM_MARGIN, list.height), face, tone));
+    }
+}
+
+/// Numbered answers in boxes, side by side as far as there is room. One that came true has a tick in the place of its number.
+pub fn answers(answers: &[(&str, bool)], width: f32, size: f32) -> DisplayList {
+    let mut list = DisplayList::new(width, 0.0);
+    let face = Font::new(1.15 * size).weight(FontWeight::Strong);
+    let (room, gap, indent, lead) = (width - 2.0 * CALM_MARGIN, 0.7 * size, 2.6 * size, 1.5 * size);
+    let columns = ((room / (13.0 * size)) as usize).min(answers.len()).max(1);
+    let pitch = (room + gap) / columns as f32;
+    for (row, answers) in answers.chunks(columns).enumerate() {
+        let texts: Vec<_> = answers.iter().map(|(text, _)| lines(text, face, pitch - indent - 2.0 * gap)).collect();
+        let height = texts.iter().map(Vec::len).max().unwrap_or(1) as f32 * lead + 2.0 * gap;
+        for (column, (text, (_, happened))) in texts.into_iter().zip(answers).enumerate() {
+            let frame = Rect::new(CALM_MARGIN + column as f32 * pitch, list.height + gap, pitch - gap, height);
+            list.rect(frame, 6.0, None, Some(Stroke::new(Tone::Ink0, if *happened { 3.0 } else { 1.0 })));
+            let key = pt(frame.x + indent / 2.0, frame.y + gap + lead / 2.0);
+            let baseline = key.y + face.baseline_offset();
+            if *happened {
+                list.glyph(Glyph::new(GlyphKind::IconTick, key, Tone::Ink0).size(2.0 * size));
+            } else {
+                let number = (row * columns + column + 1).to_string();
+                list.text(Text::new(number, pt(key.x, baseline), Font::new(face.size), Tone::Ink1).middle());
+            }
+            for (place, line) in text.into_iter().enumerate() {
+                list.text(Text::new(line, pt(frame.x + indent, baseline + place as f32 * lead), face, Tone::Ink0));
+            }
+        }
+        list.height += height + gap;
+    }
+    if !answers.is_empty() {
+        list.height += size;
     }
     list
 }

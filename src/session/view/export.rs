@@ -7,6 +7,7 @@ use crate::scene::draw::theme::{Theme, Tone};
 use crate::scene::overview::legend::LegendMark;
 use crate::scene::overview::page_frame;
 use crate::scene::words::sentence;
+use crate::session::Density;
 use crate::session::field::{FieldId, FieldView, HUNDREDTHS, choice, number, read, words};
 use crate::session::session::Session;
 use crate::session::shown::Shown;
@@ -65,6 +66,8 @@ pub enum ExportField {
 }
 
 const VIEWS: [&str; 3] = ["network and diagram", "diagram", "arena"];
+/// First choice while the calm view is shown.
+const AS_SHOWN: &str = "as shown";
 const INKS: [&str; 4] = ["light", "dark", "projector", "greys, for print"];
 const SHARPNESS: [&str; 3] = ["1×", "2×", "3×"];
 /// Usual sizes by what they are for.
@@ -184,6 +187,7 @@ impl Shown {
     fn name_of(&self, figure: &ExportOptions, steps: &str) -> String {
         let origin = self.run.shipped.as_ref().map_or("run", |shipped| shipped.id);
         let view = match figure.views {
+            _ if self.exports_as_shown() => "",
             ExportViews::Both => "",
             ExportViews::Diagram => "-diagram",
             ExportViews::Arena => "-arena",
@@ -219,8 +223,11 @@ impl Shown {
             ExportColours::Greys => 3,
         };
         let yes = ["no", "yes"];
-        vec![
-            choice("what", "one picture or both", knob(ExportField::Views), words(&VIEWS), figure.views as usize),
+        let is_calm = self.view.density == Density::Simple;
+        let views: Vec<&str> = is_calm.then_some(AS_SHOWN).into_iter().chain(VIEWS).collect();
+        let view = if self.exports_as_shown() { 0 } else { figure.views as usize + usize::from(is_calm) };
+        let mut fields = vec![
+            choice("what", "which picture", knob(ExportField::Views), words(&views), view),
             choice("colours", "shapes tell all that hues tell", knob(ExportField::Ink), words(&INKS), ink),
             choice("size", "for what", knob(ExportField::Format), formats, format.unwrap_or(FORMATS.len())),
             number("width", "px, 200 to 4000", knob(ExportField::Width), i64::from(figure.width), 0),
@@ -233,7 +240,6 @@ impl Shown {
                 figure.sharpness as usize - 1,
             ),
             choice("title and step", "over the picture", knob(ExportField::Words), words(&yes), figure.words.into()),
-            choice("legend", "under the picture", knob(ExportField::Legend), words(&yes), figure.legend.into()),
             choice(
                 "ground",
                 "behind the picture",
@@ -241,7 +247,14 @@ impl Shown {
                 words(&["filled", "transparent"]),
                 figure.clear.into(),
             ),
-        ]
+        ];
+        // The calm picture has words at its marks.
+        if !self.exports_as_shown() {
+            let legend =
+                choice("legend", "under the picture", knob(ExportField::Legend), words(&yes), figure.legend.into());
+            fields.insert(fields.len() - 1, legend);
+        }
+        fields
     }
 
     /// Fields for a film.
@@ -266,9 +279,14 @@ impl Session {
     /// Sets a part of the picture. What cannot be is refused, and nothing changes.
     pub(in crate::session) fn set_figure(&mut self, knob: ExportField, text: &str) {
         let digits = if knob == ExportField::Pace { HUNDREDTHS } else { 0 };
-        let Some(value) = read(text, digits).and_then(|value| u32::try_from(value).ok()) else {
+        let Some(mut value) = read(text, digits).and_then(|value| u32::try_from(value).ok()) else {
             return self.refuse(format!("“{text}” is no number that can stand here."));
         };
+        if knob == ExportField::Views && self.view.density == Density::Simple {
+            self.view.exports_tools = value > 0;
+            let Some(place) = value.checked_sub(1) else { return };
+            value = place;
+        }
         let within = |range: &std::ops::RangeInclusive<u32>| range.contains(&value);
         let last = self.recording().last();
         let (from, to) = self.film();

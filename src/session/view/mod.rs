@@ -1,6 +1,7 @@
 //! View of the run: contents and style of the page.
 
 pub(in crate::session) mod arena;
+pub(in crate::session) mod calm_export;
 pub(in crate::session) mod charts;
 pub(in crate::session) mod code;
 pub(in crate::session) mod event_filter;

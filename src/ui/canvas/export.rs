@@ -12,6 +12,7 @@ use super::film::Film;
 use crate::paint::canvas::CanvasPainter;
 use crate::paint::colours::Colours;
 use crate::paint::svg::{SvgOptions, element, svg_in};
+use crate::scene::draw::display_list::DisplayList;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::Tone;
 use crate::scene::words::sentence;
@@ -20,6 +21,7 @@ use crate::ui::app::{App, AppMessage, SharedSession};
 use crate::ui::browser::browser;
 use crate::ui::draw;
 use crate::ui::layout::header::text_button;
+use crate::ui::panels::share;
 use crate::ui::widgets::fields;
 use crate::ui::widgets::icon::icon;
 
@@ -53,10 +55,13 @@ fn ground(figure: &ExportOptions) -> Option<Tone> {
 }
 
 /// The picture as an SVG document that stands alone.
-pub fn svg(session: &Shown, figure: &ExportOptions) -> String {
-    let list = session.figure(figure, session.playback.event as f32);
+pub fn svg(whole: &Session, figure: &ExportOptions) -> String {
+    let (session, list) = (whole.visible(), whole.chosen_figure(figure));
     let title = format!("{}: {}, step {}", session.card().name, session.run.title, session.playback.event);
-    let description = sentence::event(session.recording(), session.playback.event);
+    let description = match whole.exports_as_shown() {
+        true => whole.calm_words().1,
+        false => sentence::event(session.recording(), session.playback.event),
+    };
     let options =
         SvgOptions { title: &title, description: &description, background: ground(figure), ..SvgOptions::default() };
     svg_in(&list, &colours(figure), &options)
@@ -73,12 +78,14 @@ pub fn easel(figure: &ExportOptions) -> Option<(HtmlCanvasElement, CanvasPainter
 
 /// A promise of the picture as a PNG.
 pub fn png(session: &Shown, figure: &ExportOptions) -> Result<Promise, String> {
+    png_of(&session.figure(figure, session.playback.event as f32), figure)
+}
+
+/// A promise of any picture as a PNG.
+pub fn png_of(list: &DisplayList, figure: &ExportOptions) -> Result<Promise, String> {
     let refused = || "The browser gave no canvas of this size; choose a smaller one.".to_owned();
     let (canvas, mut painter) = easel(figure).ok_or_else(refused)?;
-    let list = session.figure(figure, session.playback.event as f32);
-    painter
-        .paint(&list, &Rc::new(colours(figure)), ground(figure))
-        .map_err(|error| format!("Not painted: {error}."))?;
+    painter.paint(list, &Rc::new(colours(figure)), ground(figure)).map_err(|error| format!("Not painted: {error}."))?;
     Ok(blob_of(&canvas))
 }
 
@@ -99,8 +106,14 @@ pub fn blob_of(canvas: &HtmlCanvasElement) -> Promise {
     })
 }
 
-/// Puts the picture with its words on the sheet that only a printer sees. The SVG that is parsed here is what our own painter
-/// wrote; text from outside is set as text.
+/// A picture as an element for the page. The SVG that is parsed here is what our own painter wrote.
+pub fn node(list: &DisplayList, colours: &Colours, options: &SvgOptions<'_>) -> Option<web_sys::Node> {
+    let text = element(list, colours, options);
+    let parsed = web_sys::DomParser::new().ok()?.parse_from_string(&text, web_sys::SupportedType::ImageSvgXml).ok()?;
+    web_sys::window()?.document()?.import_node_with_deep(parsed.document_element()?.unchecked_ref(), true).ok()
+}
+
+/// Puts the picture with its words on the sheet that only a printer sees. Text from outside is set as text.
 pub fn fill_paper(whole: &Session) -> Option<()> {
     let document = web_sys::window()?.document()?;
     clear_paper();
@@ -109,12 +122,12 @@ pub fn fill_paper(whole: &Session) -> Option<()> {
         return draw::fill_paper(&whole.workspace.drawing);
     }
     let session = whole.visible();
-    let figure = ExportOptions { width: 1120, height: 700, words: false, clear: true, ..session.view.picture.clone() };
-    let list = session.figure(&figure, session.playback.event as f32);
+    // The calm picture holds its own words.
+    let words = whole.exports_as_shown();
+    let figure = ExportOptions { width: 1120, height: 700, words, clear: true, ..session.view.picture.clone() };
+    let list = whole.chosen_figure(&figure);
     let options = SvgOptions { background: ground(&session.view.picture), ..SvgOptions::default() };
-    let text = element(&list, &colours(&figure), &options);
-    let parsed = web_sys::DomParser::new().ok()?.parse_from_string(&text, web_sys::SupportedType::ImageSvgXml).ok()?;
-    let picture = document.import_node_with_deep(parsed.document_element()?.unchecked_ref(), true).ok()?;
+    let picture = node(&list, &colours(&figure), &options)?;
     let paper = document.create_element("div").ok()?;
     paper.set_class_name("paper");
     let line = |name: &str, text: &str| -> Option<()> {
@@ -122,13 +135,19 @@ pub fn fill_paper(whole: &Session) -> Option<()> {
         line.set_text_content(Some(text));
         paper.append_child(&line).ok().map(drop)
     };
-    line("h1", &format!("{}: {}", session.card().name, session.run.title))?;
-    line(
-        "p",
-        &format!("Step {}. {}", session.playback.event, sentence::event(session.recording(), session.playback.event)),
-    )?;
+    if !words {
+        line("h1", &format!("{}: {}", session.card().name, session.run.title))?;
+        line(
+            "p",
+            &format!(
+                "Step {}. {}",
+                session.playback.event,
+                sentence::event(session.recording(), session.playback.event)
+            ),
+        )?;
+    }
     paper.append_child(&picture).ok()?;
-    let address = format!("{}{}", browser::address(), session.fragment());
+    let address = if words { share::address(whole) } else { format!("{}{}", browser::address(), session.fragment()) };
     let told = if address.len() <= LONGEST_ADDRESS { address } else { browser::address() };
     line("p", &told)?;
     document.body()?.append_child(&paper).ok().map(drop)
@@ -165,10 +184,10 @@ pub fn perform(
     let name = |ending: &str| format!("{}.{ending}", session.figure_name(figure));
     match output {
         ExportCommand::Svg => {
-            let text = svg(session, figure);
+            let text = svg(&whole, figure);
             browser::download(&name("svg"), "image/svg+xml", &text).is_none().then(|| refused.to_owned())
         }
-        ExportCommand::Png => match png(session, figure) {
+        ExportCommand::Png => match png_of(&whole.chosen_figure(figure), figure) {
             Ok(promise) => {
                 let (name, link) = (name("png"), link.clone());
                 wasm_bindgen_futures::spawn_local(async move {

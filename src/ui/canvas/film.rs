@@ -38,6 +38,8 @@ pub struct Film {
     painter: CanvasPainter,
     colours: Rc<Colours>,
     figure: ExportOptions,
+    /// Whether it shows the calm view.
+    is_calm: bool,
     from: f64,
     to: f64,
     /// In milliseconds.
@@ -77,6 +79,7 @@ impl Film {
             from: f64::from(from),
             to: f64::from(to),
             over: false,
+            is_calm: session.exports_as_shown(),
             _frames: Interval::new(pause, move || frames.send_message(AppMessage::Output(ExportCommand::Frame))),
         };
         if let Writer::Recorder { recorder, .. } = &film.writer {
@@ -89,7 +92,8 @@ impl Film {
     /// Paints the run as it is so many milliseconds after the film's beginning.
     fn paint(&mut self, session: &Shown, at: u32) {
         let moment = self.from + f64::from(at) / 1000.0 * f64::from(self.figure.pace) / 100.0;
-        let list = session.figure(&self.figure, moment.min(self.to) as f32);
+        let draw = if self.is_calm { Shown::calm_frame } else { Shown::figure };
+        let list = draw(session, &self.figure, moment.min(self.to) as f32);
         if let Err(error) = self.painter.paint(&list, &self.colours, Some(Tone::Canvas)) {
             web_sys::console::error_1(&error.to_string().into());
         }

@@ -1,0 +1,167 @@
+//! The calm view as a picture that leaves the page: its sentence, the run up to now, and the answers of its question.
+
+use crate::scene::draw::display_list::{DisplayList, DrawItem, ItemGroup};
+use crate::scene::draw::path::{Rect, pt};
+use crate::scene::draw::theme::Theme;
+use crate::scene::input::scene_input::Selection;
+use crate::scene::overview::page_frame;
+use crate::scene::simple::{Layout, Options, Screen, simple};
+use crate::scene::words::telling;
+use crate::session::session::Session;
+use crate::session::shown::Shown;
+use crate::session::{Density, ExportOptions};
+
+/// Greatest width of an upright picture in which time runs down, px.
+const NARROW: u32 = 720;
+/// Least height of the run between the words, px.
+const LOWEST: f32 = 120.0;
+/// Part of a step of a film in which the message comes; in the rest the paper carries the event away.
+const COMES: f32 = 0.5;
+
+fn screen(figure: &ExportOptions) -> Screen {
+    match figure.colours() {
+        _ if figure.width <= NARROW && figure.height > figure.width => Screen::Phone,
+        Theme::Projector => Screen::Room,
+        Theme::Light | Theme::Dark => Screen::Laptop,
+    }
+}
+
+/// Size of the smallest words round the picture, px.
+fn type_size(figure: &ExportOptions) -> f32 {
+    match screen(figure) {
+        Screen::Room => 22.0,
+        Screen::Laptop => 16.0,
+        Screen::Phone | Screen::Card => 13.0,
+    }
+}
+
+impl Shown {
+    /// Whether pictures leave the page as the calm view shows them.
+    pub fn exports_as_shown(&self) -> bool {
+        self.view.density == Density::Simple && !self.view.exports_tools
+    }
+
+    /// A frame of a film of the calm view. `moment` counts events, and may lie between two.
+    pub fn calm_frame(&self, figure: &ExportOptions, moment: f32) -> DisplayList {
+        let (from, part) = (moment.floor(), moment.fract());
+        let (moment, lag) = match part < COMES {
+            true => (from + part / COMES, 0.0),
+            false => (from + 1.0, (1.0 - part) / (1.0 - COMES)),
+        };
+        let event = moment as u32;
+        let mut watched = Options::default();
+        self.watch_options(&mut watched);
+        let mut options = Options { screen: screen(figure), now: watched.now, lag, ..Options::default() };
+        options.lit.insert(event);
+        let mut head = Shown::calm_head(figure, &(self.calm_title(), self.calm_step(event)));
+        if figure.words {
+            // Room for two lines, so that the lanes do not jump from one sentence to the next.
+            head.height = head.height.max(8.0 * type_size(figure));
+        }
+        self.calm_between(figure, &options, moment, [head, DisplayList::new(0.0, 0.0)])
+    }
+
+    fn calm_title(&self) -> String {
+        format!("{}: {}", self.card().name, self.run.title)
+    }
+
+    fn calm_step(&self, event: u32) -> String {
+        if event == 0 { self.run.title.clone() } else { telling::told(self.recording(), event) }
+    }
+
+    fn calm_head(figure: &ExportOptions, (line, sentence): &(String, String)) -> DisplayList {
+        match figure.words {
+            true => page_frame::headline(line, sentence, figure.width as f32, type_size(figure)),
+            false => DisplayList::new(0.0, 0.0),
+        }
+    }
+
+    /// The run between what stands over and under it.
+    fn calm_between(
+        &self,
+        figure: &ExportOptions,
+        options: &Options,
+        moment: f32,
+        [head, foot]: [DisplayList; 2],
+    ) -> DisplayList {
+        let (width, height) = (figure.width as f32, figure.height as f32);
+        let (top, room) = (head.height, (height - head.height - foot.height).max(LOWEST));
+        let mut input = self.scene_input(moment, None, 1.0);
+        input.selection = Selection::Nothing;
+        let mut run = simple(&input, options, width, room);
+        // It begins with the grounds of the page, and a file has its own.
+        let grounds = run.items.iter().take_while(|item| matches!(item, DrawItem::Rect { .. })).count();
+        run.items.drain(..grounds);
+        let mut list = DisplayList::new(width, height);
+        list.place(head, pt(0.0, 0.0));
+        list.group(ItemGroup::Clip(Rect::new(0.0, top, width, room)), |list| list.place(run, pt(0.0, top)));
+        list.place(foot, pt(0.0, top + room));
+        list
+    }
+}
+
+impl Session {
+    /// The small line and the sentence over the calm picture.
+    pub fn calm_words(&self) -> (String, String) {
+        let shown = self.visible();
+        let step = || shown.calm_step(shown.playback.event);
+        if let Some(question) = shown.question_view() {
+            return match question.consequence.clone() {
+                _ if shown.is_beside(&question) => (shown.calm_title(), step()),
+                Some(consequence) => (format!("{}: {}", shown.card().name, question.ask), consequence),
+                None => (format!("{}: {}", shown.card().name, question.situation), question.ask),
+            };
+        }
+        let goal = self.challenge_view().map(|challenge| challenge.told.unwrap_or(challenge.ask));
+        let task = || self.beat_view().filter(|beat| !beat.is_elsewhere).map(|beat| beat.told.unwrap_or(beat.ask));
+        match (goal.or_else(task), self.watch_view()) {
+            (Some(sentence), _) => (shown.card().name.to_owned(), sentence),
+            (None, Some(watched)) => (format!("{}: {}", shown.card().name, watched.line), watched.sentence),
+            (None, None) => (shown.calm_title(), step()),
+        }
+    }
+
+    /// The calm view at the playhead, with nothing of the future. Of the options, `views` and `legend` mean nothing here.
+    pub fn calm_figure(&self, figure: &ExportOptions) -> DisplayList {
+        let (shown, width, size) = (self.calm_run(), figure.width as f32, type_size(figure));
+        let mut options = self.calm_options(screen(figure));
+        let question = shown.question_view();
+        if question.is_none() {
+            shown.watch_options(&mut options);
+        }
+        let asked = question.filter(|question| figure.words && !shown.is_beside(question));
+        let answers = asked.iter().flat_map(|question| &question.answers);
+        let answers: Vec<(&str, bool)> = answers.map(|answer| (answer.text.as_str(), answer.happened)).collect();
+        let head = Shown::calm_head(figure, &self.calm_words());
+        let top = head.height;
+        let (moment, room) = (shown.playback.event as f32, (figure.height as f32 - top).max(LOWEST));
+        let layout = Layout::of(&shown.scene_input(moment, None, 1.0), &options, width, room);
+        // The answers stand beyond now, as on the page, where they fit; else under the run.
+        let left = if layout.is_down() { 0.0 } else { (layout.playhead() + size).max(width - 26.0 * size) };
+        let beyond = if layout.is_down() { layout.playhead() + 2.0 * size } else { 0.0 };
+        let boxes = page_frame::answers(&answers, width - left, size);
+        let fits = width - left >= 12.0 * size && boxes.height <= room - beyond;
+        let foot = page_frame::answers(if fits { &[] } else { &answers }, width, size);
+        let mut list = shown.calm_between(figure, &options, moment, [head, foot]);
+        if fits {
+            let at = pt(left, top + (room + beyond - boxes.height) / 2.0);
+            list.place(boxes, at);
+        }
+        if let Some(watched) = self.watch_view().filter(|watched| figure.words && !watched.start.is_empty()) {
+            // At the start the paper carries words.
+            let paper = if screen(figure) == Screen::Phone { width } else { 0.45 * width };
+            list.place(page_frame::paragraphs(&watched.start, paper, 1.1 * size), pt(0.0, top + 3.0 * size));
+        }
+        list
+    }
+
+    /// The picture that the person has chosen to save: the calm view, or those of all tools.
+    pub fn chosen_figure(&self, figure: &ExportOptions) -> DisplayList {
+        let shown = self.visible();
+        if self.exports_as_shown() {
+            self.calm_figure(figure)
+        } else {
+            shown.figure(figure, shown.playback.event as f32)
+        }
+    }
+}
