@@ -89,7 +89,7 @@ pub(crate) use form::{at_most, text};
 pub use given::{Given, Judged, Offered};
 pub use judge::{Shown, notes_in};
 pub use measure::{Holding, Measure, Right, Variable};
-pub use naming::sayings;
+pub use naming::{sayings, sayings_in};
 pub use questions::Questions;
 pub use things::Thing;
 pub use turn::{Act, Change, Turn};

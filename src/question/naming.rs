@@ -27,6 +27,11 @@ impl Event {
 
 /// The names of all that processes say in a run, as far as it is recorded: what `says` of a [`Pattern`] can name.
 pub fn sayings(run: &Recording) -> Set<&'static str> {
-    let speaks = (0..=run.last()).filter(|event| run.row(*event).is_some_and(|row| row.mark.is_some()));
+    sayings_in(run, 0..=run.last())
+}
+
+/// The same for some of its events.
+pub fn sayings_in(run: &Recording, events: impl Iterator<Item = u32>) -> Set<&'static str> {
+    let speaks = events.filter(|event| run.row(*event).is_some_and(|row| row.mark.is_some()));
     speaks.flat_map(|event| said(run, event)).map(|(name, _)| name).collect()
 }

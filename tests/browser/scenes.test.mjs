@@ -38,7 +38,7 @@ test("a question is written with the keyboard, marked at once, and asked of whoe
   await write(page, "Answer 1", "Commit");
   const first = dialog(page).getByRole("group", { name: "Answer 1" });
   await first.getByLabel("is right when").selectOption({ label: "B says" });
-  await write(page, "this", "commit");
+  await write(page, "this word", "commit");
   await write(page, "Answer 2", "<i>Something else</i>");
   const second = dialog(page).getByRole("group", { name: "Answer 2" });
   await second.getByText("Right in this run").waitFor();

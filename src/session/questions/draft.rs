@@ -1,8 +1,8 @@
 //! A question that somebody is writing: where it asks, its answers, and when each is right. The run marks it at once.
 
 use crate::model::{ProcessId, Set};
-use crate::question::{Answer, Condition, Event, Given, Is, Pattern, Question, State, Variable, sayings};
-use crate::scene::words::sentence;
+use crate::question::{Answer, Condition, Event, Given, Is, Pattern, Question, State, Variable, sayings, sayings_in};
+use crate::scene::words::telling;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::sim::PropertyKind;
@@ -24,6 +24,8 @@ pub enum Claim {
     Variable(ProcessId, String),
     /// State of a property at the end of the run.
     Property(String, Is),
+    /// Right whatever the run does: for a question about a concept.
+    Marked,
 }
 
 impl Claim {
@@ -35,9 +37,10 @@ impl Claim {
     /// Condition in words, as it stands before the word: “B says”.
     fn words(&self) -> String {
         match self {
-            Claim::Otherwise => "nothing of the others happens".to_owned(),
+            Claim::Otherwise => "no other answer is right".to_owned(),
+            Claim::Marked => "I say so: this is the right one".to_owned(),
             Claim::Says(process) => format!("{process} says"),
-            Claim::Variable(process, name) => format!("after {process}'s next step, its {name} is"),
+            Claim::Variable(process, name) => format!("{process}'s variable “{name}” has a value after its next step"),
             Claim::Property(name, is) => {
                 let is = match is {
                     Is::Holds => "holds",
@@ -105,13 +108,21 @@ pub struct DraftView {
 }
 
 impl QuestionDraft {
+    /// Whether no answer has a condition yet.
+    fn is_undecided(&self) -> bool {
+        self.answers.iter().all(|answer| answer.claim == Claim::Otherwise)
+    }
+
     /// The written question. `right`: the answers that the run marks as right.
     fn question(&self, session: &Shown) -> Question {
         let claims: Vec<Option<Condition>> = self.answers.iter().map(AnswerDraft::condition).collect();
         let others: Vec<Condition> = claims.iter().flatten().cloned().collect();
         let otherwise = || Condition::Not(Box::new(Condition::Any(others.clone())));
         let right = self.right.first().and_then(|place| self.answers.get(usize::from(*place)));
-        let right = right.map_or_else(String::new, |answer| format!("In this run the answer is “{}”.", answer.text));
+        let right = right.map_or_else(String::new, |answer| match answer.claim {
+            Claim::Marked => format!("The answer is “{}”.", answer.text),
+            _ => format!("In this run the answer is “{}”.", answer.text),
+        });
         let answer = |((place, draft), claim): ((u16, &AnswerDraft), Option<Condition>)| Answer {
             text: draft.text.clone(),
             condition: Some(claim.unwrap_or_else(otherwise)),
@@ -146,6 +157,8 @@ impl AnswerDraft {
         let word = self.word.trim().to_owned();
         match &self.claim {
             Claim::Otherwise => None,
+            // All of no conditions hold in every run.
+            Claim::Marked => Some(Condition::All(Vec::new())),
             Claim::Says(process) => {
                 let (process, says) = (Some(*process), Some(word));
                 Some(Condition::Happens(Pattern { process, says, ..Pattern::default() }))
@@ -166,7 +179,7 @@ impl Shown {
     pub(in crate::session) fn new_draft(&self) -> QuestionDraft {
         let stop = self.playback.event;
         let answers = vec![AnswerDraft::default(), AnswerDraft::default()];
-        let situation = sentence::event(self.recording(), stop);
+        let situation = if stop == 0 { self.run.title.clone() } else { telling::told(self.recording(), stop) };
         let (ask, consequence, right) = Default::default();
         QuestionDraft { stop, situation, ask, answers, consequence, right }
     }
@@ -175,7 +188,7 @@ impl Shown {
     pub(in crate::session) fn claims(&self) -> Vec<Claim> {
         let run = self.recording();
         let processes = || ProcessId::all(run.plan().processes).take(MOST_PROCESSES);
-        let mut claims = vec![Claim::Otherwise];
+        let mut claims = vec![Claim::Otherwise, Claim::Marked];
         claims.extend(processes().map(Claim::Says));
         for property in run.algorithm().properties() {
             let ends = match property.kind {
@@ -199,6 +212,30 @@ impl Shown {
         claims
     }
 
+    /// What the run has for a condition after this event, in a sentence: the words that make an answer right.
+    pub fn claim_example(&self, claim: &Claim, stop: u32) -> Option<String> {
+        let run = self.recording();
+        let later = |process: ProcessId| {
+            (stop + 1..=run.last())
+                .filter(move |event| run.row(*event).and_then(|row| row.at_process()) == Some(process))
+        };
+        match claim {
+            Claim::Says(process) => {
+                let said: Vec<String> =
+                    sayings_in(run, later(*process)).iter().map(|word| format!("“{word}”")).collect();
+                let said = if said.is_empty() { "nothing".to_owned() } else { said.join(", ") };
+                Some(format!("After step {stop}, {process} says {said} in this run."))
+            }
+            Claim::Variable(process, name) => {
+                let world = run.world_at(later(*process).next()?);
+                let variables = run.algorithm().variables(&**world.host(*process)?.state.as_ref()?);
+                let variable = variables.iter().find(|variable| variable.name == name)?;
+                Some(format!("In this run it is “{}” then.", variable.value))
+            }
+            _ => None,
+        }
+    }
+
     /// The question that is being written, if it can be kept.
     pub(in crate::session) fn drafted(&self, draft: &QuestionDraft) -> Result<Question, String> {
         let question = draft.question(self);
@@ -211,6 +248,9 @@ impl Shown {
         }
         if let Some(place) = draft.answers.iter().position(|answer| answer.text.trim().is_empty()) {
             return Err(format!("Answer {} has no text yet.", place + 1));
+        }
+        if draft.is_undecided() {
+            return Err("Choose under “is right when” which answer is right, or what in the run decides it.".to_owned());
         }
         if draft.right.is_empty() {
             return Err("As the run goes, none of these answers is right. Change one, or add another.".to_owned());
@@ -232,7 +272,7 @@ impl Shown {
         let answer = |(place, answer): (u16, &AnswerDraft)| AnswerDraftView {
             draft: answer.clone(),
             claim: claims.iter().position(|claim| *claim == answer.claim).unwrap_or_default(),
-            is_right: draft.right.contains(&place),
+            is_right: draft.right.contains(&place) && !draft.is_undecided(),
         };
         let answers = (0..).zip(&draft.answers).map(answer).collect();
         let missing = self.drafted(&draft).err();

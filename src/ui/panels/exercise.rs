@@ -5,7 +5,9 @@ use yew::prelude::*;
 
 use crate::document::Density;
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::{AnswerDraftView, DraftField, DraftView, ExerciseMessage, MOST_DRAFTED, SessionMessage, Shown};
+use crate::session::{
+    AnswerDraftView, Claim, DraftField, DraftView, ExerciseMessage, MOST_DRAFTED, SessionMessage, Shown,
+};
 use crate::ui::layout::header::{emit, text_button};
 use crate::ui::widgets::icon::icon;
 
@@ -40,7 +42,7 @@ pub fn panel(session: &Shown, act: &Callback<SessionMessage>) -> Html {
             </label>
             { questions(session, act) }
             if let Some(draft) = session.draft_view() {
-                { form(&draft, act) }
+                { form(session, &draft, act) }
             } else {
                 { text_button(act, ExerciseMessage::Begin.into(), "boxed", html! { format!("Ask something after step {step}") }) }
             }
@@ -70,7 +72,7 @@ fn questions(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     }
 }
 
-fn form(draft: &DraftView, act: &Callback<SessionMessage>) -> Html {
+fn form(session: &Shown, draft: &DraftView, act: &Callback<SessionMessage>) -> Html {
     let write = |field: DraftField| typed(act, move |text| ExerciseMessage::Write(field, text));
     html! {
         <fieldset>
@@ -78,21 +80,27 @@ fn form(draft: &DraftView, act: &Callback<SessionMessage>) -> Html {
             { line("What has happened", &draft.draft.situation, write(DraftField::Situation), None) }
             { line("The question", &draft.draft.ask, write(DraftField::Ask), None) }
             <datalist id={WORDS_ID}>for word in draft.words.iter() { <option value={word.clone()} /> }</datalist>
-            for (place, answer) in (0..).zip(&draft.answers) { { answer_form(draft, place, answer, act) } }
+            for (place, answer) in (0..).zip(&draft.answers) { { answer_form(session, draft, place, answer, act) } }
             if draft.answers.len() < MOST_DRAFTED {
                 { text_button(act, ExerciseMessage::AddAnswer.into(), "boxed", html! { "Add an answer" }) }
             }
             { line("What to say afterwards (may be empty)", &draft.draft.consequence, write(DraftField::Consequence), None) }
             if let Some(missing) = &draft.missing { <p class="hint" role="status">{ missing.clone() }</p> }
             <div class="verbs">
-                <button type="button" class="boxed" disabled={draft.missing.is_some()} onclick={emit(act, ExerciseMessage::Keep)}>{ "Keep it and try it" }</button>
+                <button type="button" class="boxed" onclick={emit(act, ExerciseMessage::Keep)}>{ "Keep it and try it" }</button>
                 { text_button(act, ExerciseMessage::Drop.into(), "", html! { "Give it up" }) }
             </div>
         </fieldset>
     }
 }
 
-fn answer_form(draft: &DraftView, place: u8, answer: &AnswerDraftView, act: &Callback<SessionMessage>) -> Html {
+fn answer_form(
+    session: &Shown,
+    draft: &DraftView,
+    place: u8,
+    answer: &AnswerDraftView,
+    act: &Callback<SessionMessage>,
+) -> Html {
     let number = place + 1;
     let write = |field: DraftField| typed(act, move |text| ExerciseMessage::Write(field, text));
     let chosen = {
@@ -112,13 +120,16 @@ fn answer_form(draft: &DraftView, place: u8, answer: &AnswerDraftView, act: &Cal
                     }
                 </select>
             </label>
-            if answer.draft.claim.needs_word() {
-                { line("this", &answer.draft.word, write(DraftField::Word(place)), Some(&draft.words)) }
+            if matches!(answer.draft.claim, Claim::Says(_)) {
+                { line("this word", &answer.draft.word, write(DraftField::Word(place)), Some(&draft.words)) }
+            } else if answer.draft.claim.needs_word() {
+                { line("this value", &answer.draft.word, write(DraftField::Word(place)), None) }
             }
             <p class="mark">{ if answer.is_right && !answer.draft.text.is_empty() { html! { <>{ icon(GlyphKind::IconTick) }{ "Right in this run" }</> } } else { html! {} } }</p>
             if draft.answers.len() > 2 {
                 <button type="button" aria-label={format!("Remove answer {number}")} title="Remove" onclick={emit(act, ExerciseMessage::RemoveAnswer(place))}>{ icon(GlyphKind::IconClose) }</button>
             }
+            if let Some(example) = session.claim_example(&answer.draft.claim, draft.draft.stop) { <p class="hint">{ example }</p> }
         </div>
     }
 }
