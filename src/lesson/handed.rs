@@ -86,7 +86,10 @@ const MOST_LINKS: usize = 1_000;
 
 /// The links in a text that people have sent: in lines, in mails, or one after the other.
 pub fn links_in(text: &str) -> impl Iterator<Item = &str> {
-    text.split_whitespace().filter(|word| Handed::is_link(word)).take(MOST_LINKS)
+    // Mails and tables put brackets, quotes and commas round a link, and a sentence ends after it.
+    let words = text.split(|letter: char| letter.is_whitespace() || "<>()[]\"',;|".contains(letter));
+    let is_outside = |letter: char| !letter.is_ascii_alphanumeric() && !"-_=".contains(letter);
+    words.filter(|word| Handed::is_link(word)).map(move |link| link.trim_end_matches(is_outside)).take(MOST_LINKS)
 }
 
 /// A name as it is shown: one line of letters.

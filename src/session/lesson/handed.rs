@@ -48,7 +48,11 @@ impl Session {
         }
         if !problems.is_empty() || handed.is_empty() {
             let first = problems.first().map_or("there is no link to a lesson in it", String::as_str);
-            self.refuse(format!("Not opened: {first}."));
+            let others = match problems.len() {
+                0 | 1 => String::new(),
+                all => format!("; {all} of the {} links cannot be read", all + handed.len()),
+            };
+            self.refuse(format!("Not opened: {first}{others}."));
         }
         if !handed.is_empty() {
             self.workspace.learning.handed = handed;

@@ -43,22 +43,24 @@ pub fn handed(view: &HandedView, act: &Callback<SessionMessage>) -> Html {
 /// Takes links from a teacher, as many as there are.
 pub fn receive(act: &Callback<SessionMessage>) -> Html {
     let act = act.clone();
-    let pasted = Callback::from(move |event: Event| {
-        let text = event.target_dyn_into::<HtmlTextAreaElement>().map(|area| area.value()).unwrap_or_default();
-        if !text.trim().is_empty() {
-            act.emit(LessonMessage::Receive(text).into());
-        }
+    let field = NodeRef::default();
+    let pasted = field.clone();
+    // Not when the field is left: a teacher goes to the next mail and comes back.
+    let mark = Callback::from(move |_: MouseEvent| {
+        let text = pasted.cast::<HtmlTextAreaElement>().map(|area| area.value()).unwrap_or_default();
+        act.emit(LessonMessage::Receive(text).into());
     });
     html! {
         <details class="receive">
             <summary id="receive">{ "Mark what a class has handed in" }</summary>
             <label><span class="label">{ "Paste all links, or the mails with them" }</span>
-                <textarea class="field mono" rows="4" spellcheck="false" onchange={pasted} /></label>
+                <textarea ref={field} class="field mono" rows="4" spellcheck="false" /></label>
+            <p class="lesson-doors"><button type="button" class="boxed" onclick={mark}>{ "Mark them" }</button></p>
         </details>
     }
 }
 
-/// After the last part of a lesson: what is to be remembered, what was wrong, and the link to hand it in.
+/// After the last part of a lesson: what is to be remembered, the link to hand it in, and what was wrong.
 pub fn end(session: &Session, view: &EndView, link: &Scope<App>, act: &Callback<SessionMessage>) -> Html {
     let address = session.handed_link(&view.lesson).map(|fragment| format!("{}{fragment}", share::plain_address()));
     let write = act.clone();
@@ -70,7 +72,7 @@ pub fn end(session: &Session, view: &EndView, link: &Scope<App>, act: &Callback<
     let again = |(place, beat): (u16, &MarkedBeat)| {
         let open = LessonMessage::OpenAt(view.lesson.clone(), place);
         html! {
-            <li key={place}><span>{ beat.ask.clone() }</span><b>{ beat.mark.word() }</b>
+            <li key={place}><span>{ beat.ask.clone() }<small>{ beat.situation.clone() }</small></span><b>{ beat.mark.word() }</b>
                 <button type="button" class="boxed" aria-label={format!("Again: {}", beat.ask)} onclick={emit(act, open)}>{ "Again" }</button></li>
         }
     };
@@ -78,10 +80,6 @@ pub fn end(session: &Session, view: &EndView, link: &Scope<App>, act: &Callback<
         <section class="lessons lesson-end" aria-label="What you have learnt">
             <h3>{ format!("{}: {} of {} right", view.title, view.report.right, view.report.beats.len()) }</h3>
             <ul class="plain">for sentence in view.learns.iter() { <li>{ sentence.clone() }</li> }</ul>
-            if view.report.right < view.report.beats.len() {
-                <h4>{ "Worth another look" }</h4>
-                <ul class="handed">{ for wrong.map(again) }</ul>
-            }
             if let Some(address) = address {
                 <h4>{ "Hand it in" }</h4>
                 <label><span class="label">{ "Your name, if your teacher wants it" }</span>
@@ -95,6 +93,10 @@ pub fn end(session: &Session, view: &EndView, link: &Scope<App>, act: &Callback<
                 }
                 <button type="button" class="boxed" onclick={emit(act, LessonMessage::PutAway)}>{ "All lessons" }</button>
             </p>
+            if view.report.right < view.report.beats.len() {
+                <h4>{ "Worth another look" }</h4>
+                <ul class="handed">{ for wrong.map(again) }</ul>
+            }
         </section>
     }
 }
