@@ -9,6 +9,8 @@ const QUIET: i32 = 4;
 /// The largest code that is made has 97 modules a side. Projected as in a presentation, a larger one has modules so small
 /// that the last row of a room cannot read it.
 const LARGEST: u8 = 20;
+/// This one has 137: five pixels each on a projector of 720 lines.
+const LARGEST_ON_A_WALL: u8 = 30;
 
 /// The dark modules of a code, each one unit wide.
 #[derive(Clone, Debug, PartialEq)]
@@ -20,9 +22,18 @@ pub struct Code {
 
 /// The code of a text; `None` if the text is too long for one that can be read across a room.
 pub fn qr_code(text: &str) -> Option<Code> {
+    up_to(LARGEST, text)
+}
+
+/// The same for a code that fills the height of the wall, and so can hold twice as much.
+pub fn wall_code(text: &str) -> Option<Code> {
+    up_to(LARGEST_ON_A_WALL, text)
+}
+
+fn up_to(version: u8, text: &str) -> Option<Code> {
     let segments = QrSegment::make_segments(text);
     let code =
-        QrCode::encode_segments_advanced(&segments, QrCodeEcc::Low, Version::MIN, Version::new(LARGEST), None, true)
+        QrCode::encode_segments_advanced(&segments, QrCodeEcc::Low, Version::MIN, Version::new(version), None, true)
             .ok()?;
     let mut rows = Vec::new();
     for y in 0..code.size() {

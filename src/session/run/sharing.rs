@@ -2,6 +2,7 @@
 
 use crate::document::{Density, Document, DocumentBranch, Exercise};
 use crate::model::{Map, Set};
+use crate::question::Next;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::sim::BuiltinScenario;
@@ -30,16 +31,41 @@ impl Shown {
 
     /// Is it the shipped scenario, with nothing changed and nothing added?
     pub fn is_as_shipped(&self) -> bool {
+        self.run.branches.list().len() == 1 && self.begins_as_shipped()
+    }
+
+    /// The same, whatever forks there are beside it.
+    fn begins_as_shipped(&self) -> bool {
         let first = &self.run.branches.get(0).recording;
         let is_same = |shipped: &BuiltinScenario| shipped.plan == **first.plan() && shipped.title == self.run.title;
         self.run.shipped.as_ref().is_some_and(is_same)
-            && self.run.branches.list().len() == 1
             && first.decisions().is_empty()
             && self.questions.exercise.is_empty()
     }
 }
 
 impl Session {
+    /// The question that is asked, if its name alone opens what is shown: a name holds nothing that somebody has changed.
+    pub fn named_question(&self) -> Option<Next> {
+        let is_left_out = |branch: usize| self.undo.undone.contains(&branch) && !self.workspace.shares_undone;
+        let is_plain = self.run.branch == 0 && (1..self.run.branches.list().len()).all(is_left_out);
+        self.question_view()?.place.filter(|_| is_plain && self.begins_as_shipped())
+    }
+
+    /// The fragment that asks the shown question in the calm view, answered or not. It holds no other question, so that its QR code
+    /// is as coarse as can be.
+    pub fn question_fragment(&self) -> Option<String> {
+        let asked = self.questions.asked.as_ref()?;
+        let scenario = asked.question.scenario.clone();
+        let (questions, asks) = match scenario.is_empty() {
+            true => (vec![(*asked.question).clone()], None),
+            false => (Vec::new(), Some(Next { algorithm: None, scenario, index: asked.index })),
+        };
+        let mut document = without(self.document(), &(1..self.run.branches.list().len()).collect());
+        document.view.event = asked.stop;
+        document.to_link_with(&Exercise { questions, asks, density: Some(Density::Simple), ..self.exercise() }).ok()
+    }
+
     /// The document as it is given to others: without forks that were undone, unless they are wanted, and open where its
     /// first question is asked, not where the author is.
     pub fn given_document(&self) -> Document {

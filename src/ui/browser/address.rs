@@ -37,6 +37,16 @@ fn of_lesson(session: &Session) -> Option<String> {
     Some(format!("{LESSON}{id}/{}", place + 1))
 }
 
+/// The part of a lesson, or the challenge with what was done in it.
+pub fn of_task(session: &Session) -> Option<String> {
+    of_lesson(session).or_else(|| session.challenge_link().map(str::to_owned))
+}
+
+/// Whether an address must say `view=watch` for this fragment to open calmly. The name of a question or of a lesson need not.
+pub fn needs_view(fragment: &str) -> bool {
+    ![QUESTION, LESSON].iter().any(|sign| fragment.starts_with(sign))
+}
+
 /// The question that a fragment names, of those that ship.
 pub fn question(fragment: &str) -> Option<Next> {
     Next::named(fragment.strip_prefix(QUESTION)?)
@@ -99,21 +109,13 @@ impl App {
         }
         let fragment = {
             let session = self.session.borrow();
-            // The name of a question says nothing of what the person has changed since.
-            let is_asked = self.is_simple() && !session.is_changed();
-            let asked = session.question_view().filter(|_| is_asked).and_then(|asked| asked.place);
+            let asked = session.named_question().filter(|_| self.is_simple());
             let asked = asked.as_ref().or(session.awaited_question());
             let drawing = Some(&session.workspace.drawing).filter(|_| session.view.panel == Panel::Draw);
             let begins = session.is_choosing_program().then(|| WRITE.to_owned());
             let worksheet = drawing.and_then(DrawingPanel::worksheet_link);
-            let challenge = || session.challenge_link().map(str::to_owned);
-            let named = begins
-                .or(worksheet)
-                .or_else(|| of_lesson(&session))
-                .or_else(challenge)
-                .or_else(|| asked.map(of_question));
-            let own = || session.asked_fragment().filter(|_| is_asked);
-            named.or_else(own).unwrap_or_else(|| session.fragment())
+            let named = begins.or(worksheet).or_else(|| of_task(&session)).or_else(|| asked.map(of_question));
+            named.or_else(|| session.asked_fragment()).unwrap_or_else(|| session.fragment())
         };
         if fragment.is_empty() && self.embed.is_none() {
             if new {
@@ -126,7 +128,7 @@ impl App {
         // After a reload the same thing is opened again, and Back must not lead to it.
         let new = new && (fragment.is_empty() || fragment != browser::fragment());
         // Whoever takes the address along gives others the view that they see.
-        let is_watched = self.session.borrow().is_watched();
+        let is_watched = self.is_simple() && (self.embed.is_some() || needs_view(&fragment));
         browser::keep_run(&browser::with_view(&fragment, is_watched), None, new);
         fragment
     }

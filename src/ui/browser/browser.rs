@@ -236,7 +236,9 @@ pub fn address() -> String {
 /// The query and the fragment of an address that names the view of a run.
 pub fn with_view(fragment: &str, is_watched: bool) -> String {
     let search = web_sys::window().and_then(|window| window.location().search().ok()).unwrap_or_default();
-    let others = search.trim_start_matches('?').split('&').filter(|pair| !pair.is_empty() && *pair != VIEW_WATCH);
+    // Of two views in an address the first would count.
+    let is_replaced = |pair: &str| pair == VIEW_WATCH || is_watched && pair.starts_with("view=");
+    let others = search.trim_start_matches('?').split('&').filter(|pair| !pair.is_empty() && !is_replaced(pair));
     let all: Vec<&str> = others.chain(is_watched.then_some(VIEW_WATCH)).collect();
     // Without a query the address needs its path: an empty one would keep the query that it has.
     let path = web_sys::window().and_then(|window| window.location().pathname().ok()).unwrap_or_default();

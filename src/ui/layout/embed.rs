@@ -14,7 +14,7 @@ use crate::ui::widgets::icon::{icon, sized};
 pub struct Embed {
     /// The class that hides the picture which was not asked for.
     class: &'static str,
-    /// Whether the run is watched there, with its sentence.
+    /// Whether the run is watched there, with its sentence and its question.
     pub watches: bool,
     /// Refusal of an unknown view in the address.
     pub refused: Option<&'static str>,

@@ -5,13 +5,14 @@ use yew::html::Scope;
 use yew::prelude::*;
 
 use crate::paint::path_data;
-use crate::paint::qr::qr_code;
+use crate::paint::qr::{Code, qr_code};
 use crate::paint::svg::escape;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{ExerciseMessage, Panel, PanelMessage, RunMessage, Session, Shown};
 use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::{address, browser};
 use crate::ui::canvas::export;
+use crate::ui::entrance::is_simple;
 use crate::ui::layout::header::text_button;
 use crate::ui::widgets::icon::icon;
 
@@ -20,6 +21,8 @@ const LINE: usize = 60;
 
 /// Usual size of a frame in another page, px.
 const FRAME: (u32, u32) = (800, 500);
+/// The same with a sentence over the picture.
+const CALM_FRAME: (u32, u32) = (960, 620);
 
 pub fn panel(session: &Session, link: &Scope<App>) -> Html {
     let fragment = session.given_fragment();
@@ -35,7 +38,7 @@ pub fn panel(session: &Session, link: &Scope<App>) -> Html {
             if fragment.is_empty() {
                 <p>{ "This run is too large for a link. Save it as a file instead." }</p>
             } else {
-                { copied(link, "This run, at this event, with its forks", "Copy the link", &address, true) }
+                { copied(link, what(session), "Copy the link", &address, true) }
             }
             if undone > 0 {
                 <label class="tick"><input type="checkbox" checked={session.workspace.shares_undone} onchange={wanted} />
@@ -56,6 +59,18 @@ pub fn panel(session: &Session, link: &Scope<App>) -> Html {
             <hr/>
             { open(link) }
         </div>
+    }
+}
+
+/// What the link opens, in words.
+fn what(session: &Session) -> &'static str {
+    match session.own_questions().len() {
+        _ if session.lesson_place().is_some() => "This part of the lesson",
+        _ if session.challenge_link().is_some() => "This challenge, with what you did",
+        0 if session.named_question().is_some() => "This question, without your answer",
+        0 => "This run, at this event, with its forks",
+        1 => "This run with its question",
+        _ => "This run with its questions, from the first one on",
     }
 }
 
@@ -100,39 +115,49 @@ fn code_or_why(session: &Shown, address: &str, link: &Scope<App>) -> Html {
     }
 }
 
+fn code(text: &str) -> Option<Html> {
+    qr_code(text).as_ref().map(picture)
+}
+
 /// A QR code as an element. It is dark on light in every theme: many readers find no other.
-pub fn code(text: &str) -> Option<Html> {
-    let code = qr_code(text)?;
+pub fn picture(code: &Code) -> Html {
     let side = code.side.to_string();
-    Some(html! {
+    html! {
         <svg class="qr" viewBox={format!("0 0 {side} {side}")} role="img" aria-label="QR code of the link" shape-rendering="crispEdges">
             <rect width={side.clone()} height={side} fill="#fff" />
             <path d={path_data(&code.dark)} fill="#000" />
         </svg>
-    })
+    }
 }
 
 /// The link of the run as it is given to others; without a fragment where the run is too large for one.
 pub fn address(session: &Session) -> String {
-    let short = session.is_as_shipped().then(|| question(session)).flatten();
-    let fragment = short.unwrap_or_else(|| session.given_fragment());
-    let view = if session.is_watched() { "?view=watch" } else { "" };
+    let fragment = address::of_task(session).unwrap_or_else(|| run_fragment(session));
+    let view = if is_simple(session) && address::needs_view(&fragment) { "?view=watch" } else { "" };
     format!("{}{view}{fragment}", plain_address())
+}
+
+/// The run with its question, by name where that says all.
+fn run_fragment(session: &Session) -> String {
+    session.named_question().map_or_else(|| session.given_fragment(), |place| address::of_question(&place))
 }
 
 /// The link for the phones of a room: whoever opens it at a question votes, and is told nothing before the others.
 pub fn room_address(session: &Session) -> String {
-    let address = address(session);
-    match address.split_once('#').filter(|_| session.question_view().is_some()) {
-        Some((page, fragment)) => format!("{page}{}vote=1#{fragment}", if page.contains('?') { '&' } else { '?' }),
-        None => address,
+    if let Some(drawing) = session.lecture_drawing_link() {
+        return format!("{}{drawing}", plain_address());
+    }
+    match session.named_question().as_ref().map(address::of_question).or_else(|| session.question_fragment()) {
+        Some(fragment) => format!("{}?vote=1{fragment}", plain_address()),
+        None => address(session),
     }
 }
 
 /// The link of the scenario as everybody knows it, with the question that is asked.
 pub fn short_address(session: &Shown) -> Option<String> {
     let fragment = question(session).or_else(|| session.scenario_fragment())?;
-    Some(format!("{}{fragment}", plain_address()))
+    let view = if is_simple(session) && address::needs_view(&fragment) { "?view=watch" } else { "" };
+    Some(format!("{}{view}{fragment}", plain_address()))
 }
 
 fn question(session: &Shown) -> Option<String> {
@@ -144,12 +169,13 @@ pub fn plain_address() -> String {
     browser::address().split('?').next().unwrap_or_default().to_owned()
 }
 
-/// The run inside another page, where there is no place for questions.
+/// The run inside another page. Only the calm view has a place for questions there.
 fn frame(session: &Session) -> String {
-    let fragment = session.given_document().to_link().unwrap_or_default();
-    let (width, height) = FRAME;
+    let (view, fragment, (width, height)) = match is_simple(session) || session.question_view().is_some() {
+        true => ("&view=watch", run_fragment(session), CALM_FRAME),
+        false => ("", session.given_document().to_link().unwrap_or_default(), FRAME),
+    };
     let title = escape(&format!("{}: {}", session.card().name, session.visible().run.title));
-    let view = if session.is_watched() { "&view=watch" } else { "" };
     let source = escape(&format!("{}?embed=1{view}{fragment}", plain_address()));
     format!(r#"<iframe src="{source}" width="{width}" height="{height}" style="border: 0" title="{title}"></iframe>"#)
 }
