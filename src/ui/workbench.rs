@@ -17,7 +17,7 @@ use super::room;
 use super::widgets::memo;
 use crate::scene::draw::hit::HitTarget;
 use crate::scene::input::scene_input::Selection;
-use crate::session::{ActMessage, PanelMessage, SelectionMessage, SessionMessage};
+use crate::session::{ActMessage, PanelMessage, SelectionMessage, SessionMessage, Shown};
 
 /// While a film is made, its progress is shown so often.
 const PROGRESS_MS: f64 = 200.0;
@@ -55,6 +55,9 @@ pub fn page(app: &App, ctx: &Context<App>, act: &Callback<SessionMessage>) -> Ht
     let part = |draw| memo::memo(&app.session, act, app.told, draw);
     let diagram_label = compare::diagram_label(session);
     let presenting = session.view.presenting.is_some();
+    // How far a talk has come tells nothing of what comes next.
+    let measured: &Shown =
+        if whole.lens.process.is_none() && whole.question_view().is_none() { &whole } else { session };
     let alone = presenting || app.embed.is_some();
     html! {
         <>
@@ -92,7 +95,7 @@ pub fn page(app: &App, ctx: &Context<App>, act: &Callback<SessionMessage>) -> Ht
             if app.embed.is_some() {
                 { embed::row(session, act, &browser::fragment()) }
             } else if presenting {
-                { presentation::band(session, act) }
+                { presentation::band(measured, act) }
             } else {
                 { touch_bar::bar(session, act) }
             }

@@ -15,6 +15,8 @@ test("a whole run can be presented with Page Down, Page Up, B and the full stop"
   const { page, context, faults } = await open(site, { width: 1920, height: 1080, theme: "dark" });
   const event = await orrery(page, "event");
   await press(page, "Shift+P");
+  assert.equal(await page.locator(".main.is-simple").count(), 1, "a room sees the calm picture first");
+  await press(page, ":");
   assert.equal(await theme(page), "projector");
   assert.equal(await page.locator("header.head, aside.side, .transport").count(), 0);
   const caption = page.locator(".caption");
@@ -55,6 +57,7 @@ test("the button, Shift F5 and the search lead there too; the buttons of the ban
   await page.getByRole("button", { name: "Present", exact: true }).click();
   await painted(page);
   assert.equal(await presenting(page), 1);
+  await press(page, ":");
   const event = await orrery(page, "event");
   await page.locator(".band").hover();
   await page.getByRole("button", { name: /Forward one event/ }).click();
@@ -90,7 +93,7 @@ test("a reload in the middle of a talk comes back to the same step, still presen
 
 test("a ring follows the pointer, and marks still answer to it", async () => {
   const { page, context, faults } = await open(site);
-  await press(page, "Shift+P");
+  await press(page, "Shift+P", ":");
   await page.mouse.move(500, 300);
   const box = await page.locator(".ring").boundingBox();
   assert.deepEqual([Math.round(box.x + 14), Math.round(box.y + 14), Math.round(box.width)], [500, 300, 28]);

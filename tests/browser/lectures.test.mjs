@@ -38,8 +38,8 @@ test("a lecture is given from Learn: its question, its steps, its votes", async 
 
 test("a lecture of one's own is kept, and goes through its link", async () => {
   const { page, context, faults } = await open(site, { path: `/#question=${QUESTION}`, view: null });
-  await press(page, "!");
-  await button(page, "Begin one of your own with what is shown now").click();
+  await page.locator("button.answer").first().waitFor();
+  await press(page, "F4");
   await page.getByLabel("Title").fill("Monday");
   await page.getByLabel("Title").press("Tab");
   await page.getByLabel("Your note, which the room does not see").fill("Let them vote first.");
@@ -77,7 +77,7 @@ test("what a class has handed in is marked at once", async () => {
   await page.getByText("Mark what a class has handed in").click();
   const links = readFileSync(new URL("../../examples/handed-in.txt", import.meta.url), "utf8");
   await page.getByLabel("Paste all links, or the mails with them").fill(links);
-  await page.getByLabel("Paste all links, or the mails with them").press("Tab");
+  await button(page, "Mark them").click();
   await page.getByText("Berta: 1 of 11 right, All or nothing").click();
   await page.getByText("Carl: 0 of 11 right, All or nothing").waitFor();
   assert.deepEqual(await axe(page), []);

@@ -11,7 +11,7 @@ after(() => site?.close());
 test("all tools show the code in a presentation, and Escape closes it first", async () => {
   const { page, context, faults } = await open(site);
   const code = page.locator(".room-code .qr");
-  await press(page, "Shift+P", "y");
+  await press(page, "Shift+P", ":", "y");
   assert.ok(await code.isVisible());
   await press(page, "Escape");
   assert.equal(await code.count(), 0);

@@ -54,6 +54,7 @@ fn every_story_has_an_end_that_a_talk_gets_to() {
             let mut session = Session::landing();
             session.update(RunMessage::Load { algorithm, scenario: Some(scenario) });
             session.update(PresentMessage::Toggle);
+            session.update(QuestionMessage::SetDensity(Density::Tools));
             session.update(PlaybackMessage::Start);
             let presses = to_the_end(&mut session);
             let end = session.playback.event;

@@ -4,9 +4,9 @@ use crate::scene::input::arrangement::ArenaLayout;
 use crate::session::message::SessionMessage;
 use crate::session::{
     ActMessage, ArenaMessage, BranchMessage, CausalityMessage, ChallengeMessage, CompareMessage, DEEDS, DiagramMessage,
-    DrawMessage, EventFilterMessage, HistoryMessage, LaneMessage, LensMessage, OpenMessage, Panel, PanelMessage,
-    PlaybackMessage, PresentMessage, QuestionMessage, QuickAction, ReadMessage, RunMessage, SelectionMessage,
-    ViewMessage, WriteMessage,
+    DrawMessage, EventFilterMessage, HistoryMessage, LaneMessage, LectureMessage, LensMessage, OpenMessage, Panel,
+    PanelMessage, PlaybackMessage, PresentMessage, QuestionMessage, QuickAction, ReadMessage, RunMessage,
+    SelectionMessage, ViewMessage, WriteMessage,
 };
 
 /// Named act.
@@ -166,6 +166,8 @@ pub fn commands() -> Vec<Command> {
             &["Shift+i"],
             SessionMessage::Present(PresentMessage::Spotlight),
         ),
+        run("Add what is shown to your lecture", &["F4"], LectureMessage::Add),
+        run("Add your drawing to your lecture", &["Shift+F4"], LectureMessage::AddDrawing),
         run("Change the theme: light, dark, projector", &["Shift+t"], SessionMessage::View(ViewMessage::NextTheme)),
         run("What every mark means", &["Shift+q"], SessionMessage::Panel(PanelMessage::Show(Panel::Legend))),
         run("Search for runs, concepts and commands", &["/"], SessionMessage::Panel(PanelMessage::Show(Panel::Search))),

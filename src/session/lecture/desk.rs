@@ -31,8 +31,10 @@ pub enum LectureMessage {
     Delete(u16),
     /// Takes that back.
     PutBack,
-    /// Adds what is shown to the lecture that is looked at.
+    /// Adds what is shown to the lecture that is looked at, else to the newest; without any, it begins one.
     Add,
+    /// The same for what stands in *Draw*.
+    AddDrawing,
     /// Takes a step out of it, by its place.
     Remove(u16),
     /// Moves a step by so many places.

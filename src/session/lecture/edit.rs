@@ -25,12 +25,7 @@ pub enum LectureField {
 impl Session {
     pub(in crate::session) fn edit_lecture(&mut self, message: LectureMessage) {
         match message {
-            LectureMessage::New => {
-                if let Some(step) = self.as_step() {
-                    let title = UNNAMED.to_owned();
-                    self.keep_lecture(Lecture { title, steps: vec![step], ..Lecture::default() });
-                }
-            }
+            LectureMessage::New => self.add_step(self.shown_item(), true),
             LectureMessage::Copy(name) => {
                 if let Some(lecture) = self.lecture(&name) {
                     self.keep_lecture(lecture);
@@ -54,14 +49,8 @@ impl Session {
                     desk.change();
                 }
             }
-            LectureMessage::Add => {
-                if let Some(step) = self.as_step() {
-                    let text = format!("Added: {}.", self.step_title(&step));
-                    if self.with_looked(|lecture| lecture.steps.push(step)) {
-                        self.notify(text);
-                    }
-                }
-            }
+            LectureMessage::Add => self.add_step(self.shown_item(), false),
+            LectureMessage::AddDrawing => self.add_step(self.drawing_item(), false),
             LectureMessage::Remove(place) => {
                 _ = self.with_looked(|lecture| {
                     if usize::from(place) < lecture.steps.len() && lecture.steps.len() > 1 {
@@ -100,26 +89,59 @@ impl Session {
         true
     }
 
-    /// What is shown, as a step of a lecture.
-    fn as_step(&mut self) -> Option<LectureStep> {
-        let question = self.question_view().filter(|_| !self.is_changed()).and_then(|question| question.place);
-        let lesson = self.lesson_place().map(|(id, place)| format!("{id}/{}", place + 1));
-        let scenario = self.run.shipped.as_ref().filter(|_| self.is_as_shipped() && !self.is_changed());
-        let show = if let Some(lesson) = lesson {
-            LectureItem::Lesson(lesson)
-        } else if let Some(place) = question {
-            LectureItem::Question(place.name())
-        } else if let Some(shipped) = scenario {
-            let of = format!("{}/{}", self.run.entry.card.id, shipped.id);
-            LectureItem::Run(RunStretch { of, from: self.playback.event, to: None })
-        } else {
-            LectureItem::Own { title: self.run.title.clone(), link: self.given_fragment() }
+    /// Puts a step at the end of a lecture, or at the beginning of a new one.
+    fn add_step(&mut self, show: Result<LectureItem, &'static str>, begins: bool) {
+        let step = match show {
+            Ok(show) => LectureStep { show, ask: String::new(), minutes: 2, note: String::new() },
+            Err(why) => return self.refuse(why.to_owned()),
         };
-        if matches!(&show, LectureItem::Own { link, .. } if link.is_empty()) {
-            self.refuse("This run is too large for a lecture. Save it as a file, and open it beside.".to_owned());
-            return None;
+        if begins || self.workspace.lectures.own.is_empty() {
+            return self.keep_lecture(Lecture { title: UNNAMED.to_owned(), steps: vec![step], ..Lecture::default() });
         }
-        Some(LectureStep { show, ask: String::new(), minutes: 2, note: String::new() })
+        let title = self.step_title(&step);
+        let mut added = None;
+        self.with_looked(|lecture| {
+            lecture.steps.push(step);
+            // One that could not be read again would be gone at the next visit.
+            match Lecture::read(&lecture.write()) {
+                Ok(_) => added = Some(format!("Step {} of “{}”: {title}", lecture.steps.len(), lecture.title)),
+                Err(_) => _ = lecture.steps.pop(),
+            }
+        });
+        match added {
+            Some(text) => self.notify(text),
+            None => self.refuse("This lecture is full: take a step out, or begin another one.".to_owned()),
+        }
+    }
+
+    /// What is shown, as a lecture names it, or why it cannot be a step.
+    fn shown_item(&self) -> Result<LectureItem, &'static str> {
+        if let Some((id, place)) = self.lesson_place() {
+            return Ok(LectureItem::Lesson(format!("{id}/{}", place + 1)));
+        }
+        if let Some(asked) =
+            self.questions.asked.as_ref().filter(|asked| asked.turned.is_some() && !asked.question.scenario.is_empty())
+        {
+            let (algorithm, scenario) = (self.run.entry.card.id, &asked.question.scenario);
+            return Ok(LectureItem::Change(format!("{algorithm}/{scenario}/{}", asked.index + 1)));
+        }
+        if let Some(place) = self.named_question() {
+            return Ok(LectureItem::Question(place.name()));
+        }
+        let (title, link) = match (self.question_view(), &self.run.shipped) {
+            (Some(question), _) => (question.ask, self.question_fragment().unwrap_or_default()),
+            (None, Some(shipped)) if self.is_as_shipped() => {
+                let of = format!("{}/{}", self.run.entry.card.id, shipped.id);
+                // Whoever has watched it to its end means all of it.
+                let from = Some(self.playback.event).filter(|event| *event < self.story_end()).unwrap_or(0);
+                return Ok(LectureItem::Run(RunStretch { of, from, to: None }));
+            }
+            (None, _) => (self.run.title.clone(), self.given_fragment()),
+        };
+        match link.is_empty() {
+            true => Err("This run is too large for a lecture. Save it as a file, and open it beside."),
+            false => Ok(LectureItem::Own { title, link }),
+        }
     }
 }
 

@@ -7,7 +7,7 @@ use crate::lesson::{LectureItem, LectureStep, RunStretch, lesson_part};
 use crate::question::Next;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
-use crate::session::{Density, LessonMessage, Phase};
+use crate::session::{Density, DrawingPanel, LessonMessage, Phase};
 
 /// Sentence alone on the wall: the question before a lecture, or what is to be remembered after it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -66,7 +66,10 @@ impl Session {
         if let Some(open) = &mut self.workspace.lectures.open {
             open.at = at;
         }
-        self.frame_answers(false);
+        if let Some(presenting) = &mut self.view.presenting {
+            // What lay over the last step would hide this one.
+            (presenting.framed, presenting.code, presenting.votes) = (false, false, false);
+        }
     }
 
     /// Whether the step could be shown. If not, it is said why.
@@ -79,6 +82,14 @@ impl Session {
             LectureItem::Lesson(place) => {
                 let (id, part) = lesson_part(place);
                 self.update_lesson(LessonMessage::OpenAt(id.to_owned(), part));
+                true
+            }
+            LectureItem::Own { link, .. } if DrawingPanel::is_link(link) => {
+                // It covers the run, whose question no digit may answer.
+                (self.questions.asked, self.playback.playing) = (None, false);
+                if DrawingPanel::from_link(link).is_none() {
+                    self.refuse("The drawing of this step is damaged: add it to the lecture again.".to_owned());
+                }
                 true
             }
             LectureItem::Own { link, .. } => {
@@ -136,7 +147,7 @@ impl Session {
     pub(in crate::session) fn go_on_in_lecture(&mut self) -> bool {
         let Some(at) = self.workspace.lectures.open.as_ref().map(|open| open.at) else { return false };
         let event = self.playback.event;
-        let Some(step) = self.lecture_step() else {
+        let Some(step) = self.lecture_step().filter(|_| self.lecture_drawing_link().is_none()) else {
             self.go_to_step(at + 1);
             return true;
         };
@@ -166,6 +177,7 @@ impl Session {
         let Some(at) = self.workspace.lectures.open.as_ref().map(|open| open.at) else { return false };
         let from = match self.lecture_step().map(|step| &step.show) {
             Some(LectureItem::Run(stretch)) => stretch.from,
+            Some(_) if self.lecture_drawing_link().is_some() => self.playback.event,
             Some(LectureItem::Change(_)) => self.playback.event,
             Some(_) => match &self.questions.asked {
                 // Back before the answer, the question is open again.

@@ -7,7 +7,7 @@ use crate::session::message::SessionMessage;
 use crate::session::questions::asked::{Phase, QuestionMessage, QuestionState};
 use crate::session::session::{SPEEDS, Session, USUAL_SPEED};
 use crate::session::shown::Shown;
-use crate::session::{ActMessage, PlaybackMessage};
+use crate::session::{ActMessage, Density, PlaybackMessage};
 
 /// Seconds from one event to the next while the run plays on to an answer.
 const STEP_S: f32 = 0.6;
@@ -22,15 +22,26 @@ impl Shown {
 
     /// Is what comes after the playhead hidden?
     pub fn hides_future(&self) -> bool {
-        self.questions.is_past || self.view.hides_future || self.awaits_question() || self.limit().is_some()
+        // The calm picture draws none of it anyway, and forks are compared by what comes of them.
+        let is_on_wall =
+            self.view.presenting.is_some() && self.view.density == Density::Tools && self.comparison.compare.is_none();
+        is_on_wall
+            || self.questions.is_past
+            || self.view.hides_future
+            || self.awaits_question()
+            || self.limit().is_some()
     }
 
-    /// A digit answers the open question.
+    /// A digit answers the open question, or votes on it.
     pub(in crate::session) fn as_answer(&self, message: SessionMessage) -> SessionMessage {
         let is_open = self.questions.asked.as_ref().is_some_and(|asked| asked.phase == Phase::Open);
         match message {
             SessionMessage::Act(ActMessage::Choose(number)) if is_open && number > 0 => {
-                QuestionMessage::Answer(Given::Choice(u16::from(number - 1))).into()
+                let place = u16::from(number - 1);
+                match self.view.votes {
+                    true => QuestionMessage::Vote(Some(place)).into(),
+                    false => QuestionMessage::Answer(Given::Choice(place)).into(),
+                }
             }
             other => other,
         }

@@ -90,11 +90,12 @@ impl Session {
         }
         match next {
             Some(next) => self.seek(next.min(self.limit().unwrap_or(u32::MAX))),
+            None if asked.is_some() => self.pass_over_question(),
             None => self.notify("This is the end of the story.".to_owned()),
         }
     }
 
-    /// Goes on to what follows an open question, without telling its answer.
+    /// Goes on to what follows a question, without telling its answer if it is open.
     fn pass_over_question(&mut self) {
         self.frame_answers(false);
         match (self.following(), self.next_run()) {

@@ -50,6 +50,13 @@ pub struct Presentation {
     before: (Theme, Density),
 }
 
+impl Presentation {
+    /// Whether something lies over the picture, which Escape takes away before it ends the presentation.
+    pub fn is_covered(self) -> bool {
+        self.curtain || self.votes || self.code
+    }
+}
+
 /// Text of the band under the pictures.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PresentationCaption {
@@ -108,7 +115,8 @@ impl Session {
                 let before = (self.view.looks.theme, self.view.density);
                 let (curtain, spot, code, framed, notes, votes) = (false, false, false, false, false, false);
                 self.view.presenting = Some(Presentation { curtain, spot, code, framed, notes, votes, before });
-                if self.questions.asked.is_some() {
+                // Only all tools can show two forks at once.
+                if self.questions.asked.is_some() || self.comparison.compare.is_none() {
                     self.view.density = Density::Simple;
                 }
                 self.view.looks.theme = Theme::Projector;
@@ -144,9 +152,16 @@ impl Session {
 
     /// Leaves the presentation, or first what lies over it. Is there one?
     fn leave(&mut self) -> bool {
-        if let Some(presenting) = self.view.presenting.as_mut().filter(|presenting| presenting.code) {
-            presenting.code = false;
-            return true;
+        if let Some(presenting) = &mut self.view.presenting {
+            for cover in [&mut presenting.votes, &mut presenting.code] {
+                if !presenting.curtain && std::mem::take(cover) {
+                    return true;
+                }
+            }
+            if presenting.curtain {
+                self.draw_curtain();
+                return true;
+            }
         }
         let presented = self.view.presenting.is_some();
         if presented {

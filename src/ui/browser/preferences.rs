@@ -1,7 +1,7 @@
 //! Preferences that outlive the page: theme, keys, progress in lessons, the chosen view, presentation mode.
 
 use super::browser;
-use crate::session::{Session, SessionMessage, ViewMessage};
+use crate::session::{PresentMessage, Session, SessionMessage, ViewMessage};
 use crate::ui::entrance;
 use crate::ui::layout::presentation;
 
@@ -10,6 +10,8 @@ pub struct PreferenceChanges {
     theme: bool,
     keys: bool,
     presented: bool,
+    /// The presenter goes on.
+    goes_on: bool,
     /// Number of changes to the progress in lessons.
     noted: u32,
     simple: bool,
@@ -24,6 +26,7 @@ impl PreferenceChanges {
             ),
             keys: matches!(message, SessionMessage::Keymap(_)),
             presented: session.view.presenting.is_some(),
+            goes_on: matches!(message, SessionMessage::Present(PresentMessage::On)),
             noted: session.workspace.learning.noted,
             simple: entrance::is_simple(session),
         }
@@ -48,6 +51,9 @@ impl PreferenceChanges {
         if presenting != self.presented {
             presentation::fill_screen(presenting);
             browser::keep_presenting(presenting);
+        } else if presenting && self.goes_on && !browser::is_full_screen() {
+            // Escape, a reload and the window of the notes each take the full screen away, and only a press can ask for it again.
+            presentation::fill_screen(true);
         }
     }
 }

@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use super::browser::sheets;
 use super::entrance::Watched;
-use super::{watch, write};
+use super::{room, watch, write};
 use crate::session::{ChallengeView, Phase, Session, SessionMessage};
 
 /// The styles of challenges and of their list.
@@ -18,7 +18,7 @@ pub const STYLES: &str = include_str!("../../../static/challenge.css");
 /// The parts of the page for a run that is watched: that of a challenge if one is open.
 pub fn watched(session: &Session, act: &Callback<SessionMessage>) -> Option<Watched> {
     let Some(view) = session.challenge_view().filter(|_| session.view.presenting.is_none()) else {
-        return write::watched(session, act);
+        return room::task(session).or_else(|| write::watched(session, act));
     };
     let watch = session.watch_view()?;
     sheets::adopt(STYLES);

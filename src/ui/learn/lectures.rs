@@ -6,7 +6,9 @@ use yew::prelude::*;
 
 use crate::lesson::{LectureItem, LectureStep};
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::{LectureField, LectureMessage, LectureName, LectureRow, LectureView, Session, SessionMessage};
+use crate::session::{
+    DrawingPanel, LectureField, LectureMessage, LectureName, LectureRow, LectureView, Session, SessionMessage,
+};
 use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::browser;
 use crate::ui::layout::header::emit;
@@ -40,7 +42,7 @@ fn row(lecture: &LectureRow, act: &Callback<SessionMessage>) -> Html {
         LectureName::Shipped(place) => format!("shipped-{place}"),
         LectureName::Lesson(id) => id.clone(),
     };
-    let facts = format!("{} steps · {} minutes", lecture.steps, lecture.minutes);
+    let facts = format!("{} · {}", counted(lecture.steps, "step"), counted(lecture.minutes as usize, "minute"));
     let (look, give) = (LectureMessage::Look(Some(lecture.name.clone())), LectureMessage::Give(lecture.name.clone()));
     html! {
         <li {key}>
@@ -89,8 +91,11 @@ pub fn steps(view: &LectureView, link: &Scope<App>, act: &Callback<SessionMessag
             <ol>{ for (0..).zip(&lecture.steps).map(|(place, step)| self::step(view, place, step, own.is_some(), act)) }</ol>
             { field("To remember: ", &lecture.remember, LectureField::Remember) }
             if own.is_some() {
-                <p><button type="button" class="boxed" onclick={emit(act, LectureMessage::Add)}>{ "Add what is shown now" }</button>
-                    <span class="hint">{ "Open a question, a run, a drawing or a part of a lesson, then come back here." }</span></p>
+                <p class="lesson-doors">
+                    <button type="button" class="boxed" onclick={emit(act, LectureMessage::Add)}>{ "Add what is shown now" }</button>
+                    <button type="button" class="boxed" onclick={emit(act, LectureMessage::AddDrawing)}>{ "Add your drawing" }</button>
+                </p>
+                <p class="hint">{ "Open a question, a run or a part of a lesson, and press F4 there or come back here. A drawing is added as it stands in Draw." }</p>
             }
         </section>
     }
@@ -99,15 +104,16 @@ pub fn steps(view: &LectureView, link: &Scope<App>, act: &Callback<SessionMessag
 fn step(view: &LectureView, place: u16, step: &LectureStep, is_own: bool, act: &Callback<SessionMessage>) -> Html {
     let title = view.titles.get(usize::from(place)).cloned().unwrap_or_default();
     let (last, number) = (view.lecture.steps.len() as u16 - 1, place + 1);
-    let kind = match step.show {
+    let kind = match &step.show {
         LectureItem::Question(_) => "Question",
         LectureItem::Change(_) => "Change",
         LectureItem::Run(_) => "Run",
         LectureItem::Lesson(_) => "Lesson",
+        LectureItem::Own { link, .. } if DrawingPanel::is_link(link) => "Drawing",
         LectureItem::Own { .. } => "Your own",
     };
     if !is_own {
-        let minutes = if step.minutes == 1 { "1 minute".to_owned() } else { format!("{} minutes", step.minutes) };
+        let minutes = counted(step.minutes.into(), "minute");
         return html! {
             <li key={place}>
                 <b>{ title }</b><small>{ format!("{kind} · {minutes}") }</small>
@@ -144,6 +150,10 @@ fn step(view: &LectureView, place: u16, step: &LectureStep, is_own: bool, act: &
                 <input class="field" type="number" min="0" max="600" value={step.minutes.to_string()} onchange={written(act, LectureField::Minutes(place))} /></label>
         </li>
     }
+}
+
+fn counted(number: usize, thing: &str) -> String {
+    format!("{number} {thing}{}", if number == 1 { "" } else { "s" })
 }
 
 fn written(act: &Callback<SessionMessage>, field: LectureField) -> Callback<Event> {

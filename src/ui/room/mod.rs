@@ -1,15 +1,21 @@
 //! A question in front of a room: over the picture of the simple view lie the QR code, the presenter's buttons, and a line
 //! that says which of the questions it is.
 
+mod drawing;
 pub mod notes;
 
 use yew::prelude::*;
 
+use crate::paint::qr::wall_code;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{LectureMessage, PresentMessage, Session, SessionMessage, Shown, VotesView};
+use crate::ui::entrance::Watched;
 use crate::ui::layout::header::{button, emit};
 use crate::ui::panels::share;
 use crate::ui::widgets::icon::icon;
+
+/// Most modules a side of a code that the last row can read in the place of the answers.
+const COARSE: u16 = 49;
 
 /// Overlay of the picture in front of a room. `whole`: the run that the link carries, of which the room sees only what
 /// has happened.
@@ -23,6 +29,7 @@ pub fn over(whole: &Session, act: &Callback<SessionMessage>) -> Html {
     });
     html! {
         <>
+            { drawing::drawing(whole) }
             if presenting.code { { code(whole) } }
             { slide }
             if let Some(view) = whole.votes_view() { { votes(&view, act) } }
@@ -32,6 +39,18 @@ pub fn over(whole: &Session, act: &Callback<SessionMessage>) -> Html {
             </div>
         </>
     }
+}
+
+/// What a lesson asks for besides questions. At a desk it stands in a strip, which the wall does not have.
+pub fn task(whole: &Session) -> Option<Watched> {
+    whole.view.presenting?;
+    let beat = whole.beat_view().filter(|beat| !beat.is_elsewhere && whole.question_view().is_none())?;
+    let (line, spoken) = match beat.told {
+        Some(told) => (beat.ask, told),
+        None => (beat.situation, beat.ask),
+    };
+    let heading = html! { <div class="ask"><p>{ line }</p><h1>{ spoken.clone() }</h1></div> };
+    Some(Watched { heading, over: html! {}, foot: html! {}, spoken })
 }
 
 /// The code alone, over the pictures of all tools, which have their own buttons.
@@ -53,16 +72,25 @@ pub fn class(whole: &Shown) -> Classes {
     )
 }
 
-/// The code stands in the place of the answers, and nothing else moves.
+/// The code. A coarse one stands in the place of the answers, and nothing else moves; any other fills the wall.
 fn code(session: &Session) -> Html {
-    let asks = session.question_view().is_some();
-    let (code, words) = match (share::code(&share::room_address(session)), share::short_address(session)) {
+    let is_drawing = session.lecture_drawing_link().is_some();
+    let asks = session.question_view().is_some() && !is_drawing;
+    let (code, words) = match (wall_code(&share::room_address(session)), share::short_address(session)) {
         (Some(code), _) if asks => (Some(code), "Vote with your phone"),
+        (Some(code), _) if is_drawing => (Some(code), "The same drawing on your phone"),
+        (None, _) if is_drawing => (None, "This drawing is too long for a code: share its link"),
         (Some(code), _) => (Some(code), "The same run on your phone"),
-        (None, Some(short)) => (share::code(&short), "The scenario on your phone; this run is too long for a code"),
+        (None, Some(short)) => (wall_code(&short), "The scenario on your phone; this run is too long for a code"),
         (None, None) => (None, "This run is too long for a code: share its link, or its file"),
     };
-    html! { <figure class="room-code">{ code }<figcaption>{ words }</figcaption></figure> }
+    let is_large = !asks || code.as_ref().is_some_and(|code| code.side > COARSE);
+    html! {
+        <figure class={classes!("room-code", is_large.then_some("is-large"))}>
+            { code.as_ref().map(share::picture) }
+            <figcaption>{ words }<small>{ "Y closes it" }</small></figcaption>
+        </figure>
+    }
 }
 
 /// Hands for each answer, which the speaker counts, in the last vote and in the one before.

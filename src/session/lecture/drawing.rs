@@ -1,0 +1,40 @@
+//! Drawings as steps of a lecture.
+
+use crate::lesson::LectureItem;
+use crate::scene::draw::display_list::DisplayList;
+use crate::scene::draw::text::FontTable;
+use crate::scene::drawing::{Blanks, DrawingOptions, drawing};
+use crate::session::DrawingPanel;
+use crate::session::session::Session;
+
+/// Room in which a drawing is laid out, px. Enlarged from there to the smallest projector, its words are 22 px high.
+const WALL: (f32, f32) = (580.0, 340.0);
+
+impl Session {
+    /// The fragment that opens the drawing on the wall.
+    pub fn lecture_drawing_link(&self) -> Option<&str> {
+        let LectureItem::Own { link, .. } = &self.lecture_step()?.show else { return None };
+        DrawingPanel::is_link(link).then_some(link)
+    }
+
+    /// Title and picture of the drawing on the wall. The picture is small, and is to be enlarged.
+    pub fn lecture_drawing(&self) -> Option<(&str, DisplayList)> {
+        let LectureItem::Own { title, link } = &self.lecture_step()?.show else { return None };
+        let panel = DrawingPanel::from_link(link)?;
+        let (stamps, blanks) = (panel.sheet(false).stamps, panel.blanks);
+        let options =
+            DrawingOptions { stamps, blanks, letters: blanks != Blanks::None, cuts: true, ..DrawingOptions::default() };
+        Some((title, drawing(&panel.run, &options, &FontTable, WALL).0))
+    }
+
+    /// What stands in *Draw*, as it is shown in a lecture, or why that cannot be.
+    pub(in crate::session) fn drawing_item(&self) -> Result<LectureItem, &'static str> {
+        let panel = &self.workspace.drawing;
+        if panel.run.events.is_empty() || panel.refused.is_some() {
+            return Err("There is no drawing yet: make one in Draw.");
+        }
+        let link = panel.link().ok_or("This drawing is too large for a lecture: save it as a picture.")?;
+        let title = if panel.run.title.is_empty() { "A drawing" } else { &panel.run.title };
+        Ok(LectureItem::Own { title: title.to_owned(), link })
+    }
+}

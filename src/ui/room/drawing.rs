@@ -1,0 +1,18 @@
+//! A drawing as a step of a lecture: alone on the wall, with its timestamps or with their blanks.
+
+use yew::prelude::*;
+
+use crate::paint::colours::Colours;
+use crate::paint::svg::SvgOptions;
+use crate::session::Session;
+use crate::ui::canvas::export::node;
+
+/// The drawing of the step that is shown, if it is one.
+pub fn drawing(session: &Session) -> Option<Html> {
+    let (title, list) = session.lecture_drawing()?;
+    let options = SvgOptions { title, background: None, ..SvgOptions::default() };
+    let picture = node(&list, &Colours::of(session.view.looks.theme), &options)?;
+    Some(
+        html! { <section class="room-slide is-drawing"><h2>{ title.to_owned() }</h2><div>{ Html::VRef(picture) }</div></section> },
+    )
+}

@@ -1,0 +1,163 @@
+//! What leaves the lecturer's desk: pictures as they are shown, the link on the wall, drawings and questions of one's own.
+
+use orrery::lesson::{Lecture, LectureItem};
+use orrery::question::{Given, Next};
+use orrery::scene::draw::display_list::{DisplayList, DrawItem};
+use orrery::session::{
+    ActMessage, Claim, Density, DraftField, DrawMessage, ExerciseMessage, ExportField, ExportOptions, FieldId,
+    LectureMessage, LectureName, PanelMessage, Phase, PlaybackMessage, PresentMessage, QuestionMessage, RunMessage,
+    Session, SessionMessage,
+};
+
+const FIRST: &str = "two-phase-commit/both-voted-yes/1";
+
+fn asked() -> Session {
+    let mut session = Session::landing();
+    session.update(QuestionMessage::SetDensity(Density::Simple));
+    session.update(QuestionMessage::Open(Next::named(FIRST).expect("a name")));
+    session
+}
+
+fn answer(session: &mut Session, place: u16) {
+    session.update(QuestionMessage::Answer(Given::Choice(place)));
+    session.update(QuestionMessage::Arrive);
+}
+
+fn texts(list: &DisplayList) -> String {
+    let text = |item: &DrawItem| if let DrawItem::Text(text) = item { Some(text.text.clone()) } else { None };
+    list.items.iter().filter_map(text).collect::<Vec<_>>().join(" ")
+}
+
+/// Writes a question whose second answer is right because its author says so.
+fn write_question(session: &mut Session, ask: &str) {
+    session.update(ExerciseMessage::Begin);
+    for (field, text) in [(DraftField::Ask, ask), (DraftField::Answer(0), "No"), (DraftField::Answer(1), "Yes")] {
+        session.update(ExerciseMessage::Write(field, text.to_owned()));
+    }
+    let view = session.draft_view().expect("begun");
+    assert!(view.missing.is_some() && view.answers.iter().all(|answer| !answer.is_right));
+    let marked = view.claims.iter().position(|claim| claim.claim == Claim::Marked).expect("on offer");
+    session.update(ExerciseMessage::Write(DraftField::Claim(1), marked.to_string()));
+    session.update(ExerciseMessage::Keep);
+}
+
+#[test]
+fn the_calm_view_is_saved_as_shown_and_tells_no_answer_early() {
+    let (mut session, figure) = (asked(), ExportOptions::default());
+    let open = texts(&session.chosen_figure(&figure));
+    assert!(
+        open.contains("What can B do now?") && open.contains("3 Only wait") && !open.contains("must wait"),
+        "{open}"
+    );
+    answer(&mut session, 0);
+    assert!(texts(&session.chosen_figure(&figure)).contains("B must wait"));
+    session.update(QuestionMessage::Leave);
+    assert!(texts(&session.chosen_figure(&figure)).contains(&session.watch_view().expect("watched").sentence));
+    for quarter in 0..24 {
+        assert!(texts(&session.calm_frame(&figure, quarter as f32 / 4.0)).contains("now"));
+    }
+    let of_tools = session.figure(&figure, session.playback.event as f32);
+    session.update(SessionMessage::Field(FieldId::Figure(ExportField::Views), "1".to_owned()));
+    assert_eq!(texts(&session.chosen_figure(&session.view.picture)), texts(&of_tools));
+    assert!(!Session::landing().exports_as_shown());
+}
+
+#[test]
+fn the_code_on_the_wall_asks_the_question_that_is_shown() {
+    let mut session = asked();
+    session.update(PlaybackMessage::Seek(2));
+    write_question(&mut session, "May A still abort?");
+    answer(&mut session, 0);
+    write_question(&mut session, "Is B in doubt?");
+    answer(&mut session, 0);
+    let mut phone = Session::landing();
+    phone.update(RunMessage::Open(session.question_fragment().expect("asked")));
+    phone.view.votes = true;
+    phone.update(ActMessage::Choose(2));
+    let view = phone.question_view().expect("asked");
+    assert_eq!((view.ask.as_str(), view.phase, view.vote), ("Is B in doubt?", Phase::Open, Some(1)));
+    answer(&mut phone, 1);
+    let view = phone.question_view().expect("asked");
+    assert_eq!((view.is_right, view.consequence.as_deref()), (Some(true), Some("The answer is “Yes”.")));
+}
+
+#[test]
+fn a_question_goes_by_its_name_only_while_that_opens_what_is_shown() {
+    let mut session = asked();
+    assert_eq!(session.named_question(), Next::named(FIRST));
+    answer(&mut session, 0);
+    session.update(QuestionMessage::Turn);
+    session.update(QuestionMessage::Arrive);
+    let mut friend = Session::landing();
+    friend.update(RunMessage::Open(session.given_fragment()));
+    assert_eq!((session.named_question(), friend.named_question()), (None, None));
+    let seen =
+        |session: &Session| (session.run.branch, session.playback.event, session.question_view().map(|view| view.ask));
+    assert_eq!(seen(&friend), seen(&session));
+}
+
+#[test]
+fn a_drawing_is_one_step_of_a_lecture() {
+    let mut session = asked();
+    session.update(LectureMessage::Add);
+    session.update(DrawMessage::Show);
+    session.update(LectureMessage::AddDrawing);
+    session.update(LectureMessage::Add);
+    session.update(DrawMessage::New);
+    session.update(LectureMessage::Give(LectureName::Own(0)));
+    (0..3).for_each(|_| session.update(PresentMessage::On));
+    let (title, picture) = session.lecture_drawing().expect("the second step");
+    assert!(title == "Vector clocks" && texts(&picture).contains("(1,0,0)"));
+    assert!(session.workspace.drawing.run.events.is_empty(), "the desk stays as it is");
+    session.update(PresentMessage::On);
+    assert_eq!(session.lecture_place(), Some((3, 3)));
+    (0..2).for_each(|_| session.update(PresentMessage::Back));
+    assert_eq!(session.lecture_place(), Some((1, 3)));
+}
+
+#[test]
+fn a_lecture_never_grows_beyond_what_can_be_read_again() {
+    let mut session = asked();
+    (0..70).for_each(|_| session.update(LectureMessage::Add));
+    let kept = Lecture::read_all(&session.workspace.lectures.write());
+    assert_eq!((kept[0].steps.len(), &kept[0].steps[0].show), (60, &LectureItem::Question(FIRST.to_owned())));
+}
+
+#[test]
+fn escape_takes_away_one_thing_at_a_time() {
+    let mut session = asked();
+    for message in [PresentMessage::Toggle, PresentMessage::Code, PresentMessage::Votes, PresentMessage::Curtain] {
+        session.update(message);
+    }
+    let left = [(); 4].map(|()| {
+        session.update(PanelMessage::Close);
+        session.view.presenting.map(|room| (room.curtain, room.votes, room.code))
+    });
+    assert_eq!(left, [Some((false, true, true)), Some((false, false, true)), Some((false, false, false)), None]);
+}
+
+#[test]
+fn a_room_sees_the_calm_picture_and_never_the_future() {
+    let mut session = Session::landing();
+    session.update(PresentMessage::Toggle);
+    assert!(session.is_watched());
+    session.update(QuestionMessage::ToggleDensity);
+    assert_eq!(session.visible().recording().last(), session.playback.event);
+}
+
+#[test]
+fn after_an_answer_the_remote_leads_to_the_next_question() {
+    let mut session = asked();
+    session.update(PresentMessage::Toggle);
+    answer(&mut session, 2);
+    assert!((0..20).any(|_| {
+        session.update(PresentMessage::On);
+        session.question_view().is_some_and(|view| view.phase == Phase::Open)
+    }));
+}
+
+#[test]
+fn links_are_found_among_the_signs_of_mails_and_tables() {
+    let text = "Here: <#learn=a-_>. And #learn=b. \"Carl\",\"#learn=c\",3 (#learn=d)";
+    assert!(orrery::lesson::links_in(text).eq(["#learn=a-_", "#learn=b", "#learn=c", "#learn=d"]));
+}
