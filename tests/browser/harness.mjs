@@ -94,9 +94,10 @@ export function command() {
 /** What such a command prints, one JSON value a line. */
 export const jsonLines = (text) => text.trim().split("\n").map((line) => JSON.parse(line));
 
-/** Starts Chromium: the one that CHROMIUM names, or Debian's. */
+/** Starts Chromium: the one that CHROMIUM names, or Debian's. Its headless shell opens a page with half the work. */
 export function launch() {
-  return chromium.launch({ executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium", args: FLAGS });
+  const installed = ["/usr/bin/chromium-headless-shell", "/usr/bin/chromium"].find(existsSync);
+  return chromium.launch({ executablePath: process.env.CHROMIUM ?? installed, args: FLAGS });
 }
 
 /** A server and a browser; `close` ends both. */

@@ -14,7 +14,7 @@ use std::time::{Duration, Instant};
 const MOST_REPEATED: usize = 4;
 
 /// How long one file of browser tests may take, ms. One whose browser never answers must not use up the time of all others.
-const LONGEST_FILE: u32 = 900_000;
+const LONGEST_FILE: u32 = 480_000;
 
 /// A stage has a name and something to do.
 type Stage = (&'static str, fn() -> TaskResult);
@@ -29,7 +29,9 @@ const NATIVE: &[Stage] = &[
     }),
     ("documentation", documentation),
     ("licences and origins", packages),
-    ("native tests", native),
+    // These compile the whole library once more, and play few runs: optimizing takes longer than it saves.
+    ("tests inside layers", || native("--lib --config profile.dev.package.orrery.opt-level=0")),
+    ("tests across layers", || native("--bins --test all")),
 ];
 
 const PAGE: &str = "page and its size";
@@ -39,15 +41,14 @@ pub fn run(arguments: Vec<String>) -> TaskResult {
     let native_only = options.flag("--native");
     options.end()?;
 
+    let start = Instant::now();
     tools::wasm_target()?;
     if !native_only {
-        // Before the first stage, so that a missing tool shows at once and the times below are those of the tests.
-        tools::trunk()?;
+        // Before the first stage, so that a missing tool shows at once. What the page needs is installed with its build.
         tools::wasm_opt()?;
         tools::chromium()?;
     }
     [Kind::Native, Kind::Browser].into_iter().for_each(Kind::forget);
-    let start = Instant::now();
     let mut times = Vec::new();
     let passed = if native_only { stages(NATIVE, &mut times) } else { everything(&mut times) };
     println!();
@@ -68,6 +69,8 @@ type Times = Vec<(&'static str, Duration)>;
 fn everything(times: &mut Times) -> TaskResult {
     stages(&[("scripts", scripts)], times)?;
     let page = page_beside()?;
+    // Installing them is mostly waiting.
+    let servers_and_engines = thread::spawn(|| (nginx::nginx(), engines::programs()));
     if let Err(failure) = stages(NATIVE, times) {
         if !page.is_finished() {
             println!("\nThe page is still being built; that ends by itself and need not be waited for.");
@@ -81,6 +84,8 @@ fn everything(times: &mut Times) -> TaskResult {
     if !built {
         return Err(failed(PAGE, "`cargo xtask build` failed; the reason stands above."));
     }
+    // The browser tests ask for them again, and say what is missing.
+    let _ = servers_and_engines.join();
     stages(&[("browser tests", browser)], times)
 }
 
@@ -132,10 +137,11 @@ fn cargo_command(line: &str) -> Command {
     command
 }
 
-/// Runs the native tests. Cargo starts each test program through `cargo xtask run-tests`, which notes the times.
-fn native() -> TaskResult {
-    let line = "test --workspace --locked";
-    let mut command = cargo_command(line);
+/// Runs these native tests. Cargo starts each test program through `cargo xtask run-tests`, which notes the times.
+fn native(targets: &str) -> TaskResult {
+    // What cuts the page is tested by the page.
+    let line = format!("test --workspace --exclude orrery-cut --locked {targets}");
+    let mut command = cargo_command(&line);
     let runner = format!("target.'cfg(all())'.runner = ['{}', 'run-tests']", this_program()?.display());
     run_command(command.args(["--config", &runner]), &format!("`cargo {line}`"))
 }
@@ -173,8 +179,8 @@ fn browser() -> TaskResult {
     // Named one by one: what `node --test` makes of a folder differs between versions.
     files.retain(|file| file.to_string_lossy().ends_with(".test.mjs"));
     files.sort();
-    // Two at a time: each waits for its browser half of the time.
-    let Err(problem) = browser_files(&files, 2) else { return Ok(()) };
+    // Each waits for frames of its browser a third of the time.
+    let Err(problem) = browser_files(&files, 3) else { return Ok(()) };
     let failed = fs::read_to_string(failed_files()).unwrap_or_default();
     let failed: Vec<PathBuf> = failed.lines().map(PathBuf::from).filter(|file| files.contains(file)).collect();
     if failed.is_empty() || failed.len() > MOST_REPEATED {

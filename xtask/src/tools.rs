@@ -30,6 +30,8 @@ struct CargoTool {
     /// Whether a newer one will do if it is installed already.
     or_newer: bool,
     on_conda_forge: bool,
+    /// Packages in which it spends its time. Only these are optimized when it is compiled.
+    optimized: &'static [&'static str],
     usual: &'static str,
 }
 
@@ -43,6 +45,7 @@ fn cargo_tools() -> TaskResult<[CargoTool; 2]> {
             locked: true,
             or_newer: true,
             on_conda_forge: true,
+            optimized: &[],
             usual: "5 to 10 minutes",
         },
         CargoTool {
@@ -53,7 +56,8 @@ fn cargo_tools() -> TaskResult<[CargoTool; 2]> {
             locked: false,
             or_newer: false,
             on_conda_forge: false,
-            usual: "2 to 4 minutes",
+            optimized: &["walrus", "wasmparser", "wasm-encoder"],
+            usual: "1 to 2 minutes",
         },
     ])
 }
@@ -68,6 +72,7 @@ pub fn cargo_deny() -> TaskResult<Option<PathBuf>> {
         locked: true,
         or_newer: true,
         on_conda_forge: true,
+        optimized: &[],
         usual: "5 minutes",
     };
     tool.ready_made()
@@ -197,11 +202,15 @@ impl CargoTool {
 
         let mut cargo = Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
         cargo.args(["install", package, "--version", &format!("={version}"), "--root"]).arg(folder);
-        cargo.arg("--target-dir").arg(&building).stdout(output).stderr(errors);
+        cargo.args(["--bin", program, "--target-dir"]).arg(&building).stdout(output).stderr(errors);
         // Whoever set these meant our own build.
         cargo.env_remove("CARGO_BUILD_TARGET").env_remove("RUSTFLAGS");
         // Their release profiles optimize across all crates, which doubles the wait and gains us nothing.
         cargo.env("CARGO_PROFILE_RELEASE_LTO", "off").env("CARGO_PROFILE_RELEASE_CODEGEN_UNITS", "16");
+        cargo.env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "0");
+        for package in self.optimized {
+            cargo.args(["--config", &format!("profile.release.package.{package}.opt-level=1")]);
+        }
         if *locked {
             cargo.arg("--locked");
         }
@@ -322,7 +331,8 @@ pub fn wasm_opt() -> TaskResult {
     Err(format!("wasm-opt in node_modules is not version {BINARYEN}; delete node_modules and try again.").into())
 }
 
-/// A Chromium for the tests: the one that CHROMIUM names, else one on the path, else Debian's.
+/// A Chromium for the tests: the one that CHROMIUM names, else one on the path, else Debian's headless shell, which opens a
+/// page with half the work of the whole browser.
 pub fn chromium() -> TaskResult<PathBuf> {
     if let Some(file) = std::env::var_os("CHROMIUM").map(PathBuf::from) {
         return if file.is_file() {
@@ -331,13 +341,14 @@ pub fn chromium() -> TaskResult<PathBuf> {
             Err(format!("CHROMIUM names {}, which is not a file.", file.display()).into())
         };
     }
-    let installed = || ["chromium", "chromium-browser", "google-chrome"].into_iter().find_map(find);
+    let installed =
+        || ["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome"].into_iter().find_map(find);
     if let Some(file) = installed() {
         return Ok(file);
     }
     let missing =
         "Chromium is missing; install it (on Debian: apt-get install chromium), or set CHROMIUM to where it is.";
-    install("chromium").map_err(|_| Failure(missing.to_owned()))?;
+    install("chromium-headless-shell").or_else(|_| install("chromium")).map_err(|_| Failure(missing.to_owned()))?;
     installed().ok_or_else(|| Failure(missing.to_owned()))
 }
 
@@ -367,6 +378,7 @@ pub fn geckodriver() -> TaskResult<PathBuf> {
         locked: true,
         or_newer: true,
         on_conda_forge: true,
+        optimized: &[],
         usual: "1 to 3 minutes",
     };
     Ok(tool.folder()?.join(tool.program))
