@@ -100,7 +100,7 @@ pub use view::zoom::{DiagramExtent, DiagramMessage, DiagramState, LARGEST, Zoom}
 pub use api::records as outside;
 pub use watch::changed::OriginalView;
 pub use watch::summary::{Seen, SummaryView};
-pub use watch::touch::{TouchChoice, TouchView};
+pub use watch::touch::{RequestValue, TouchChoice, TouchView};
 pub use watch::view::{MarkView, WatchView, WayView};
 pub use write::act::{WriteMessage, WritingPanel};
 pub use write::change::{MissingSetting, with_twin};

@@ -70,6 +70,17 @@ impl Held {
     pub fn in_words(&self) -> String {
         format!("{} {}", self.words, self.result).trim().to_owned()
     }
+
+    /// The same, or else what stands in the cells.
+    pub fn values_in_words(&self) -> String {
+        let cells = self.cells.iter().map(|cell| format!("{} {}", cell.name, cell.value).trim().to_owned());
+        Some(self.in_words()).filter(|words| !words.is_empty()).unwrap_or_else(|| cells.collect::<Vec<_>>().join(", "))
+    }
+
+    /// The count, such as “2 of 5 votes”; empty without one.
+    pub fn count_in_words(&self) -> String {
+        self.count.as_ref().map_or(String::new(), |count| format!("{} of {} {}", count.have, count.of, count.label))
+    }
 }
 
 /// Value in a box.

@@ -503,6 +503,7 @@ impl App {
             SessionMessage::Sweep(SweepMessage::Came { .. })
                 | SessionMessage::Check(CheckMessage::News(..))
                 | SessionMessage::Question(QuestionMessage::Loaded(..))
+                | SessionMessage::Explore(ExploreMessage::Learn(_))
         );
         let stays = tooltip::outlives(&message);
         let code = self.session.borrow().view.looks.code;

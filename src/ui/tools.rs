@@ -19,6 +19,7 @@ use super::canvas::canvases::Canvases;
 use super::canvas::export;
 use super::challenge;
 use super::entrance::{Places, Watched};
+use super::watch;
 use super::workbench;
 use super::workers::jobs::Work;
 use super::workers::{check_runner, jobs, sweep_runner};
@@ -45,8 +46,12 @@ pub struct Tools {
     pub program: fn(&App, &Callback<SessionMessage>) -> Option<Html>,
     /// Parts of the page for a run that is watched.
     pub watched: fn(&Session, &Callback<SessionMessage>) -> Option<Watched>,
+    /// Sentence over the picture, in which terms of the field explain themselves.
+    pub sentence: fn(&Shown, String, &Callback<SessionMessage>) -> Html,
+    /// What happened in the step that is shown.
+    pub step: fn(&Shown) -> String,
     /// Makes its picture one that is watched, and gives the places of the buttons in it.
-    pub watched_picture: fn(&Shown, &mut Options, f32),
+    pub watched_picture: fn(&Shown, &mut Options),
     pub watched_places: fn(&Shown, &Layout, (f32, f32)) -> Places,
     pub update: fn(&mut App, &Context<App>, AppMessage) -> bool,
     /// Draws a frame of the workbench's pictures: how many events playback goes on, and whether another frame is needed.
@@ -115,6 +120,7 @@ async fn part() -> Result<&'static Tools, std::convert::Infallible> {
 fn all() -> &'static Tools {
     session::load_tools();
     sheets::adopt(STYLES);
+    sheets::adopt(watch::STYLES);
     &Tools {
         above: workbench::above,
         workbench: workbench::page,
@@ -122,6 +128,8 @@ fn all() -> &'static Tools {
         over: workbench::over,
         program: write::program,
         watched: challenge::watched,
+        sentence: watch::sentence,
+        step: Shown::step_sentence,
         watched_picture: write::picture,
         watched_places: write::places,
         update: workbench::update,

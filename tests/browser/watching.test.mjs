@@ -1,8 +1,9 @@
 // A run that is watched: it stops at what matters, whatever is touched can be broken, and others see the same.
 
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { axe, open, orrery, overflow, press, ready, start } from "./harness.mjs";
+import { axe, open, orrery, overflow, painted, press, ready, start } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -10,6 +11,9 @@ after(() => site?.close());
 
 /** Opens Raft's first election as somebody who has never been here. */
 const watch = (options = {}) => open(site, { height: 657, view: null, path: "/#question=raft/cold-start/1", ...options });
+
+/** With the view in its address, scripts leave the page in it. */
+const SCRIPTED = { path: "/?view=watch#question=raft/cold-start/1" };
 
 const says = (page, words) => page.locator("h1", { hasText: words }).waitFor();
 
@@ -24,7 +28,7 @@ test("play stops at what matters, and a crash shows what comes of it", async () 
   await press(page, "ArrowDown", "ArrowDown");
   const choices = page.getByRole("group", { name: "B: what to do" });
   assert.match(await choices.textContent(), /2 messages on their way to B would be lost/);
-  assert.deepEqual((await axe(page)).map(({ id }) => id), []);
+  assert.deepEqual(await axe(page), []);
   await choices.getByRole("button", { name: /^Crash B/ }).click();
   await says(page, "In the end E leads instead. For 228 ms there was no leader.");
   await page.getByRole("button", { name: "as it was: B leads" }).waitFor();
@@ -85,4 +89,70 @@ test("on a phone everything has its room, and the choices open from below", asyn
   assert.ok(choices.y > 200 && choices.y + choices.height <= 844 - 64, JSON.stringify(choices));
   assert.deepEqual(await faults(), []);
   await context.close();
+});
+
+test("a term of the sentence says what it means", async () => {
+  const { page, context, faults } = await watch(SCRIPTED);
+  await says(page, "Who will lead?");
+  await orrery(page, "seek", 7);
+  await page.locator("h1 button", { hasText: "majority" }).click();
+  assert.match(await page.locator(".meaning").textContent(), /More than half of all processes/);
+  await press(page, "Escape");
+  assert.equal(await page.locator(".meaning").count(), 0);
+  assert.match(await page.getByRole("list", { name: "The processes now" }).textContent(), /B, leader.*3 of 5 votes/);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("before its event a question waits, and each step has its own sentence", async () => {
+  const { page, context, faults } = await watch({ path: "/" });
+  await says(page, "What can B do now?");
+  assert.match(await page.locator(".ask-line").textContent(), /^Two-phase commit: /);
+  await press(page, "ArrowLeft", "ArrowLeft");
+  await says(page, "C can commit and votes yes");
+  assert.ok(!(await page.locator("#answer-1").isVisible()));
+  await press(page, "ArrowRight", "ArrowRight");
+  await says(page, "What can B do now?");
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+/** Start, mark, end, a rule left out, violated, values, a ring, many processes, states: each with its event. */
+const STATES = [
+  ["raft", "cold-start", 0],
+  ["raft", "cold-start", 7],
+  ["raft", "cold-start", 17],
+  ["raft", "vote-forgotten", 0],
+  ["raft", "vote-forgotten", 12],
+  ["crdt-counters", "two-halves", 18],
+  ["chord", "ten-nodes", 3],
+  ["rumor-mongering", "residue", 328],
+  ["two-phase-commit", "one-no", 9],
+];
+
+test("each state of the view comes back from its link, and every algorithm is told step by step", async () => {
+  const [{ page, context, faults }, friend] = [await watch(SCRIPTED), await watch(SCRIPTED)];
+  await says(page, "Who will lead?");
+  const sentenceAt = async (algorithm, scenario, event) => {
+    await orrery(page, "load", { algorithm, scenario });
+    await orrery(page, "seek", event);
+    await painted(page);
+    return page.locator("h1").textContent();
+  };
+  for (const state of STATES) {
+    const sentence = await sentenceAt(...state);
+    await friend.page.goto(new URL(await orrery(page, "link"), `${site.origin}/?view=watch`).href);
+    await says(friend.page, sentence);
+    assert.equal(await friend.page.locator(".ask").innerText(), await page.locator(".ask").innerText(), state.join(" "));
+    if (state[1] === "vote-forgotten") assert.deepEqual(await axe(page), []);
+  }
+  const lines = readFileSync(new URL("../golden/digests.txt", import.meta.url), "utf8").trim().split("\n");
+  const runs = new Map(lines.slice(1).reverse().map((line) => line.split(" ")));
+  assert.ok(runs.size > 50);
+  for (const [algorithm, scenario] of runs) {
+    assert.match(await sentenceAt(algorithm, scenario, 2), /^.{8,89}[.?!”]$/, algorithm);
+    assert.equal(await overflow(page), 0, algorithm);
+  }
+  assert.deepEqual([await faults(), await friend.faults()], [[], []]);
+  await Promise.all([context.close(), friend.context.close()]);
 });

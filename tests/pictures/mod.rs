@@ -15,6 +15,7 @@ mod marks;
 mod overlaps;
 mod pictures;
 mod positions;
+mod readable;
 mod simple;
 mod watched;
 mod watched_beyond;

@@ -29,8 +29,8 @@ fn drawn(recording: &Recording, moment: f32, carried: f32, screen: Screen) -> Di
         Screen::Room => 0.0,
         Screen::Laptop | Screen::Card => 296.0,
     };
-    let now = Now { carried, acts, ..Now::default() };
-    let mut options = Options { screen, now: Some(now), ..Options::default() };
+    let now = Now { acts, ..Now::default() };
+    let mut options = Options { screen, lag: 1.0 - carried, now: Some(now), ..Options::default() };
     options.lit.insert(moment as u32);
     let (width, height) = match screen {
         Screen::Phone => (390.0, 628.0),

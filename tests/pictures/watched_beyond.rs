@@ -60,7 +60,7 @@ fn discs(list: &DisplayList) -> Vec<(Point, f32, u16)> {
 }
 
 /// Discs on discs, words on the discs of others, words that are too small for a room, and what leaves the picture.
-fn crowded(list: &DisplayList, is_room: bool, place: &str, found: &mut Found) {
+pub fn crowded(list: &DisplayList, is_room: bool, place: &str, found: &mut Found) {
     let discs = discs(list);
     for (number, (at, radius, process)) in discs.iter().enumerate() {
         let name = ProcessId(*process);

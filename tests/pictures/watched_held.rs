@@ -60,26 +60,6 @@ fn phases_states_counts_and_contradictions() {
     }
 }
 
-/// No word stands on another one, none is cut or beyond the edge: in one run of every algorithm, at every event.
-#[test]
-fn every_word_can_be_read() {
-    let mut found = Found::new();
-    for entry in catalog::ALL {
-        let recording = recorded(entry.card.id, None);
-        for event in 0..=recording.last() {
-            for size in SIZES {
-                let place = format!("{}, event {event}, {} px", entry.card.id, size.1);
-                let list = drawn(&recording, event, size);
-                written(&list, &place, &mut found);
-                if let Some(cut) = texts(&list).into_iter().find(|text| text.contains('…')) {
-                    found.entry("a word that is cut").or_default().push(format!("{place}: “{cut}”"));
-                }
-            }
-        }
-    }
-    report(&found);
-}
-
 /// At the event that breaks a property, the property stands in a few words, and something is lit.
 #[test]
 fn a_violation_says_which_property_is_broken() {

@@ -260,3 +260,43 @@ fn a_violated_run_says_when_it_was_too_late() {
     session.update(SweepMessage::WhenTooLate);
     assert!(session.feedback.notice.as_ref().is_some_and(|notice| notice.bad));
 }
+
+#[test]
+fn arrow_keys_reach_the_messages_on_their_way() {
+    let mut session = opened("raft", "cold-start");
+    session.update(PlaybackMessage::Seek(1));
+    (0..6).for_each(|_| session.update(SelectionMessage::Next(1)));
+    assert_eq!(session.touched().expect("a message follows the five servers").groups[0][0].name, "Let it arrive now");
+}
+
+#[test]
+fn a_request_takes_the_value_that_is_typed() {
+    let mut session = opened("raft", "cold-start");
+    session.update(PlaybackMessage::Seek(17));
+    session.update(SelectionMessage::Select(Selection::Process(ProcessId(1))));
+    session.update(SelectionMessage::Value(0, 42));
+    assert_eq!(session.touched().expect("B is touched").groups[0][0].name, "Write x=42");
+}
+
+#[test]
+fn what_a_crash_would_lose_is_crossed_out_before_and_the_crash_stays_in_view_after() {
+    use orrery::scene::draw::display_list::{DrawItem, HitTarget};
+    use orrery::scene::draw::glyph::GlyphKind;
+    use orrery::scene::simple::{Screen, simple};
+    let picture = |session: &Session| {
+        let mut options = session.calm_options(Screen::Laptop);
+        session.watch_options(&mut options);
+        simple(&session.scene_input(session.playback.event as f32, None, 1.0), &options, 1366.0, 441.0)
+    };
+    let is_cross = |item: &&DrawItem| matches!(item, DrawItem::Glyph(glyph) if glyph.kind == GlyphKind::Lost);
+    let mut session = opened("raft", "cold-start");
+    session.update(PlaybackMessage::Seek(7));
+    session.update(SelectionMessage::Select(Selection::Process(ProcessId(1))));
+    assert_eq!(picture(&session).items.iter().filter(is_cross).count(), 0);
+    let crash = session.touched().expect("B is touched").groups[1][0].clone();
+    session.update(crash.preview());
+    assert_eq!(picture(&session).items.iter().filter(is_cross).count(), 2);
+    session.update(crash.message);
+    play(&mut session);
+    assert!(session.playback.event > 25 && picture(&session).label(HitTarget::Event(8)).is_some());
+}

@@ -6,11 +6,12 @@
 use super::held::{Room, draw_held};
 use super::layout::Layout;
 use super::options::Now;
+use super::words::halves;
 use crate::model::ProcessId;
 use crate::scene::draw::display_list::{DisplayList, Glyph, Stroke, Text};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::path::{Point, pt};
-use crate::scene::draw::text::{Font, fit};
+use crate::scene::draw::text::Font;
 use crate::scene::draw::theme::Tone;
 use crate::scene::input::scene_input::SceneInput;
 use crate::scene::words::short::rough;
@@ -114,8 +115,19 @@ pub fn heading(
         (heading, ..) => heading,
     };
     let Some((at, face)) = heading_place(list, now, layout) else { return };
-    let text = fit(input.measure, words, face, list.width - at.x - 12.0);
-    list.text(Text::new(text, at, face, Tone::Ink1));
+    write_heading(list, input, words, at, face);
+}
+
+/// Writes a heading: in two lines where one is too narrow, and not at all where those have no room either.
+pub fn write_heading(list: &mut DisplayList, input: &SceneInput<'_>, words: &str, at: Point, face: Font) {
+    let fits = |lines: &Vec<&str>| {
+        let is_narrow = |line: &&str| at.x + input.measure.width(line, face) <= list.width - 8.0;
+        lines.iter().all(is_narrow) && (lines.len() == 1 || at.y >= 1.9 * face.size)
+    };
+    let lines = [vec![words], halves(words)].into_iter().find(fits).unwrap_or_default();
+    for (line, above) in lines.into_iter().rev().zip([0.0, 1.1 * face.size]) {
+        list.text(Text::new(line, at - pt(0.0, above), face, Tone::Ink1));
+    }
 }
 
 /// Place and size of the heading; none if there is no room.

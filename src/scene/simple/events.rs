@@ -20,8 +20,10 @@ pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, options: &Options, l
         if column.is_stretch() {
             let count = column.last - column.first + 1;
             if let Some((_, across)) = layout.lanes().first() {
-                let at = layout.point(column.at - 18.0 * layout.marks, across - 15.0 * layout.marks);
-                words.write_at(list, &format!("{count} steps"), at);
+                let before = if layout.is_down() { -4.0 } else { 2.0 * layout.sizes().role };
+                let at = layout
+                    .point(column.at - before, across + if layout.is_down() { 8.0 } else { -15.0 * layout.marks });
+                words.aside(format!("{count} steps"), at);
             }
             continue;
         }
@@ -68,7 +70,8 @@ fn event(
     };
     let size = glyph.size * m;
     // What changed nothing steps back.
-    let is_spent = layout.is_watched() && row.has(flags::IGNORED) && event != input.event && state == MarkState::Rest;
+    let is_idle = row.has(flags::IGNORED) || row.kind == EventKind::LostAtCrashed;
+    let is_spent = layout.is_watched() && is_idle && event != input.event && state == MarkState::Rest;
     list.faded(if is_spent { SPENT } else { 1.0 }, |list| mark(list, glyph.size(size), state, m, layout.time()));
     let radius = if state == MarkState::Selected { 9.5 * m } else { 7.0 * m };
     words.block(glyph.centre, radius);
@@ -76,9 +79,9 @@ fn event(
         return;
     }
     let (text, rank) = word(input, options, event, row);
-    // The sentence over the picture tells of the newest event, and that a process is down stands right of now.
-    let is_told = event == input.event || row.kind == EventKind::LostAtCrashed;
-    let text = if layout.is_watched() && is_told && rank < 3 { String::new() } else { text };
+    // The sentence over the picture tells of the newest event, and that a process is down is seen on now.
+    let is_told = layout.is_watched() && event == input.event || row.kind == EventKind::LostAtCrashed;
+    let text = if is_told && rank < 3 { String::new() } else { text };
     if layout.pitch >= 2.4 * layout.sizes().word || rank > 2 {
         words.wish(text, glyph.centre, radius, rank);
     }

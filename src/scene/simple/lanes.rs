@@ -15,29 +15,18 @@ use std::rc::Rc;
 
 /// The names of the lanes, and the ground that can be pointed at.
 pub fn names(list: &mut DisplayList, input: &SceneInput<'_>, options: &Options, layout: &Layout) {
-    let lanes = layout.lanes();
-    let start = input.recording.world_at(input.recording.first());
-    // Where one coordinates the others from the start on, that is what they are; else what they have become.
-    let has_parts = lanes.iter().any(|(process, _)| start.style(*process) == RoleStyle::Coordinator);
-    let sparse = (13.0 / layout.pitch).ceil().max(1.0) as usize;
-    for (place, &(process, across)) in lanes.iter().enumerate() {
-        let world = if has_parts { &start } else { &input.world };
-        let usual = || world.role(process).map_or("", |role| role.name).to_owned();
-        // On the line of now stands what a process is.
-        let role = if layout.is_watched() {
-            String::new()
-        } else {
-            options.roles.get(&process).cloned().unwrap_or_else(usual)
-        };
+    if layout.is_card() {
+        return;
+    }
+    let sparse = (1.5 * layout.sizes().role / layout.pitch).ceil().max(1.0) as usize;
+    for (place, &(process, across)) in layout.lanes().iter().enumerate() {
         let breadth = layout.pitch.min(44.0);
         let lane = layout.span(0.0, layout.playhead(), across, breadth);
-        let label = if role.is_empty() { format!("process {process}") } else { format!("process {process}, {role}") };
-        if layout.is_card() {
-            continue;
-        }
+        let role = options.roles.get(&process).map_or(String::new(), |role| format!(", {role}"));
+        let label = format!("process {process}{role}");
         list.hit(HitShape::Rect(lane), HitTarget::Lane(process.0), label.clone());
-        if place % sparse == 0 && !(layout.is_watched() && layout.is_down()) {
-            name(list, input, layout, process, across, &role);
+        if place % sparse == 0 && !layout.is_down() {
+            name(list, input, layout, process, across);
             let name = layout.span(0.0, layout.sizes().start - 8.0, across, breadth);
             list.hit(HitShape::Rect(name), HitTarget::Process(process.0), label);
         }
@@ -130,7 +119,7 @@ fn stretch(list: &mut DisplayList, layout: &Layout, at: f32) {
     let lanes = layout.lanes();
     let (Some((_, first)), Some((_, last))) = (lanes.first(), lanes.last()) else { return };
     let (middle, breadth) = (f32::midpoint(*first, *last), last - first + 24.0 * layout.marks);
-    let half = 0.35 * layout.sizes().least;
+    let half = 0.25 * layout.sizes().least;
     list.fill_rect(layout.span(at - half, at + half, middle, breadth), Fill::Solid(Tone::Raised));
 }
 

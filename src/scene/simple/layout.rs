@@ -1,8 +1,8 @@
 //! Layout of a simple picture: lanes, events, the playhead, and the buttons beyond it.
 
 use super::beyond::Beyond;
-use super::columns::{Bounds, Column, columns};
-use super::options::{Now, Options, Screen};
+use super::columns::Column;
+use super::options::{Options, Screen};
 use super::paper;
 use crate::model::ProcessId;
 use crate::scene::draw::path::{Point, Rect, pt};
@@ -21,71 +21,59 @@ pub struct Sizes {
     pub left: f32,
     pub start: f32,
     pub lead: f32,
-    /// From one event to the next: at least, usually, and at most.
+    /// From one event to the next: at least, and usually.
     pub least: f32,
     pub usual: f32,
-    pub most: f32,
     /// Height of the playhead's sign above the sheet.
     pub above: f32,
-    /// Before the first lane, behind the last one, and from one to the next at most.
-    pub before: f32,
-    pub after: f32,
+    /// From one lane to the next, at most.
     pub pitch: f32,
     /// A button: its width and height, how far the next one is, and how far the edge of the picture.
     pub button: [f32; 4],
 }
 
 const LAPTOP: Sizes = Sizes {
-    id: 22.0,
+    id: 18.0,
     role: 13.0,
     word: 15.0,
     marks: 1.6,
     lifeline: 2.5,
     left: 24.0,
-    start: 148.0,
-    lead: 48.0,
+    start: 64.0,
+    lead: 24.0,
     least: 36.0,
     usual: 92.0,
-    most: 180.0,
     above: 16.0,
-    before: 72.0,
-    after: 65.0,
     pitch: 170.0,
     button: [264.0, 52.0, 72.0, 32.0],
 };
 
 const PHONE: Sizes = Sizes {
-    id: 18.0,
     role: 12.0,
     marks: 1.5,
     left: 27.0,
-    start: 52.0,
-    lead: 42.0,
+    start: 0.0,
+    pitch: 120.0,
     least: 30.0,
     usual: 82.0,
     above: 0.0,
-    before: 72.0,
-    after: 72.0,
     button: [112.0, 56.0, 129.0, 10.0],
     ..LAPTOP
 };
 
 const ROOM: Sizes = Sizes {
-    id: 32.0,
+    id: 30.0,
     role: 22.0,
     word: 24.0,
     marks: 2.3,
     lifeline: 2.6,
     left: 32.0,
-    start: 178.0,
-    lead: 58.0,
+    start: 84.0,
+    lead: 32.0,
     least: 42.0,
     usual: 120.0,
-    most: 230.0,
     above: 26.0,
-    before: 92.0,
-    after: 118.0,
-    pitch: 210.0,
+    pitch: 230.0,
     button: [310.0, 80.0, 112.0, 24.0],
 };
 
@@ -97,20 +85,10 @@ const CARD: Sizes = Sizes {
     lead: 24.0,
     least: 19.0,
     usual: 40.0,
-    most: 74.0,
     above: 0.0,
-    before: 18.0,
-    after: 18.0,
     pitch: 36.0,
     ..LAPTOP
 };
-
-/// Measures of a run that is watched: names are short, and nothing stands under them.
-const WATCHED: Sizes = Sizes { id: 18.0, start: 64.0, lead: 24.0, pitch: 170.0, ..LAPTOP };
-
-const WATCHED_ON_A_PHONE: Sizes = Sizes { start: 0.0, lead: 24.0, pitch: 120.0, ..PHONE };
-
-const WATCHED_IN_A_ROOM: Sizes = Sizes { id: 30.0, start: 84.0, lead: 32.0, pitch: 230.0, ..ROOM };
 
 /// Width right of now, px: timers or counts, and the buttons.
 const BEYOND: f32 = 606.0;
@@ -123,6 +101,10 @@ const UNDER_NOW_WITH_ALL: f32 = 296.0;
 /// Part of a room's width right of now then.
 const OF_A_ROOM_WITH_ALL: f32 = 0.54;
 
+/// Width of the ways from now to the answers, px.
+const WAYS: f32 = 170.0;
+const WAYS_IN_A_ROOM: f32 = 70.0;
+
 /// Distance of a phone's buttons under the playhead.
 const UNDER: f32 = 110.0;
 
@@ -131,7 +113,7 @@ const UNDER: f32 = 110.0;
 pub struct Layout {
     screen: Screen,
     sizes: &'static Sizes,
-    /// Whether the processes stand on the line of now.
+    /// Whether what the processes wait for or hold stands beyond now.
     watched: bool,
     width: f32,
     height: f32,
@@ -142,8 +124,6 @@ pub struct Layout {
     lanes: Vec<(ProcessId, f32)>,
     pub(super) columns: Vec<Column>,
     playhead: f32,
-    /// Position of the playhead as long as nothing has happened.
-    empty: f32,
     /// What stands beyond the line of now, and where.
     pub(super) beyond: Beyond,
     pub(super) beside: Rect,
@@ -152,129 +132,41 @@ pub struct Layout {
 impl Layout {
     /// The geometry of [`super::simple`] for the same values.
     pub fn of(input: &SceneInput<'_>, options: &Options, width: f32, height: f32) -> Layout {
-        if let Some(now) = &options.now {
-            return Layout::watched(input, options.screen, now, (width, height));
-        }
-        let sizes = sizes(options.screen);
-        let down = options.screen == Screen::Phone;
-        let (along, across) = if down { (height, width) } else { (width, height - sizes.above) };
-        let shown = input.lanes();
-        // Many lanes share what there is.
-        let tight = if shown.len() > 4 { 0.6 } else { 1.0 };
-        let (before, after) = (sizes.before * tight, sizes.after * tight);
-        let gaps = shown.len().saturating_sub(1) as f32;
-        let room = (across - before - after).max(1.0);
-        let pitch = if gaps == 0.0 { sizes.pitch } else { (room / gaps).min(sizes.pitch) };
-        let first = before + (room - pitch * gaps) / 2.0 + if down { 0.0 } else { sizes.above };
-        let lanes = shown.into_iter().zip(0u16..).map(|(process, n)| (process, first + f32::from(n) * pitch)).collect();
-        let until = options
-            .until
-            .max(options.question)
-            .unwrap_or(0)
-            .max(input.moment.ceil() as u32)
-            .min(input.recording.last());
-        let bounds = bounds(options, sizes, along);
-        let known = options.until.is_some() || options.whole;
-        let mut columns = columns(input, (options.question, options.about), until, known, &bounds, sizes);
-        if input.event > 0 && columns.first().is_some_and(|first| first.first > input.event) {
-            // Somebody looks back farther than the question's picture reaches.
-            columns = super::columns::columns(input, (None, None), input.event + 1, false, &bounds, sizes);
-        }
-        let close = if options.screen == Screen::Card { 20.0 } else { 45.0 };
-        let marks = (pitch / close).clamp(0.25, 1.0) * sizes.marks;
-        let empty = if options.question.is_some() { bounds.question.0 } else { bounds.begin };
-        let (screen, playhead) = (options.screen, 0.0);
-        let mut layout = Layout {
-            screen,
-            sizes,
-            watched: false,
-            width,
-            height,
-            marks,
-            pitch,
-            lanes,
-            columns,
-            playhead,
-            empty,
-            beyond: Beyond::Rows,
-            beside: Rect::default(),
+        let (screen, sizes) = (options.screen, sizes(options.screen));
+        let watched = options.now.is_some();
+        let mut beyond = if watched { Beyond::of(input) } else { Beyond::Rows };
+        let playhead = playhead(options, beyond.is_one(), (width, height));
+        let shown = match watched {
+            true => paper::lanes(input, beyond.is_one(), (playhead - sizes.start) * 1.6 / sizes.marks),
+            // Any of them may be an answer.
+            false => input.lanes(),
         };
-        let (event, part) = (input.event, input.moment - input.event as f32);
-        let here = layout.now(event);
-        let now = if part > 0.0 { here + (layout.now(event + 1) - here) * part } else { here };
-        // A long run moves on under the playhead; who looks back finds what was before.
-        let latest = if options.question == Some(event) { bounds.end.max(bounds.question.1) } else { bounds.end };
-        let is_cut_off = layout.columns.first().is_some_and(|first| first.at < sizes.start);
-        let playhead = if is_cut_off { now.max(sizes.start + 2.0 * sizes.lead) } else { now };
-        layout.playhead = playhead.min(latest);
-        let shift = now - layout.playhead - options.shift;
-        layout.columns.iter_mut().for_each(|column| column.at -= shift);
-        layout.playhead += options.shift;
-        if options.whole {
-            layout.playhead = (layout.playhead + sizes.lead).min(along);
-        }
-        layout
-    }
-
-    /// The geometry of a run that is watched: now keeps its place, and each lane has its share of the height.
-    fn watched(input: &SceneInput<'_>, screen: Screen, now: &Now, (width, height): (f32, f32)) -> Layout {
-        let sizes = match screen {
-            Screen::Phone => &WATCHED_ON_A_PHONE,
-            Screen::Room => &WATCHED_IN_A_ROOM,
-            Screen::Laptop | Screen::Card => &WATCHED,
-        };
-        let down = screen == Screen::Phone;
-        let mut beyond = Beyond::of(input);
-        let playhead = match (screen, beyond.is_one()) {
-            (Screen::Phone, false) => (height - UNDER_NOW - now.acts).max(0.5 * height),
-            (Screen::Phone, true) => (height - UNDER_NOW_WITH_ALL - now.acts).max(0.36 * height),
-            (Screen::Room, false) => (width - BEYOND_IN_A_ROOM).max(0.5 * width),
-            (Screen::Room, true) => (1.0 - OF_A_ROOM_WITH_ALL) * width,
-            (_, false) => (width - BEYOND).max(0.5 * width),
-            (_, true) => (width - BEYOND_WITH_ALL).max(0.4 * width),
-        };
-        let shown = paper::lanes(input, beyond.is_one(), (playhead - sizes.start) * 1.6 / sizes.marks);
-        let (across, above) = if down { (width, 0.0) } else { (height - sizes.above, sizes.above) };
-        let pitch = (across / shown.len().max(1) as f32).min(sizes.pitch);
-        let first = above + (across - pitch * (shown.len() as f32 - 1.0)) / 2.0;
+        let across = if screen == Screen::Phone { width } else { height - sizes.above };
+        let count = shown.len().max(1) as f32;
+        // The first disc keeps off the sign of now.
+        let clear =
+            if sizes.above > 0.0 { (2.15 * sizes.word - sizes.above - 0.18 * across / count).max(0.0) } else { 0.0 };
+        let pitch = ((across - clear) / count).min(sizes.pitch);
+        let first = sizes.above + (across + clear - pitch * (count - 1.0)) / 2.0;
         let lanes: Vec<(ProcessId, f32)> =
             shown.into_iter().zip(0u16..).map(|(process, n)| (process, first + f32::from(n) * pitch)).collect();
-        let marks = (pitch / 45.0).clamp(0.25, 1.0) * sizes.marks;
-        let columns = paper::columns(input, &lanes, now.carried, playhead, sizes);
-        let beside = beside(screen, now.acts, playhead, (width, height));
+        let close = match screen {
+            Screen::Card => 20.0,
+            Screen::Room => 110.0,
+            _ => 45.0,
+        };
+        let marks = (pitch / close).clamp(0.25, 1.0) * sizes.marks;
+        let columns = paper::columns(input, options, &lanes, playhead, sizes);
+        let beside = beside(screen, options.now.as_ref().map_or(0.0, |now| now.acts), playhead, (width, height));
         beyond.fit(&beside, screen);
-        let empty = playhead;
-        Layout {
-            screen,
-            sizes,
-            watched: true,
-            width,
-            height,
-            marks,
-            pitch,
-            lanes,
-            columns,
-            playhead,
-            empty,
-            beyond,
-            beside,
-        }
-    }
-
-    /// Position of the playhead after an event, before the picture is shifted.
-    fn now(&self, event: u32) -> f32 {
-        let after = self.columns.partition_point(|column| column.first <= event);
-        match after.checked_sub(1).and_then(|place| self.columns.get(place)) {
-            Some(column) => column.at + column.tail,
-            None => self.columns.first().map_or(self.empty, |first| first.at - self.sizes().lead / 2.0),
-        }
+        Layout { screen, sizes, watched, width, height, marks, pitch, lanes, columns, playhead, beyond, beside }
     }
 
     pub(super) fn sizes(&self) -> &'static Sizes {
         self.sizes
     }
 
-    /// Do the processes stand on the line of now?
+    /// Is the run watched, without a question?
     pub(super) fn is_watched(&self) -> bool {
         self.watched
     }
@@ -351,6 +243,12 @@ impl Layout {
         }
     }
 
+    /// Is the event part of a folded stretch?
+    pub(super) fn is_folded(&self, event: u32) -> bool {
+        let column = self.columns.get(self.columns.partition_point(|column| column.last < event));
+        column.is_some_and(|column| column.is_stretch() && column.first <= event)
+    }
+
     /// The middle of an event's mark.
     pub fn event(&self, event: u32, process: ProcessId) -> Option<Point> {
         self.lane(process).map(|across| self.point(self.along(event), across))
@@ -405,12 +303,9 @@ impl Layout {
         if self.is_down() { 0.0 } else { 2.15 * self.sizes().word }
     }
 
-    /// The radius of the disc that says whom the question is about.
+    /// Radius of a process on the line of now, px.
     pub(super) fn disc(&self) -> f32 {
-        if self.watched {
-            return (1.22 * self.sizes().id).min(0.32 * self.pitch);
-        }
-        0.91 * self.sizes().id.min(0.6 * self.pitch)
+        if self.is_card() { 0.0 } else { (1.22 * self.sizes().id).min(0.32 * self.pitch) }
     }
 
     /// End of the line to a button.
@@ -443,22 +338,22 @@ fn sizes(screen: Screen) -> &'static Sizes {
     }
 }
 
-/// Bounds of the playhead, in a picture that is so long along time.
-fn bounds(options: &Options, sizes: &Sizes, along: f32) -> Bounds {
-    let begin = sizes.start + sizes.lead;
-    let asks = options.question.is_some() || !options.ways.is_empty();
-    let (question, end) = match options.screen {
-        Screen::Card => ((0.75 * along, 0.75 * along), 0.75 * along),
-        Screen::Phone => {
-            let under = UNDER + sizes.button[1] + 42.0;
-            ((along - under, along - under), if asks { along - under } else { along - 60.0 })
-        }
-        _ => {
-            let column = along - sizes.button[0] - sizes.button[3];
-            let usual = if options.screen == Screen::Room { 0.55 } else { 0.48 };
-            let end = if asks { column - 1.5 * sizes.usual } else { along - sizes.usual };
-            ((usual * along, (0.6 * along).min(column - 100.0)), end)
-        }
-    };
-    Bounds { begin, question, end: end.max(begin) }
+/// Position of now along time, which it keeps throughout a run. `with_all`: a picture of all processes stands beyond it.
+fn playhead(options: &Options, with_all: bool, (width, height): (f32, f32)) -> f32 {
+    let [button_width, button_height, _, edge] = sizes(options.screen).button;
+    let answers = width - edge - button_width;
+    match (options.screen, &options.now) {
+        (Screen::Card, _) => 0.75 * width,
+        (Screen::Phone, None) if options.question.is_none() => height - 60.0,
+        (Screen::Phone, None) => (height - UNDER - button_height - 42.0).max(0.5 * height),
+        (_, None) if options.question.is_none() => (width - WAYS).max(0.5 * width),
+        (Screen::Room, None) => (answers - WAYS_IN_A_ROOM).max(0.4 * width),
+        (Screen::Laptop, None) => (answers - WAYS).max(0.5 * width),
+        (Screen::Phone, Some(now)) if with_all => (height - UNDER_NOW_WITH_ALL - now.acts).max(0.36 * height),
+        (Screen::Phone, Some(now)) => (height - UNDER_NOW - now.acts).max(0.5 * height),
+        (Screen::Room, Some(_)) if with_all => (1.0 - OF_A_ROOM_WITH_ALL) * width,
+        (Screen::Room, Some(_)) => (width - BEYOND_IN_A_ROOM).max(0.5 * width),
+        (Screen::Laptop, Some(_)) if with_all => (width - BEYOND_WITH_ALL).max(0.4 * width),
+        (Screen::Laptop, Some(_)) => (width - BEYOND).max(0.5 * width),
+    }
 }

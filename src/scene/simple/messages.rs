@@ -1,4 +1,4 @@
-//! Messages of a simple picture. What is under way ends at the playhead, in dots: what will become of it is not known yet.
+//! Messages of a simple picture. What is under way leads on to its receiver in dots: what will become of it is not known yet.
 
 use super::beyond::Field;
 use super::fan::{Leaving, turns};
@@ -14,7 +14,7 @@ use crate::scene::draw::path::{Point, pt};
 use crate::scene::draw::theme::Tone;
 use crate::scene::input::delivery::is_held_back;
 use crate::scene::input::scene_input::{SceneInput, Selection, family_of, verdict_of};
-use crate::scene::symbols::arrow::{ArrowEmphasis, ArrowSpec, ArrowState as Drawn, arrow, signs};
+use crate::scene::symbols::arrow::{ArrowEmphasis, ArrowSpec, ArrowState as Drawn, arrow};
 use crate::scene::symbols::mark::{MarkState, reach};
 use crate::scene::symbols::token::token;
 use crate::scene::words::sentence;
@@ -62,22 +62,24 @@ fn known(input: &SceneInput<'_>, row: &MessageRow) -> Known {
 /// Draws the messages that were sent by now, as far as the picture reaches.
 pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, options: &Options, layout: &Layout, words: &mut Words<'_>) {
     let first = layout.first().min(input.event);
-    let (idle, turns) = if layout.is_watched() { (idle(input), leaving(input, layout)) } else { Default::default() };
+    // That a message will be ignored may be the answer to a question.
+    let idle = if layout.is_watched() { idle(input) } else { Set::new() };
+    let turns = leaving(input, layout);
     for serial in input.messages_between(first, input.event) {
         let Some(row) = input.recording.message(serial) else { continue };
         let ends = (layout.event(row.sent, row.id.from), layout.lane(row.id.to));
-        if let (Some(from), Some(lane)) = ends {
+        let is_named = options.choices.iter().any(|(choice, _)| *choice == HitTarget::Message(serial));
+        // What ends in a folded stretch is left out with it.
+        let is_folded = !is_named && row.ended <= input.event && layout.is_folded(row.ended);
+        if let (Some(from), Some(lane), false) = (ends.0, ends.1, is_folded) {
             let turn = turns.get(&serial).copied().unwrap_or(0.0);
-            let was_idle = layout.is_watched() && row.fate == DeliveryStatus::Ignored && row.ended < input.event;
+            let was_idle = layout.is_watched()
+                && matches!(row.fate, DeliveryStatus::Ignored | DeliveryStatus::ReceiverDown)
+                && row.ended < input.event;
             let is_chosen = input.selection == Selection::Message(serial);
             let is_spent = (was_idle || idle.contains(&serial)) && !is_chosen;
             list.faded(if is_spent { SPENT } else { 1.0 }, |list| {
-                if layout.is_watched() && known(input, row) == Known::UnderWay {
-                    // Towards the process that it will reach, which stands on the line of now.
-                    let process = (layout.point(layout.playhead(), lane), layout.disc());
-                    return to_a_disc(list, input, layout, (serial, row), (from, turn), process, words);
-                }
-                message(list, input, options, layout, (serial, row), (from, lane), words);
+                message(list, input, options, layout, (serial, row), (from, lane, turn), words);
             });
         }
     }
@@ -123,14 +125,17 @@ fn message(
     options: &Options,
     layout: &Layout,
     (serial, row): (u32, &MessageRow),
-    (from, lane): (Point, f32),
+    (from, lane, turn): (Point, f32, f32),
     words: &mut Words<'_>,
 ) {
     let (m, sizes) = (layout.marks, layout.sizes());
     let along = |point: Point| if layout.is_down() { point.y } else { point.x };
     let known = known(input, row);
     let (to, fate) = match known {
-        Known::UnderWay => return under_way(list, input, layout, (serial, row), (from, lane), words),
+        Known::UnderWay => {
+            let process = (layout.point(layout.playhead(), lane), layout.disc());
+            return to_a_disc(list, input, layout, (serial, row), (from, turn), process, words);
+        }
         Known::Arrived(event) => (layout.point(layout.along(event), lane), arrived(input, row)),
         // The cross is where the message should have arrived, or where it was when it was lost.
         Known::Lost(event) => {
@@ -187,49 +192,6 @@ fn arrived(input: &SceneInput<'_>, row: &MessageRow) -> Drawn {
         }
         _ => Drawn::Delivered,
     }
-}
-
-/// From its sender to the playhead, as if it would take a while yet. In the step in which it arrives it gets there.
-fn under_way(
-    list: &mut DisplayList,
-    input: &SceneInput<'_>,
-    layout: &Layout,
-    (serial, row): (u32, &MessageRow),
-    (from, lane): (Point, f32),
-    words: &mut Words<'_>,
-) {
-    let m = layout.marks;
-    let (start, across) = if layout.is_down() { (from.y, from.x) } else { (from.x, from.y) };
-    let way = layout.playhead() - start;
-    if way < 8.0 * m {
-        return;
-    }
-    let part = input.moment - input.event as f32;
-    let lands = part > 0.0 && row.ended == input.event + 1;
-    let rest = layout.sizes().usual * if lands { 1.0 - part } else { 1.0 };
-    let end = layout.point(layout.playhead(), across + (lane - across) * way / (way + rest));
-    let kinds = input.recording.algorithm().kinds();
-    let family = family_of(kinds, row);
-    let length = from.distance(end);
-    let at = |place: f32| from + (end - from).unit() * place;
-    let stroke = Stroke::new(family.tone(), family.width() * (0.8 * m).max(0.5));
-    let begin = if row.sent == 0 { 0.0 } else { 5.0 * m };
-    let dots = length - (22.0 * m).min(0.5 * length);
-    ground(list, input, serial, (from, end), (m, layout.is_watched()));
-    list.line(at(begin.min(dots)), at(dots), stroke);
-    list.line(at(dots), end, stroke.dash(Dash::Of(1.6 * m, 2.6 * m)));
-    if length > 50.0 * m {
-        // What it is, and what it says, is known: its sender knows.
-        let before = list.items.len();
-        let verdict = verdict_of(row.sign).filter(|_| m > 0.7);
-        let (scale, fate) = (m, Drawn::Lost);
-        signs(list, &ArrowSpec { verdict, scale, fate, progress: 1.0, ..ArrowSpec::new(from, at(dots), family) });
-        thicken(list, before, (0.8 * m).max(0.5));
-        words.keep_off(&list.items[before..]);
-    }
-    words.avoid(from, end);
-    let says = format!("{} from {} to {}, in flight.", sentence::titled(input.recording, row), row.id.from, row.id.to);
-    list.hit(HitShape::Segment(from, end), HitTarget::Message(serial), says);
 }
 
 /// Part of its way that a message is drawn to have come, by what such messages usually take: when it will arrive, nobody

@@ -1,6 +1,7 @@
 //! A run for a first look: large lanes, words at the events, and nothing of what comes after the playhead.
 //!
-//! The sheet is white as far as the run has come. Beyond it stand the answers to a question, and no trace of the
+//! The sheet is white as far as the run has come. There the processes stand on the line of now. Beyond it stands what they
+//! wait for or hold, or the answers to a question, and no trace of the
 //! recorded future: what is drawn is made from events up to the playhead alone, and a message that is under way ends
 //! there. [`Layout`] says where lanes, playhead and answers are, so that buttons can stand at them.
 
@@ -9,6 +10,8 @@
 mod options;
 
 mod columns;
+
+mod fit;
 
 mod paper;
 
@@ -48,10 +51,15 @@ mod tree;
 
 mod field;
 
+mod preview;
+
+mod signs;
+
 mod thumbnail;
 
 pub use layout::Layout;
 pub use options::{Cut, CutKind, Line, Now, Options, Screen, Way};
+pub use signs::sign_meaning;
 pub use thumbnail::thumbnail;
 
 use crate::clocks::Timestamp;
@@ -90,11 +98,13 @@ pub fn simple(input: &SceneInput<'_>, options: &Options, width: f32, height: f32
     list.clip_hits(seen, &plot);
     ways::draw(&mut list, options, &layout);
     if !options.whole {
-        ways::playhead(&mut list, options, &layout, &mut words);
+        ways::playhead(&mut list, &layout, &mut words);
     }
     events::draw(&mut list, input, options, &layout, &mut words);
     if let Some(now) = &options.now {
         (now.drawer.draw)(&mut list, input, now, &layout, &mut words);
+    } else if !layout.is_card() {
+        now::draw(&mut list, input, &layout, options.about.filter(|_| !options.answered), &mut words);
     }
     cuts::draw(&mut list, input, options, &layout, &mut words);
     ways::choices(&mut list, input, options, &layout, &mut words);
@@ -109,7 +119,7 @@ fn on_now(list: &mut DisplayList, input: &SceneInput<'_>, now: &Now, layout: &La
     }
     let broken = violated::broken(input);
     broken.iter().for_each(|broken| violated::line(list, layout, broken));
-    now::draw(list, input, layout);
+    now::draw(list, input, layout, None, words);
     match (&layout.beyond, &broken) {
         (Beyond::Rows, None) => beside::draw(list, input, now, layout),
         (Beyond::Rows, Some(broken)) => violated::draw(list, input, now, layout, broken),
@@ -121,6 +131,9 @@ fn on_now(list: &mut DisplayList, input: &SceneInput<'_>, now: &Now, layout: &La
             shape::draw(list, input, layout, shape);
         }
         (Beyond::Field(field), _) => field::draw(list, input, layout, field),
+    }
+    if let Some(fault) = &now.preview {
+        preview::draw(list, input, layout, fault);
     }
 }
 

@@ -1,6 +1,7 @@
 //! Line of now: the processes stand on it, each at the end of its lane.
 
 use super::layout::Layout;
+use super::words::Words;
 use crate::model::{ProcessId, RoleStyle};
 use crate::scene::draw::display_list::{Dash, DisplayList, Fill, Glyph, HitShape, HitTarget, Stroke, Text};
 use crate::scene::draw::glyph::GlyphKind;
@@ -18,40 +19,66 @@ const UNKNOWN: f32 = 0.26;
 const LETTERS: usize = 2;
 /// Width of the longest box for a name, px on a laptop. What is longer is cut.
 const LONGEST_NAME: f32 = 96.0;
+/// Radius of the smallest disc that holds a name, px.
+const SMALLEST: f32 = 8.0;
+const SMALLEST_IN_A_ROOM: f32 = 12.0;
 
-/// Draws the processes on the line of now.
-pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, layout: &Layout) {
+/// Draws the processes on the line of now. `lit`: the one that a question is about.
+pub fn draw(
+    list: &mut DisplayList,
+    input: &SceneInput<'_>,
+    layout: &Layout,
+    lit: Option<ProcessId>,
+    words: &mut Words<'_>,
+) {
     for &(process, across) in layout.lanes() {
         let unknown = input.eyes.as_ref().is_some_and(|eyes| eyes.process != process);
         match unknown {
-            true => list.faded(UNKNOWN, |list| disc(list, input, layout, process, across)),
-            false => disc(list, input, layout, process, across),
+            true => list.faded(UNKNOWN, |list| disc(list, input, layout, (process, across), lit == Some(process))),
+            false => disc(list, input, layout, (process, across), lit == Some(process)),
         }
         let at = layout.point(layout.playhead(), across);
+        words.block(at, layout.disc() + 2.0);
+        if layout.disc() < SMALLEST {
+            // Its lane can be pointed at.
+            continue;
+        }
         let says = sentence::hit(input, HitTarget::Process(process.0));
         list.hit(HitShape::Circle(at, layout.disc().max(12.0)), HitTarget::Process(process.0), says);
     }
 }
 
-fn disc(list: &mut DisplayList, input: &SceneInput<'_>, layout: &Layout, process: ProcessId, across: f32) {
+fn disc(
+    list: &mut DisplayList,
+    input: &SceneInput<'_>,
+    layout: &Layout,
+    (process, across): (ProcessId, f32),
+    is_lit: bool,
+) {
     let (at, radius) = (layout.point(layout.playhead(), across), layout.disc());
+    if radius < if layout.is_room() { SMALLEST_IN_A_ROOM } else { SMALLEST } {
+        let (fill, edge) = look(input.world.style(process));
+        let fill = if is_lit { Fill::Solid(Tone::Selection) } else { fill };
+        return list.circle(at, radius, Some(fill), Some(edge));
+    }
     // The line of now ends at the disc.
     list.circle(at, radius + 2.0, Some(Fill::Solid(Tone::Panel)), None);
     let crown = radius * 34.0 / 22.0;
-    let place = if at.y - crown < layout.now_sign() { Place::UnderSign } else { Place::Now };
+    let place = Place::Now { is_lit, is_under_sign: at.y - crown < layout.now_sign(), is_room: layout.is_room() };
     self::process(list, input, process, (at, radius), place);
 }
 
 /// Place at which a process is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Place {
-    Now,
-    /// On now, so close to its sign that nothing fits between them.
-    UnderSign,
-    /// In a ring or tree, which has less room: a raised hand is left out there, because the dashed ring says the same.
-    Shape {
+    Now {
         is_lit: bool,
+        /// So close to the sign of now that nothing fits between them.
+        is_under_sign: bool,
+        is_room: bool,
     },
+    /// In a ring or tree, which has less room: a raised hand is left out there, because the dashed ring says the same.
+    Shape { is_lit: bool },
 }
 
 /// Draws a process with its role, its name and what ails it.
@@ -72,7 +99,7 @@ pub fn process(
     let style = if is_down { RoleStyle::Retired } else { input.world.style(process) };
     let role = (style, !is_down && input.is_superseded(&input.world, process));
     let fill = match style {
-        _ if place == (Place::Shape { is_lit: true }) => Tone::Selection,
+        _ if matches!(place, Place::Shape { is_lit: true } | Place::Now { is_lit: true, .. }) => Tone::Selection,
         _ if is_down => Tone::Raised,
         RoleStyle::Leader => Tone::Tint(Hue::Amber),
         RoleStyle::Informed => Tone::Tint(Hue::Green),
@@ -102,11 +129,14 @@ pub fn process(
             (RoleStyle::Candidate, Place::Shape { .. }) => {}
             // Straight above it might reach into the sign of now.
             (RoleStyle::Candidate, _) => role_sign(list, at - pt(0.95, 0.7) * radius, role, 8.0, scale),
-            (_, Place::UnderSign) => role_sign(list, at - pt(0.85, 0.8) * radius, role, 8.0, scale),
+            (_, Place::Now { is_under_sign: true, .. }) => {
+                role_sign(list, at - pt(0.85, 0.8) * radius, role, 8.0, scale)
+            }
             _ => role_sign(list, above, role, 8.0, scale),
         }
     }
-    named(list, input, process, (at, radius), 0.0, if is_down { Tone::Ink2 } else { Tone::Ink0 });
+    let least = if matches!(place, Place::Now { is_room: true, .. }) { 22.0 } else { 0.0 };
+    named(list, input, process, (at, radius), least, if is_down { Tone::Ink2 } else { Tone::Ink0 });
     sign(list, input, host, at + pt(0.8, -0.8) * radius, scale);
 }
 

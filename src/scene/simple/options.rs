@@ -2,6 +2,7 @@
 
 use super::layout::Layout;
 use super::words::Words;
+use crate::faults::Fault;
 use crate::model::{Map, ProcessId, Set};
 use crate::scene::draw::display_list::{DisplayList, HitTarget};
 use crate::scene::draw::path::Point;
@@ -27,21 +28,24 @@ pub struct Options {
     /// A few words for an event, by its number. An empty text: this event has none. The others have words made from what
     /// happened.
     pub notes: Map<u32, String>,
-    /// Text under the name of a process instead of its role.
+    /// What a screen reader hears after the name of a process, instead of its role.
     pub roles: Map<ProcessId, String>,
-    /// The event at which a question is asked. It keeps its place, near the middle, also when the run goes on.
+    /// The event at which a question is asked. It stays on the paper when the run goes on.
     pub question: Option<u32>,
-    /// Process that the question is about. A disc on the playhead marks it until the question is answered.
+    /// Process that the question is about. Its disc is lit until the question is answered.
     pub about: Option<ProcessId>,
     /// The question has been answered: a line says where, once the run has gone on.
     pub answered: bool,
-    /// The event up to which there must be room: where the run will stop, so that nothing moves while it plays. It may only
-    /// be beyond the playhead once that gives nothing away.
+    #[doc(hidden)]
+    #[deprecated(note = "the paper makes room as the run goes on")]
     pub until: Option<u32>,
     /// The run is over and shown as a whole: there is no playhead.
     pub whole: bool,
     /// Events with a halo.
     pub lit: Set<u32>,
+    /// Events that stay on the paper, which shrinks and folds for them. Without [`Options::now`], so do those that are lit,
+    /// have notes or may be chosen.
+    pub kept: Set<u32>,
     /// Possible continuations of lanes beyond the playhead.
     pub ways: Vec<Way>,
     /// Events and messages that may be chosen, each with the number of its answer.
@@ -49,21 +53,23 @@ pub struct Options {
     /// Chosen event or message.
     pub chosen: Option<HitTarget>,
     pub cuts: Vec<Cut>,
-    /// Distance of the picture from its place along time while it moves there, px.
+    /// Distance of the paper from its place along time, px.
     pub shift: f32,
-    /// The run is watched: the processes stand on the line of now, and the paper with their history moves.
+    /// Part of its way that the paper still has to move since the newest event was written: 1 at first, 0 when it rests.
+    pub lag: f32,
+    /// The run is watched: beyond now stands what the processes wait for or hold. In a question the answers stand there.
     pub now: Option<Now>,
 }
 
-/// Line of now on which the processes stand while a run is watched.
-#[derive(Clone, Debug, PartialEq)]
+/// What stands beyond the line of now while a run is watched.
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Now {
-    /// Part of its way that the paper has moved since the newest event was written beside its process; 1 when it rests.
-    pub carried: f32,
     /// What stands right of now, in a few words: “how long each still waits for a leader”. Empty for usual words.
     pub heading: String,
     /// Width beyond the line of now that buttons need, px.
     pub acts: f32,
+    /// Fault that somebody is about to cause: what it would hit is marked.
+    pub preview: Option<Fault>,
     /// What draws the line of now and all beyond it.
     pub drawer: Drawer,
 }
@@ -93,12 +99,6 @@ impl PartialEq for Drawer {
 impl std::fmt::Debug for Drawer {
     fn fmt(&self, out: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         out.write_str("Drawer")
-    }
-}
-
-impl Default for Now {
-    fn default() -> Now {
-        Now { carried: 1.0, heading: String::new(), acts: 0.0, drawer: Drawer::default() }
     }
 }
 

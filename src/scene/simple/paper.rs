@@ -1,29 +1,28 @@
-//! Paper of a run that is watched: an event keeps its place on it, and it moves on under the processes.
+//! Paper of a run: an event keeps its place on it, and it moves on under the processes.
 //!
 //! An event is written close beside its process. Then the paper carries it away, as far as the lines need that come next.
 //! Places depend on what has happened alone, so that nothing moves when the future is hidden.
 
-use super::columns::{Column, is_drawn};
+use super::columns::{Column, STEPS, Scale, drawn, place};
+use super::fit::fitted;
 use super::layout::Sizes;
-use crate::model::ProcessId;
-use crate::scene::draw::path::pt;
+use super::options::{Options, Screen};
+use crate::model::{ProcessId, Set};
+use crate::scene::draw::display_list::HitTarget;
 use crate::scene::input::scene_input::SceneInput;
-use crate::sim::{DeliveryStatus, EventRow};
 
 /// Distance from now at which an event is written, px.
 const WRITTEN: f32 = 34.0;
 /// Distance from now at which the newest event rests, px: farther if its messages must be seen leaving.
 const REST: f32 = 84.0;
 const REST_OF_SENDER: f32 = 150.0;
-/// From one event to the next: the first of these widths that keeps lines clear, px.
-const STEPS: [f32; 10] = [78.0, 92.0, 66.0, 106.0, 54.0, 120.0, 42.0, 134.0, 36.0, 150.0];
-/// Bounds of the widths that are tried where none of them does, px.
-const LEAST_STEP: f32 = 36.0;
-const MOST_STEP: f32 = 240.0;
-/// Distance that a message keeps from an event that is not its own, px along time.
-const CLEAR: f32 = 24.0;
-/// Least sine of the angle between two messages of one event, 4° and a little: a broadcast is no chain.
-const FAN: f32 = 0.074;
+/// The same on a paper that has to hold what is named.
+const CLOSE_REST: f32 = 52.0;
+const CLOSE_REST_OF_SENDER: f32 = 90.0;
+/// Position of now for which the steps are made, px.
+const USUAL_NOW: f32 = 760.0;
+/// What lies more events back than this is not kept in view.
+const FARTHEST: u32 = 2_000;
 /// Places are worked out from an event on that is this many events back at least, and a multiple of `BLOCK`.
 const BACK: u32 = 96;
 const BLOCK: u32 = 128;
@@ -33,18 +32,6 @@ const MOST_LANES: usize = 12;
 const ACTIVE_LANES: usize = 5;
 /// So many there are at least, that a run does not begin with a single one.
 const FEWEST_LANES: usize = 3;
-
-/// An event with its place on the paper.
-struct Written {
-    event: u32,
-    at: f32,
-    /// Place among the lanes.
-    lane: Option<f32>,
-    /// Distance from now at which it rests as the newest one.
-    rest: f32,
-    /// Event that sent what arrives here, with the lane of the sender and the kind of message.
-    from: Option<(u32, f32, u16)>,
-}
 
 /// The processes that have a lane, from the first on: all, or those that acted last. `apart`: all of them stand beyond now.
 /// `room`: length of the paper, px on a laptop.
@@ -74,100 +61,70 @@ pub fn lanes(input: &SceneInput<'_>, apart: bool, room: f32) -> Vec<ProcessId> {
     shown
 }
 
-/// The events up to now with their places along time, while the paper is this part of its way on.
+/// The events up to now with their places along time, where the line of now is at `now`.
 pub fn columns(
     input: &SceneInput<'_>,
+    options: &Options,
     lanes: &[(ProcessId, f32)],
-    carried: f32,
     now: f32,
     sizes: &Sizes,
 ) -> Vec<Column> {
     let large = sizes.marks / 1.6;
-    let written = written(input, lanes, large);
-    let Some(newest) = written.last() else { return Vec::new() };
-    let rests = newest.rest * large;
-    let before = written.len().checked_sub(2).and_then(|place| written.get(place));
-    let part = if newest.event == input.event { carried.clamp(0.0, 1.0) } else { 1.0 };
-    let column = |one: &Written| {
-        let end = rests + newest.at - one.at;
-        // Where it was when the newest event was written.
-        let start = match before {
-            _ if one.event == newest.event => WRITTEN * large,
-            Some(before) => before.rest * large + before.at - one.at,
-            None => end,
+    // A room sees as many events as a laptop, although its marks are larger.
+    let steps = if options.screen == Screen::Room { (now / USUAL_NOW).min(large) } else { large };
+    let named = named(input, options);
+    let usual = input.event.saturating_sub(BACK) / BLOCK * BLOCK;
+    let events = drawn(input, lanes, named.iter().flatten().copied().fold(usual, u32::min));
+    let resting = |events: &[Column]| {
+        let sends = events.last().and_then(|newest| input.recording.row(newest.last)).is_some_and(|row| row.sent > 0);
+        let (mut columns, rest) = match &named {
+            Some(named) => {
+                let rest = large * if sends { CLOSE_REST_OF_SENDER } else { CLOSE_REST };
+                (fitted(input, events, named, now - rest - sizes.start - sizes.lead, large), rest)
+            }
+            None => {
+                let mut columns = events.to_vec();
+                place(&mut columns, Scale { steps, marks: large });
+                (columns, steps.max(1.0) * if sends { REST_OF_SENDER } else { REST })
+            }
         };
-        let away = start + (end - start) * part;
-        let tail = if one.event == newest.event { away } else { 0.0 };
-        Column { first: one.event, last: one.event, at: now - away, weight: 1.0, tail }
+        let newest = columns.last().map_or(0.0, |newest| newest.at);
+        columns.iter_mut().for_each(|column| column.at = now - (rest + newest - column.at) + options.shift);
+        columns
     };
-    written.iter().map(column).collect()
-}
-
-fn written(input: &SceneInput<'_>, lanes: &[(ProcessId, f32)], large: f32) -> Vec<Written> {
-    let lane = |process: ProcessId| lanes.iter().find(|(lane, _)| *lane == process).map(|(_, across)| *across);
-    let first = input.event.saturating_sub(BACK) / BLOCK * BLOCK;
-    let mut all: Vec<Written> = Vec::new();
-    for event in first..=input.event {
-        let Some(row) = input.recording.row(event).filter(|row| event > 0 && is_drawn(input, event, row)) else {
-            continue;
-        };
-        let own = row.at_process().and_then(lane);
-        if row.at_process().is_some() && own.is_none() {
-            continue;
-        }
-        let from = sender(input, event, row).and_then(|(sent, process, kind)| Some((sent, lane(process)?, kind)));
-        let rest = if row.sent > 0 { REST_OF_SENDER } else { REST };
-        let mut one = Written { event, at: 0.0, lane: own, rest, from };
-        if let Some(last) = all.last() {
-            one.at = last.at + step(&all, &one, large);
-        }
-        all.push(one);
-    }
-    all
-}
-
-/// Event that sent the message which arrives at this one, its process, and the kind of message.
-fn sender(input: &SceneInput<'_>, event: u32, row: &EventRow) -> Option<(u32, ProcessId, u16)> {
-    let message = input.recording.message(row.message)?;
-    let arrives = message.ended == event && message.fate != DeliveryStatus::InFlight;
-    arrives.then_some((message.sent, message.id.from, message.kind))
-}
-
-/// Width of the step to this event: the first that keeps its message clear of other events, and apart from what its sender
-/// sent to others.
-fn step(before: &[Written], one: &Written, large: f32) -> f32 {
-    let usual = STEPS[0] * large;
-    let (Some(last), Some((sent, a, _)), Some(b)) = (before.last(), one.from, one.lane) else { return usual };
-    let begin = before.partition_point(|other| other.event < sent);
-    let Some(sender) = before.get(begin).filter(|other| other.event == sent) else { return usual };
-    let cost = |width: f32| {
-        let at = last.at + width;
-        let crossed = before[begin + 1..].iter().filter_map(|other| {
-            let part = (other.lane? - a) / (b - a);
-            let crosses = part > 0.01 && part < 0.99;
-            crosses.then(|| (CLEAR * large - (sender.at + (at - sender.at) * part - other.at).abs()).max(0.0))
-        });
-        let direction = |lane: f32, at: f32| pt(at - sender.at, lane - a).unit();
-        let own = direction(b, at);
-        let siblings = before[begin + 1..].iter().filter(|other| other.from == one.from);
-        let close = siblings.filter_map(|other| {
-            let other = direction(other.lane?, other.at);
-            let apart = (own.x * other.y - own.y * other.x).abs();
-            Some((FAN - apart).max(0.0) / FAN * 20.0 * CLEAR * large)
-        });
-        crossed.sum::<f32>() + close.sum::<f32>()
-    };
-    let others = (1..=81u8).flat_map(|n| [1.0, -1.0].map(|side| STEPS[0] + side * 2.0 * f32::from(n)));
-    let others = others.filter(|width| (LEAST_STEP..=MOST_STEP).contains(width));
-    let mut best = (usual, f32::MAX);
-    for width in STEPS.into_iter().chain(others).map(|width| width * large) {
-        let cost = cost(width);
-        if cost < 0.5 {
-            return width;
-        }
-        if cost < best.1 {
-            best = (width, cost);
+    let mut columns = resting(&events);
+    if let [earlier @ .., newest] = events.as_slice()
+        && newest.first == input.event
+        && options.lag > 0.0
+    {
+        let before = resting(earlier);
+        for column in &mut columns {
+            let was = before.get(before.partition_point(|other| other.last < column.first));
+            let was = was.map_or(now - WRITTEN * large, |was| was.at);
+            column.at += (was - column.at) * options.lag.min(1.0);
         }
     }
-    best.0
+    columns
+}
+
+/// Events that have to stay on the paper. None where it simply moves on, as it does while a run is watched.
+fn named(input: &SceneInput<'_>, options: &Options) -> Option<Set<u32>> {
+    let mut named = options.kept.clone();
+    if options.now.is_none() {
+        named.extend(options.notes.iter().filter(|(_, note)| !note.is_empty()).map(|(event, _)| *event));
+        named.extend(options.lit.iter().copied().chain(options.question));
+        named.extend(options.choices.iter().filter_map(|(choice, _)| match choice {
+            HitTarget::Event(event) => Some(*event),
+            HitTarget::Message(serial) => input.recording.message(*serial).map(|row| row.sent),
+            _ => None,
+        }));
+        if options.whole || !options.cuts.is_empty() {
+            // A cut may be moved to any event.
+            named.extend(input.event.saturating_sub(BACK)..input.event);
+        }
+    } else if named.is_empty() {
+        return None;
+    }
+    let reached = input.event.saturating_sub(FARTHEST).max(1)..=input.event;
+    Some(named.iter().copied().filter(|event| reached.contains(event)).collect())
 }

@@ -1,7 +1,7 @@
 //! The event that breaks a property: right of now stands what the property has read, with what contradicts itself lit, and a red
 //! line on now joins the processes that contradict each other.
 
-use super::beside::{heading_place, room};
+use super::beside::{heading_place, room, write_heading};
 use super::held::draw_held;
 use super::layout::Layout;
 use super::options::Now;
@@ -10,7 +10,7 @@ use crate::model::ProcessId;
 use crate::scene::draw::display_list::{DisplayList, DrawItem, Fill, Glyph, Stroke, Text};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::path::{Point, Rect, pt};
-use crate::scene::draw::text::{Font, FontWeight, fit};
+use crate::scene::draw::text::{Font, FontWeight};
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::input::scene_input::SceneInput;
 use crate::sim::{Evidence, Held, ProcessStatus};
@@ -81,8 +81,7 @@ pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, now: &Now, layout: &
     match (between_lanes, heading_place(list, now, layout)) {
         (Some(at), heading_place) => {
             if let (Some((at, face)), false) = (heading_place, heading.is_empty()) {
-                let text = fit(input.measure, heading, face, list.width - at.x - 12.0);
-                list.text(Text::new(text, at, face, Tone::Ink1));
+                write_heading(list, input, heading, at, face);
             }
             words(list, input, now, layout, broken, at);
         }

@@ -27,15 +27,13 @@ pub fn draw(list: &mut DisplayList, options: &Options, layout: &Layout) {
             Line::Happened => Stroke::new(Tone::Ink0, width),
             Line::Act => Stroke::new(Tone::Ink0, width).dash(dotted).round(),
         };
-        let has_disc = options.about == Some(way.from) && !options.answered;
-        let clear = if has_disc { layout.disc() } else { 0.0 };
-        let path = bend(from + layout.time() * clear, way.to, layout.time());
+        let path = bend(from + layout.time() * layout.disc(), way.to, layout.time());
         list.stroke_path(path, stroke);
     }
 }
 
-/// The line up to which the run has come, with its sign, and the process that the question is about.
-pub fn playhead(list: &mut DisplayList, options: &Options, layout: &Layout, words: &mut Words<'_>) {
+/// The line up to which the run has come, with its sign.
+pub fn playhead(list: &mut DisplayList, layout: &Layout, words: &mut Words<'_>) {
     let (sheet, sizes) = (layout.sheet(), layout.sizes());
     let now = layout.playhead();
     let stroke = Stroke::new(Tone::Ink0, 0.8 * sizes.lifeline);
@@ -45,21 +43,10 @@ pub fn playhead(list: &mut DisplayList, options: &Options, layout: &Layout, word
     };
     list.line(a, b, stroke);
     words.avoid(a, b);
-    if layout.is_card() {
-        return;
+    // On a phone the processes stand where the sign would.
+    if !layout.is_card() && !layout.is_down() {
+        flag(list, layout);
     }
-    if layout.is_watched() && layout.is_down() {
-        // The processes stand where the sign would.
-        return;
-    }
-    flag(list, layout);
-    let Some(process) = options.about.filter(|_| !options.answered) else { return };
-    let Some(across) = layout.lane(process) else { return };
-    let (at, face) = (layout.point(now, across), Font::new(0.91 * sizes.id).weight(FontWeight::Id));
-    list.circle(at, layout.disc(), Some(Fill::Solid(Tone::Selection)), Some(Stroke::new(Tone::Ink0, 1.5)));
-    list.text(Text::new(process.to_string(), at + pt(0.0, face.baseline_offset()), face, Tone::Ink0).middle());
-    words.block(at, layout.disc() + 2.0);
-    list.hit(HitShape::Circle(at, layout.disc()), HitTarget::Process(process.0), format!("process {process}"));
 }
 
 /// The sign “now”.
@@ -68,19 +55,13 @@ fn flag(list: &mut DisplayList, layout: &Layout) {
     let face = Font::new(sizes.word).weight(FontWeight::Strong);
     let (w, h) = (4.0 * sizes.word, 1.7 * sizes.word);
     let now = layout.playhead();
-    let sheet = layout.sheet();
-    let middle = match layout.is_down() {
-        true => pt(sheet.right() - 0.4 * w, now),
-        false => pt(now, 0.5 * h),
-    };
-    let body = Rect::centred(middle, if layout.is_down() { 0.8 * w } else { w }, h);
+    let middle = pt(now, 0.5 * h);
+    let body = Rect::centred(middle, w, h);
     list.rect(body, 4.0, Some(Fill::Solid(Tone::Ink0)), None);
-    if !layout.is_down() {
-        let (tip, half) = (0.45 * sizes.word, 0.53 * sizes.word);
-        let corners =
-            [pt(now - half, body.bottom() - 0.5), pt(now + half, body.bottom() - 0.5), pt(now, body.bottom() + tip)];
-        list.fill_path(Path::polygon(&corners), Fill::Solid(Tone::Ink0));
-    }
+    let (tip, half) = (0.45 * sizes.word, 0.53 * sizes.word);
+    let corners =
+        [pt(now - half, body.bottom() - 0.5), pt(now + half, body.bottom() - 0.5), pt(now, body.bottom() + tip)];
+    list.fill_path(Path::polygon(&corners), Fill::Solid(Tone::Ink0));
     list.text(Text::new("now", middle + pt(0.0, 0.9 * face.baseline_offset()), face, Tone::Canvas).middle());
     list.hit(HitShape::Rect(body), HitTarget::Playhead, "now");
 }
@@ -105,7 +86,7 @@ pub fn answered(
         true => pt(layout.lanes().first().map_or(0.0, |lane| lane.1) + 14.0, at + 1.2 * size),
         false => pt(at + 8.0, sheet.y + 12.0 + 0.9 * size),
     };
-    words.write_at(list, "you answered here", place);
+    words.aside("you answered here".to_owned(), place);
 }
 
 /// Events and messages that may be chosen, with the number of the answer that each stands for. An event has a ring, the
@@ -117,11 +98,11 @@ pub fn choices(
     layout: &Layout,
     words: &mut Words<'_>,
 ) {
-    let (marks, face) = (layout.marks, Font::new(0.87 * layout.sizes().word).weight(FontWeight::Strong));
+    let (marks, face) = (layout.marks, Font::new(layout.sizes().role).weight(FontWeight::Strong));
     let plot = layout.plot();
     for (choice, number) in &options.choices {
         // What has left the paper has no number any more.
-        let is_on_paper = |at: &Point| !layout.is_watched() || (at.x >= plot.x && at.y >= plot.y);
+        let is_on_paper = |at: &Point| at.x >= plot.x && at.y >= plot.y;
         let Some(at) = place(list, input, layout, *choice).filter(is_on_paper) else { continue };
         let chosen = options.chosen == Some(*choice);
         let stroke = Stroke::new(Tone::Ink0, if chosen { 2.5 } else { 1.5 });

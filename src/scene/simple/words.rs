@@ -5,7 +5,7 @@ use super::options::Options;
 use crate::model::{IndicationKind, MessageFamily, ProcessId, ReplyVerdict};
 use crate::scene::draw::display_list::{DisplayList, DrawItem, Text};
 use crate::scene::draw::path::{Point, Rect, pt};
-use crate::scene::draw::text::{Font, FontWeight, TextMeasure, fit, fit_name, text_box};
+use crate::scene::draw::text::{Font, FontWeight, TextMeasure, fit_name, text_box};
 use crate::scene::draw::theme::Tone;
 use crate::scene::input::scene_input::SceneInput;
 use crate::scene::words::{recorded, sentence};
@@ -38,11 +38,19 @@ pub struct Words<'a> {
     taken: Vec<Rect>,
     lines: Vec<(Point, Point)>,
     wishes: Vec<Wish>,
+    asides: Vec<(String, Point)>,
 }
 
 impl<'a> Words<'a> {
     pub fn new(input: &SceneInput<'a>, layout: &'a Layout) -> Words<'a> {
-        Words { measure: input.measure, layout, taken: Vec::new(), lines: Vec::new(), wishes: Vec::new() }
+        Words {
+            measure: input.measure,
+            layout,
+            taken: Vec::new(),
+            lines: Vec::new(),
+            wishes: Vec::new(),
+            asides: Vec::new(),
+        }
     }
 
     /// Keeps words off a mark.
@@ -74,14 +82,11 @@ impl<'a> Words<'a> {
         }
     }
 
-    /// Writes a secondary text at a fixed place, and keeps others off it.
-    pub fn write_at(&mut self, list: &mut DisplayList, text: &str, at: Point) {
-        let face = Font::new(self.layout.sizes().role);
-        if self.layout.is_card() || at.x + self.measure.width(text, face) > self.layout.sheet().right() - 4.0 {
-            return;
+    /// Asks for a secondary text at a fixed place. It is left out if anything else needs that.
+    pub fn aside(&mut self, text: String, at: Point) {
+        if !self.layout.is_card() {
+            self.asides.push((text, at));
         }
-        self.taken.push(text_box(self.measure, text, face, at).inflate(2.0));
-        list.text(Text::new(text, at, face, Tone::Ink1).halo(Tone::Canvas));
     }
 
     /// Writes what there is room for: words that somebody wrote wherever they fit, all others only where nothing crosses them.
@@ -96,14 +101,23 @@ impl<'a> Words<'a> {
             else {
                 continue;
             };
-            // Over the paper of a run that is watched a sentence tells what matters: nothing is written over anything else.
-            if crossed > 0 && wish.rank < if self.layout.is_watched() { 3 } else { 2 } {
+            // The sentence tells what matters: only a note is written over a line.
+            if crossed > 0 && wish.rank < 3 {
                 continue;
             }
             self.taken.push(area.inflate(3.0));
             for (line, n) in lines.into_iter().zip(0u8..) {
                 let at = pt(area.x, area.y + (0.78 + LINE * f32::from(n)) * wish.face.size);
                 list.text(Text::new(line, at, wish.face, Tone::Ink0).halo(Tone::Canvas));
+            }
+        }
+        let (face, plot) = (Font::new(self.layout.sizes().role), self.layout.plot());
+        for (text, at) in self.asides {
+            let area = text_box(self.measure, &text, face, at).inflate(2.0);
+            let is_within = area.x >= plot.x && area.y >= plot.y && area.right() <= plot.right() - 2.0 * face.size;
+            if is_within && !self.taken.iter().any(|taken| taken.intersects(&area)) {
+                self.taken.push(area);
+                list.text(Text::new(text, at, face, Tone::Ink1).halo(Tone::Canvas));
             }
         }
     }
@@ -151,20 +165,26 @@ impl<'a> Words<'a> {
                 (middle, under + 1.1 * size),
                 (left, over - 1.1 * size),
                 (left, under + 1.1 * size),
+                (right, beside),
+                (left, beside),
             ],
         };
         let sheet = self.layout.sheet();
         let top = if self.layout.is_down() { self.layout.sizes().start } else { 0.0 };
         let within = |area: &Rect| {
             let (low, high) = (sheet.x + 1.0, sheet.right() - 5.0);
-            let lead = self.layout.sizes().lead * if self.layout.is_watched() { 0.4 } else { 1.0 };
+            let lead = 0.4 * self.layout.sizes().lead;
             let lanes = if self.layout.is_down() { 0.0 } else { self.layout.sizes().start - lead };
             area.x >= low.max(lanes)
                 && area.right() <= high
                 && area.y >= sheet.y.max(top) + 2.0
                 && area.bottom() <= sheet.bottom() - 3.0
         };
-        places.into_iter().map(|(x, y)| Rect::new(x, y, width, height)).filter(within).collect()
+        // Nearer to another lane it would be taken for a word of that one.
+        let is_near = |area: &Rect| {
+            self.layout.is_down() || wish.rank > 2 || (area.centre().y - at.y).abs() <= 0.5 * self.layout.pitch
+        };
+        places.into_iter().map(|(x, y)| Rect::new(x, y, width, height)).filter(within).filter(is_near).collect()
     }
 }
 
@@ -177,40 +197,16 @@ pub fn halves(text: &str) -> Vec<&str> {
     vec![first, last.trim_start()]
 }
 
-/// The identifier of a lane and what it is, at this place.
-pub fn name(
-    list: &mut DisplayList,
-    input: &SceneInput<'_>,
-    layout: &Layout,
-    process: ProcessId,
-    across: f32,
-    role: &str,
-) {
+/// Writes the name of a process before its lane.
+pub fn name(list: &mut DisplayList, input: &SceneInput<'_>, layout: &Layout, process: ProcessId, across: f32) {
     let sizes = layout.sizes();
-    let size = (0.42 * layout.pitch).clamp(8.0, sizes.id);
-    let face = Font::new(size).weight(FontWeight::Id);
-    let small = Font::new(sizes.role);
-    let has_role = layout.pitch >= 2.6 * sizes.role + 8.0 && !role.is_empty();
-    if layout.is_down() {
-        let at = pt(across, sizes.left);
-        let name = process.to_string();
-        let (face, name) = fit_name(input.measure, &name, face, layout.pitch - 6.0);
-        list.text(Text::new(name, at, face, Tone::Ink0).middle());
-        if has_role {
-            let role = fit(input.measure, role, small, layout.pitch - 8.0);
-            list.text(Text::new(role, at + pt(0.0, 1.4 * small.size), small, Tone::Ink1).middle());
-        }
-        return;
-    }
-    let lift = if has_role { 0.14 * size } else { face.baseline_offset() };
-    let at = pt(sizes.left, across + lift);
+    let face = Font::new((0.42 * layout.pitch).clamp(sizes.role, sizes.id)).weight(FontWeight::Id);
     let name = process.to_string();
-    let (face, name) = fit_name(input.measure, &name, face, sizes.start - sizes.left - 8.0);
+    // A long name takes the margin before it gets smaller.
+    let left = (sizes.start - 8.0 - input.measure.width(&name, face)).clamp(6.0, sizes.left);
+    let at = pt(left, (across + face.baseline_offset()).min(list.height - 0.2 * face.size));
+    let (face, name) = fit_name(input.measure, &name, face, sizes.start - left - 7.0);
     list.text(Text::new(name, at, face, Tone::Ink0));
-    if has_role {
-        let role = fit(input.measure, role, small, sizes.start - sizes.left - 8.0);
-        list.text(Text::new(role, at + pt(0.0, 1.46 * small.size), small, Tone::Ink1));
-    }
 }
 
 /// Text at an event, and its rank.

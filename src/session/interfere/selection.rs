@@ -1,5 +1,6 @@
 //! Selection, and the fault that is prepared for it.
 
+use crate::faults::Fault;
 use crate::model::{ProcessId, Set};
 use crate::scene::input::scene_input::Selection;
 use crate::scene::words::sentence;
@@ -20,6 +21,10 @@ pub enum SelectionMessage {
     Term(&'static str),
     /// Puts a process into the group that is to be split off, or takes it out.
     ToggleGroup(ProcessId),
+    /// Shows what this fault would hit, or no longer.
+    Preview(Option<Fault>),
+    /// Sets the value of a request at the selected process, by the place of its kind among those on offer.
+    Value(u8, u32),
 }
 
 /// Selection and everything that is prepared for the next act.
@@ -32,6 +37,10 @@ pub struct SelectionState {
     pub term: Option<&'static str>,
     /// Line of the program of which all events are looked at, from 1.
     pub line: Option<u16>,
+    /// Fault that the pointer or the keyboard is on.
+    pub preview: Option<Fault>,
+    /// Kind of request for which a value was typed, and that value.
+    pub value: Option<(u8, u32)>,
     /// Network split that is being prepared.
     pub split: Split,
     /// Fault form that is being filled in.
@@ -40,7 +49,12 @@ pub struct SelectionState {
 
 impl Session {
     pub(in crate::session) fn update_selection(&mut self, message: SelectionMessage) {
+        if matches!(message, SelectionMessage::Select(_) | SelectionMessage::Next(_)) {
+            (self.selection.preview, self.selection.value) = (None, None);
+        }
         match message {
+            SelectionMessage::Preview(fault) => self.selection.preview = fault,
+            SelectionMessage::Value(offer, value) => self.selection.value = Some((offer, value)),
             SelectionMessage::Select(selection) => self.selection.selection = selection,
             SelectionMessage::Next(by) => self.select_next(by),
             SelectionMessage::Term(name) => {
@@ -60,31 +74,26 @@ impl Session {
         }
     }
 
-    /// Goes round the processes, or round the messages in flight when one of them is selected.
+    /// Goes round the processes, or round the messages in flight when one of them is selected. A run that is watched has no
+    /// list of messages, so there the round goes through both.
     fn select_next(&mut self, by: i32) {
-        if let Selection::Message(serial) = self.selection.selection {
-            let world = self.world();
-            let flying: Vec<u32> = world
-                .pending()
-                .iter()
-                .rev()
-                .filter_map(|pending| match &pending.what {
-                    PendingEvent::Message(message) => Some(message.serial),
-                    PendingEvent::Timer { .. } => None,
-                })
-                .collect();
-            if let Some(place) = flying.iter().position(|other| *other == serial) {
-                let next = (place as i32 + by).rem_euclid(flying.len() as i32);
-                self.selection.selection = Selection::Message(flying[next as usize]);
-                return;
-            }
+        let world = self.world();
+        let flying = world.pending().iter().rev().filter_map(|pending| match &pending.what {
+            PendingEvent::Message(message) => Some(Selection::Message(message.serial)),
+            PendingEvent::Timer { .. } => None,
+        });
+        let (flying, selected) = (flying.collect::<Vec<_>>(), self.selection.selection);
+        let mut round: Vec<Selection> = ProcessId::all(world.plan().processes).map(Selection::Process).collect();
+        if self.is_watched() {
+            round.extend(flying);
+        } else if flying.contains(&selected) {
+            round = flying;
         }
-        let count = i32::from(self.recording().plan().processes);
-        let next = match self.selection.selection {
-            Selection::Process(process) => (i32::from(process.0) + by).rem_euclid(count),
-            _ if by < 0 => count - 1,
-            _ => 0,
+        let next = match round.iter().position(|other| *other == selected) {
+            Some(place) => round.get((place as i32 + by).rem_euclid(round.len() as i32) as usize),
+            None if by < 0 => round.last(),
+            None => round.first(),
         };
-        self.selection.selection = Selection::Process(ProcessId(next as u16));
+        self.selection.selection = next.copied().unwrap_or_default();
     }
 }

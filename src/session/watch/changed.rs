@@ -1,7 +1,7 @@
 //! What came of a change, beside the run as it was.
 
 use crate::explore;
-use crate::model::{MILLISECOND, ProcessId, RoleStyle};
+use crate::model::{MILLISECOND, ProcessId, RoleStyle, Time};
 use crate::scene::words::{sentence, short, telling};
 use crate::session::shown::Shown;
 use crate::sim::{PropertyStatus, World, flags};
@@ -130,10 +130,31 @@ impl Shown {
     pub(in crate::session) fn outcome_of_change(&self) -> Option<String> {
         let (branch, shared) = self.original()?;
         let (was, is) = (self.ending(branch), self.ending(self.run.branch));
-        let Some(differs) = is.differs_from(&was) else { return Some("In the end nothing changed.".to_owned()) };
+        let differs = is.differs_from(&was).or_else(|| self.other_values(branch));
+        let Some(differs) = differs else { return Some("In the end nothing changed.".to_owned()) };
         let gap = (is.leaders != was.leaders).then(|| without_leader(self.recording(), shared, &was, &is)).flatten();
         let whole = gap.map(|gap| format!("{differs} For {gap} there was no leader."));
         Some(whole.filter(|whole| whole.chars().count() <= telling::LONGEST).unwrap_or(differs))
+    }
+
+    /// The first process that is up and holds something else than in another branch, once both runs have come to their ends.
+    fn other_values(&self, branch: usize) -> Option<String> {
+        let recording = |branch: usize| &self.run.branches.get(branch).recording;
+        let both = [branch, self.run.branch];
+        let ends = both.iter().filter_map(|branch| recording(*branch).row(self.end_of_branch(*branch)));
+        let end = Time(ends.map(|row| row.at.0).max()?.saturating_add(1));
+        let [was, is] = both.map(|branch| recording(branch).world_at(recording(branch).before(end)));
+        ProcessId::all(is.plan().processes).find_map(|process| {
+            let values = |world: &World| {
+                let values = world.held(process)?.values_in_words();
+                Some(if values.is_empty() { "nothing".to_owned() } else { values })
+            };
+            let (was, is) = (values(&was)?, values(&is)?);
+            let whole = Some(format!("{process} in the end: {is}. As it was: {was}."));
+            let whole = whole.filter(|whole| whole.chars().count() <= telling::LONGEST);
+            (was != is)
+                .then(|| whole.unwrap_or_else(|| format!("In the end {process} holds something else than before.")))
+        })
     }
 
     /// The run as it was, for the second line of the story.

@@ -2,6 +2,7 @@
 
 pub(in crate::session) mod changed;
 pub(in crate::session) mod marks;
+mod picture;
 pub(in crate::session) mod summary;
 pub(in crate::session) mod touch;
 pub(in crate::session) mod view;

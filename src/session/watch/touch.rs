@@ -1,5 +1,7 @@
 //! What can be done to a process or a message that is touched while a run is watched.
 
+use std::ops::RangeInclusive;
+
 use crate::faults::Fault;
 use crate::model::{MILLISECOND, ProcessId};
 use crate::scene::draw::glyph::GlyphKind;
@@ -7,7 +9,7 @@ use crate::scene::input::scene_input::Selection;
 use crate::scene::words::sentence;
 use crate::session::message::SessionMessage;
 use crate::session::shown::Shown;
-use crate::session::{ActMessage, LensMessage, RunMessage, SetupMessage};
+use crate::session::{ActMessage, LensMessage, RunMessage, SelectionMessage, SetupMessage};
 use crate::sim::{Action, PendingEvent, ProcessStatus};
 use crate::trace::MessageRow;
 
@@ -42,12 +44,31 @@ pub struct TouchChoice {
     pub effect: Option<String>,
     /// The key that does the same at once, as it is shown.
     pub key: Option<String>,
+    pub value: Option<RequestValue>,
+}
+
+/// Value of a request, which can be typed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RequestValue {
+    /// Place of the kind of request among those on offer.
+    pub offer: u8,
+    pub name: String,
+    pub range: RangeInclusive<u32>,
+    pub now: u32,
 }
 
 impl TouchChoice {
+    /// Message that shows in the picture what this choice would hit.
+    pub fn preview(&self) -> SelectionMessage {
+        SelectionMessage::Preview(match &self.message {
+            SessionMessage::Act(ActMessage::Action(Action::Fault(fault))) => Some(fault.clone()),
+            _ => None,
+        })
+    }
+
     /// A choice that changes nothing in the run.
     pub(in crate::session) fn new(name: String, icon: GlyphKind, message: SessionMessage) -> TouchChoice {
-        TouchChoice { name, icon, message, acts: false, refused: None, effect: None, key: None }
+        TouchChoice { name, icon, message, acts: false, refused: None, effect: None, key: None, value: None }
     }
 
     /// The run is played on after it.
@@ -130,12 +151,28 @@ impl Shown {
         let offers = world.offers_at(process).take(REQUESTS);
         let request = |(offer, kind): (u8, &crate::sim::RequestKind<&str>)| {
             let argument = kind.argument.map_or(0, |argument| argument.default);
-            let action = self.numbered(Action::Request { process, offer, argument });
+            let mut action = self.numbered(Action::Request { process, offer, argument });
+            let mut value = None;
+            if let (Some(bounds), Action::Request { argument, .. }) = (kind.argument, &mut action) {
+                let typed = self.selection.value.filter(|(typed_for, _)| *typed_for == offer);
+                *argument = typed.map_or(*argument, |(_, typed)| typed.clamp(bounds.min, bounds.max));
+                value = Some(RequestValue {
+                    offer,
+                    name: bounds.name.to_owned(),
+                    range: bounds.min..=bounds.max,
+                    now: *argument,
+                });
+            }
             let asked = sentence::action(&**world.algorithm(), &action);
             let here = format!(" at {process}");
-            self.choice(sentence::capital(asked.strip_suffix(&here).unwrap_or(&asked)), GlyphKind::Invoke, action)
+            let name = sentence::capital(asked.strip_suffix(&here).unwrap_or(&asked));
+            TouchChoice { value, ..self.choice(name, GlyphKind::Invoke, action) }
         };
-        offers.map(request).collect()
+        // Of those that would be refused one is enough, and only where no other is possible.
+        let (possible, mut refused): (Vec<_>, Vec<_>) =
+            offers.map(request).partition(|choice| choice.refused.is_none());
+        refused.truncate(1);
+        if possible.is_empty() { refused } else { possible }
     }
 
     /// What could have been otherwise in the whole run, in groups with a heading.

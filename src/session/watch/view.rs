@@ -8,7 +8,7 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::text::FontTable;
 use crate::scene::input::scene_input::SceneInput;
 use crate::scene::simple;
-use crate::scene::words::telling;
+use crate::scene::words::{short, telling};
 use crate::session::message::SessionMessage;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
@@ -17,6 +17,9 @@ use crate::session::watch::summary::SummaryView;
 use crate::session::watch::touch::TouchChoice;
 use crate::session::{QuestionMessage, RunMessage, SetupMessage, SweepMessage};
 use crate::sim::{Action, EventKind, EventRow, ProcessStatus, flags};
+
+/// Most processes whose state a screen reader is given.
+const MOST_READ_OUT: usize = 12;
 
 /// The run as it is watched at this moment.
 #[derive(Clone, Debug, PartialEq)]
@@ -80,7 +83,31 @@ impl Shown {
         }
     }
 
-    fn is_violated_at(&self, event: u32) -> bool {
+    /// What happened in the step that is shown, and why.
+    pub fn step_sentence(&self) -> String {
+        match self.playback.event {
+            0 => "Nothing has happened yet.".to_owned(),
+            event => telling::told(self.recording(), event),
+        }
+    }
+
+    /// What stands on now and beyond it, for a screen reader: a line for each of the first processes.
+    pub fn processes_in_words(&self) -> Vec<String> {
+        let world = self.world();
+        let is_known = |process: &ProcessId| self.lens.process.is_none_or(|seen| seen == *process);
+        let line = |process: ProcessId| {
+            let Some(role) = world.role(process) else { return format!("{process} is down.") };
+            let held = world.held(process).unwrap_or_default();
+            let parts = [process.to_string(), role.name.to_owned(), held.values_in_words(), held.count_in_words()];
+            let timers = world.host(process).into_iter().flat_map(|host| host.timers.iter());
+            let due = timers.map(|timer| timer.due).min();
+            let waits = due.map(|due| format!("next timer in {}", short::rough(due.since(world.now()))));
+            parts.into_iter().chain(waits).filter(|part| !part.is_empty()).collect::<Vec<_>>().join(", ") + "."
+        };
+        ProcessId::all(world.plan().processes).filter(is_known).take(MOST_READ_OUT).map(line).collect()
+    }
+
+    pub(super) fn is_violated_at(&self, event: u32) -> bool {
         self.recording().row(event).is_some_and(|row| row.has(flags::VIOLATION))
     }
 
@@ -113,8 +140,8 @@ impl Shown {
         if self.recording().plan().program.is_some() {
             return self.next_request().into_iter().collect();
         }
-        if let Some(kept) = self.with_rule().filter(|_| self.is_violated_at(event)) {
-            return [kept, too_late()].into_iter().chain(self.next_run()).collect();
+        if self.is_violated_at(event) {
+            return self.with_rule().into_iter().chain([too_late()]).chain(self.next_run()).collect();
         }
         let world = self.world();
         let leader = ProcessId::all(world.plan().processes).find(|process| world.style(*process) == RoleStyle::Leader);

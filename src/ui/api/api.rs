@@ -1,6 +1,6 @@
 //! `window.orrery`: the page's interface for scripts, notebooks and tests. Every call means the same as the click.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 
 use js_sys::Reflect;
 use serde::Serialize;
@@ -17,11 +17,14 @@ use crate::session::{
     RunMessage, Session, SessionMessage, Shown,
 };
 use crate::ui::app::{SharedCanvases, SharedSession};
+use crate::ui::browser::browser;
 use crate::ui::canvas::canvases::CanvasId;
 use crate::ui::tools;
 
 thread_local! {
     static PAGE: RefCell<Option<(SharedSession, SharedCanvases, Callback<()>)>> = const { RefCell::new(None) };
+    /// Whether the page was opened with `view=watch`.
+    static STAYS_CALM: Cell<bool> = const { Cell::new(false) };
 }
 
 /// The object itself. docs/scripting.md describes its calls.
@@ -33,6 +36,7 @@ pub struct Orrery;
 /// was there. `changed` hears that the session is another.
 pub fn expose(session: SharedSession, canvases: SharedCanvases, changed: Callback<()>) {
     PAGE.set(Some((session, canvases, changed)));
+    STAYS_CALM.set(browser::query("view").as_deref() == Some("watch"));
     let calls = JsValue::from(Orrery);
     free_calls(&calls);
     let there = Reflect::get(&js_sys::global(), &"orrery".into());
@@ -77,8 +81,10 @@ fn perform(message: SessionMessage) -> Result<(), JsValue> {
 /// Changes the session here and now, and lets the page follow.
 pub(in crate::ui) fn change<T>(act: impl FnOnce(&mut Session) -> Result<T, String>) -> Result<T, JsValue> {
     page(|session, changed| {
-        // Scripts work with what all tools show.
-        session.borrow_mut().update(QuestionMessage::SetDensity(Density::Tools));
+        // Scripts work with what all tools show, unless the address names the calm view.
+        if !STAYS_CALM.get() {
+            session.borrow_mut().update(QuestionMessage::SetDensity(Density::Tools));
+        }
         let done = act(&mut session.borrow_mut());
         changed.emit(());
         done

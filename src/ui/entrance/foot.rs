@@ -49,6 +49,7 @@ fn transport(session: &Shown, question: Option<&QuestionView>, act: &Callback<Se
     let play = if playing { (GlyphKind::IconPause, "Pause") } else { (GlyphKind::IconPlay, "Play") };
     html! {
         <>
+            { go(PlaybackMessage::Start, "go only-wide", "To the start", session.playback.event == 0, sized(GlyphKind::IconStart, 18, "")) }
             { go(PlaybackMessage::Step(-1), "go", "Back one event", session.playback.event == 0, sized(GlyphKind::IconPrev, 18, "")) }
             { go(PlaybackMessage::TogglePlay, "go boxed", play.1, waits, sized(play.0, 18, "")) }
             { go(PlaybackMessage::Step(1), "go", "Forward one event", waits, sized(GlyphKind::IconNext, 18, "")) }

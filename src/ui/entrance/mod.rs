@@ -53,12 +53,14 @@ pub fn page(
     let question = session.question_view();
     let question = question.as_ref();
     let label = format!("{} up to now", session.card().name);
+    // Before its event a question waits.
+    let waits = question.is_some_and(|question| question.phase == Phase::Open && session.is_beside(question));
     // The keyboard comes to the answers first, and to the top line last; `static/entrance.css` puts that above all.
     html! {
         <>
             <main class="question">
-                { watched.map_or_else(|| heading::heading(session, question), |watched| watched.heading.clone()) }
-                <div class="sheet">
+                { watched.map_or_else(|| heading::heading(session, question, act), |watched| watched.heading.clone()) }
+                <div class={classes!("sheet", waits.then_some("waits"))}>
                     <canvas ref={canvas.clone()} role="img" aria-label={label} aria-describedby={sheet::TOLD_ID}
                         onpointerdown={link.callback(AppMessage::Hold)} onwheel={link.callback(AppMessage::Roll)}
                         onpointermove={link.callback(AppMessage::Over)} onclick={link.callback(AppMessage::Choose)} onpointerleave={link.callback(|_| AppMessage::Leave)} />
@@ -150,7 +152,9 @@ pub fn spoken(whole: &Session) -> String {
         }
         // Nobody could follow a sentence for each event that goes by.
         _ if session.playback.playing => String::new(),
-        _ => whole.feedback.spoken.clone(),
+        question => question
+            .and_then(|question| heading::step(session, &question))
+            .unwrap_or_else(|| whole.feedback.spoken.clone()),
     }
 }
 

@@ -10,8 +10,8 @@ use crate::scene::draw::hit::{Hit, HitShape, HitTarget, TARGET, TOUCH_TARGET};
 use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::theme::{Theme, Tone};
 use crate::scene::input::scene_input::Selection;
-use crate::scene::simple::{Layout, Screen, simple};
-use crate::session::{QuestionView, Session, Shown};
+use crate::scene::simple::{Layout, Options, Screen, simple};
+use crate::session::{Session, Shown};
 use crate::ui::browser::browser;
 use crate::ui::canvas::motion::Motion;
 use crate::ui::canvas::surface::Surface;
@@ -23,13 +23,10 @@ const NARROW: &str = "(max-width: 720px)";
 /// There is no room for answers in the picture: they stand above it. `static/entrance.css` has the same.
 const LOW: &str = "(max-width: 720px) and (max-height: 460px)";
 
-/// Duration of the picture's move to the next question, in milliseconds.
-const SLIDE: f32 = 450.0;
-
 /// The size of a handle's element, in pixels.
 const HANDLE: f32 = 32.0;
 
-/// Part of a watched step in which its message comes; in the rest the paper moves.
+/// Part of a step in which its message comes; in the rest the paper moves.
 const COMES: f32 = 0.4;
 
 /// The element that says the picture in words.
@@ -43,27 +40,8 @@ pub struct Sheet {
     still: bool,
     /// Text of the picture for screen readers, as it was last written.
     told: String,
-    /// The question that was painted last, and where the playhead was.
-    asked: Option<(String, f32)>,
-    slide: Option<Slide>,
     /// Position of the playhead along time, as it was painted last, px.
     playhead: f32,
-}
-
-/// The picture on its way to the next question.
-#[derive(Clone, Copy)]
-struct Slide {
-    /// Distance from the picture's place when the move began, px.
-    from: f32,
-    elapsed: f32,
-}
-
-impl Slide {
-    /// Distance that is left, px.
-    fn left(self) -> f32 {
-        let part = (self.elapsed / SLIDE).clamp(0.0, 1.0);
-        self.from * (1.0 - part * part * (3.0 - 2.0 * part))
-    }
 }
 
 impl Sheet {
@@ -74,8 +52,6 @@ impl Sheet {
             colours: Rc::new(Colours::of(Theme::Light)),
             still: false,
             told: String::new(),
-            asked: None,
-            slide: None,
             playhead: 0.0,
         })
     }
@@ -91,16 +67,14 @@ impl Sheet {
 
     /// Notices what the session did since the last time.
     pub fn follow(&mut self, whole: &Session) {
-        self.motion.follow(shown(whole), whole.pace(), self.still);
+        self.motion.follow(whole.calm_run(), whole.pace(), self.still);
     }
 
     /// Draws a frame. Returns how many events playback wants to go on, and whether another frame is needed.
     pub fn tick(&mut self, whole: &Session, elapsed: f64) -> (u32, bool) {
         let events = self.motion.pass(whole, whole.pace(), elapsed as f32);
-        let slide = self.slide.map(|slide| Slide { elapsed: slide.elapsed + elapsed as f32, ..slide });
-        self.slide = slide.filter(|slide| slide.elapsed < SLIDE);
         self.paint(whole);
-        (events, whole.playback.playing || self.motion.is_flying() || self.slide.is_some())
+        (events, whole.playback.playing || self.motion.is_flying())
     }
 
     /// Paints the picture as it is now, and puts the buttons where it has room for them.
@@ -114,29 +88,27 @@ impl Sheet {
             None if browser::matches(NARROW) => Screen::Phone,
             None => Screen::Laptop,
         };
-        let session = shown(whole);
+        let session = whole.calm_run();
         let question = session.question_view();
         let watched = tools::loaded().filter(|_| whole.is_watched());
-        let (moment, carried) = self.moment(session, watched.is_some());
+        let (moment, lag) = self.moment(session);
         let mut look = session.scene_input(moment, None, 1.0);
         if watched.is_none() || matches!(look.selection, Selection::Event(_)) {
             // What is to be looked at, the question or the sentence says.
             look.selection = Selection::Nothing;
         }
-        let mut options = picture::options(whole, session, question.as_ref(), screen);
+        let mut options = Options { lag, ..whole.calm_options(screen) };
         if let Some(tools) = watched {
-            (tools.watched_picture)(session, &mut options, carried);
+            (tools.watched_picture)(session, &mut options);
         }
-        self.slide_to(question.as_ref(), Layout::of(&look, &options, width, height).playhead());
-        options.shift = self.slide.map_or(0.0, Slide::left);
+        let layout = Layout::of(&look, &options, width, height);
+        self.playhead = layout.playhead();
         if let Some(tools) = watched {
-            let layout = Layout::of(&look, &options, width, height);
-            self.playhead = layout.playhead();
             put(&(tools.watched_places)(session, &layout, (width, height)));
         }
         let places = question.map_or_else(Vec::new, |question| {
             let looks_back = picture::looks_back(session, &question);
-            picture::ways(&look, &mut options, &question, looks_back, (width, height))
+            picture::ways(&layout, &mut options, &question, looks_back)
         });
         let has_code = whole.view.presenting.is_some_and(|presenting| presenting.code);
         if has_code || (screen == Screen::Phone && browser::matches(LOW)) {
@@ -150,14 +122,14 @@ impl Sheet {
         self.tell();
     }
 
-    /// The moment to be drawn, and the part of its way that the paper of a watched run has moved. First the message comes to its
+    /// The moment to be drawn, and the part of its way that the paper has yet to move. First the message comes to its
     /// process, and the paper rests; then the event is written there, and the paper carries it away.
-    fn moment(&self, session: &Shown, watched: bool) -> (f32, f32) {
+    fn moment(&self, session: &Shown) -> (f32, f32) {
         let ease = |part: f32| part * part * (3.0 - 2.0 * part);
-        match self.motion.step().filter(|_| watched) {
-            Some((to, part)) if part < COMES => ((to as f32 - 1.0 + ease(part / COMES)).min(to as f32 - 0.001), 1.0),
-            Some((to, part)) => (to as f32, ease((part - COMES) / (1.0 - COMES))),
-            None => (self.motion.moment(session), 1.0),
+        match self.motion.step() {
+            Some((to, part)) if part < COMES => ((to as f32 - 1.0 + ease(part / COMES)).min(to as f32 - 0.001), 0.0),
+            Some((to, part)) => (to as f32, 1.0 - ease((part - COMES) / (1.0 - COMES))),
+            None => (self.motion.moment(session), 0.0),
         }
     }
 
@@ -174,26 +146,10 @@ impl Sheet {
         let gap = self.gaps().into_iter().find(|(_, _, ends)| HitTarget::Link(ends.0, ends.1) == target);
         let Some(at) = at.or(gap.map(|(from, to, _)| from.lerp(to, 0.5))) else { return };
         let left = (at.x + 40.0).min(width - 320.0).max(8.0);
-        // Of the two halves the one with more room.
-        let px = |length: f32| format!("{length}px");
-        let (top, bottom) = ((at.y - 40.0).max(8.0), (height - at.y - 40.0).max(8.0));
-        let sides = match at.y < 0.5 * height {
-            true => [("top", px(top)), ("bottom", "auto".to_owned()), ("max-height", px(height - top - 8.0))],
-            false => [("top", "auto".to_owned()), ("bottom", px(bottom)), ("max-height", px(height - bottom - 8.0))],
-        };
-        browser::set_style("touched", &sides);
+        // As far down the picture as what was touched, so that it has all the height that there is.
+        let part = (100.0 * at.y / height).clamp(4.0, 96.0);
+        browser::set_style("touched", &[("top", format!("{part}%")), ("translate", format!("0 -{part}%"))]);
         browser::set_style("touched", &[("left", format!("{left}px"))]);
-    }
-
-    /// Another question is asked where the playhead stands elsewhere: the picture moves there.
-    fn slide_to(&mut self, question: Option<&QuestionView>, playhead: f32) {
-        let now = question.map(|question| (question.ask.clone(), playhead));
-        let before = std::mem::replace(&mut self.asked, now);
-        if let (Some((before, from)), Some((now, _))) = (before, &self.asked)
-            && before != *now
-        {
-            self.slide = (!self.still).then_some(Slide { from: from - playhead, elapsed: 0.0 });
-        }
     }
 
     /// Places of the handles of a cut.
@@ -276,12 +232,6 @@ impl Sheet {
         let hit = self.surface.list.hit_at(pt(x, y), target)?;
         Some((hit.id, hit.label.clone()))
     }
-}
-
-/// The run that is drawn: the whole one, so that what is to come has its room (the picture shows nothing of it), or what a
-/// process can know.
-fn shown(whole: &Session) -> &Shown {
-    if whole.lens.process.is_some() { whole.visible() } else { whole }
 }
 
 fn put(places: &Places) {

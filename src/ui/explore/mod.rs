@@ -9,6 +9,7 @@ mod thumbnail;
 
 pub use keys::to_search;
 pub use terms::explained;
+pub use texts::fetch as fetch_glossary;
 
 use web_sys::HtmlElement;
 use yew::prelude::*;

@@ -9,6 +9,7 @@ use crate::model::ProcessId;
 use crate::scene::draw::display_list::HitTarget;
 use crate::scene::draw::path::pt;
 use crate::scene::input::scene_input::Selection;
+use crate::scene::simple::sign_meaning;
 use crate::session::{
     CompareMessage, PlaybackMessage, QuestionMessage, SelectionMessage, SessionMessage, SplitMessage, ViewMessage,
 };
@@ -78,11 +79,25 @@ impl App {
     /// The pointer is on the picture of the simple view: its marks say what they are.
     pub(in crate::ui) fn over(&self, event: &PointerEvent) {
         presentation::follow_pointer(&self.ring, event);
-        let (x, y) = (event.offset_x() as f32, event.offset_y() as f32);
-        let hit = self.sheet.borrow().as_ref().and_then(|sheet| sheet.hit(x, y, event.pointer_type() == "touch"));
+        self.explain(self.mark_at(event), event);
+    }
+
+    /// Mark of the simple view under the pointer, with its sentence. A finger reaches farther.
+    fn mark_at(&self, event: &MouseEvent) -> Option<(HitTarget, String)> {
+        let is_finger =
+            wasm_bindgen::JsCast::dyn_ref::<PointerEvent>(event).is_some_and(|event| event.pointer_type() == "touch");
+        self.sheet.borrow().as_ref()?.hit(event.offset_x() as f32, event.offset_y() as f32, is_finger)
+    }
+
+    /// Says beside the pointer what an event or a message is, and what its sign means.
+    fn explain(&self, mark: Option<(HitTarget, String)>, event: &MouseEvent) {
         let Some(tooltip) = self.tooltip.cast::<HtmlElement>() else { return };
-        let mark = hit.filter(|(id, _)| matches!(id, HitTarget::Event(_) | HitTarget::Message(_)));
-        tooltip::show(&tooltip, &mark.map_or(String::new(), |(_, label)| label), Some(event));
+        let mark = mark.filter(|(id, _)| matches!(id, HitTarget::Event(_) | HitTarget::Message(_)));
+        let text = mark.map(|(id, label)| match sign_meaning(self.session.borrow().calm_run().recording(), id) {
+            Some(meaning) => format!("{label} {meaning}"),
+            None => label,
+        });
+        tooltip::show(&tooltip, &text.unwrap_or_default(), Some(event));
     }
 
     /// Press on the picture of the simple view: the pressed mark may be an answer.
@@ -91,15 +106,22 @@ impl App {
             return;
         }
         let (x, y) = (event.offset_x() as f32, event.offset_y() as f32);
-        let hit = self.sheet.borrow().as_ref().and_then(|sheet| sheet.hit(x, y, false));
+        let mark = self.mark_at(event);
         let between = || self.sheet.borrow().as_ref().and_then(|sheet| sheet.between(x, y));
-        let hit = hit.map(|(id, _)| id);
+        let hit = mark.as_ref().map(|(id, _)| *id);
         let hit = hit.filter(|id| !id.is_ground()).or_else(between).or(hit);
         let answer = hit.and_then(|id| entrance::pressed(&self.session.borrow(), id));
         let answer = answer.or_else(|| self.moved_cut(x, y));
+        let answers = matches!(answer, Some(SessionMessage::Question(_)));
         if let Some(answer) = answer {
             self.perform(ctx, answer);
         }
+        // A finger cannot hover. A message on its way has its choices instead.
+        let has_choices = matches!(hit, Some(HitTarget::Message(serial)) if {
+            let session = self.session.borrow();
+            session.is_watched() && session.recording().message(serial).is_some_and(|row| row.ended > session.playback.event)
+        });
+        self.explain(mark.filter(|_| !answers && !has_choices), event);
     }
 
     /// The cut that answers a question passes a lane where that is pressed.
@@ -129,7 +151,7 @@ impl App {
         let text = hit
             .filter(|(id, _)| !id.is_ground())
             .map_or(String::new(), |(id, label)| self.session.borrow().visible().told_of(id, label));
-        tooltip::show(&tooltip, &text, event);
+        tooltip::show(&tooltip, &text, event.map(AsRef::as_ref));
     }
 
     /// Without capture a drag merely ends at the edge of the canvas.

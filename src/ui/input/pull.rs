@@ -1,4 +1,4 @@
-//! Pulling time while a run is watched: its paper, or the line of now over it, follows the pointer step by step.
+//! Pulling time in the calm view: the paper, or the line of now over it, follows the pointer step by step.
 
 use web_sys::{PointerEvent, WheelEvent};
 use yew::prelude::*;
@@ -32,7 +32,7 @@ impl App {
         self.pull = None;
         let session = self.session.borrow();
         let sheet = self.sheet.borrow();
-        let Some(sheet) = sheet.as_ref().filter(|_| session.is_watched() && event.button() == 0) else { return };
+        let Some(sheet) = sheet.as_ref().filter(|_| event.button() == 0) else { return };
         let from = sheet.along(event.offset_x() as f32, event.offset_y() as f32);
         let is_now = (from - sheet.playhead()).abs() < HANDLE;
         self.pull = Some(Pull { from, event: session.visible().playback.event, is_now, has_moved: false });
@@ -62,7 +62,7 @@ impl App {
 
     /// One notch of the wheel is one step, where the page itself cannot scroll.
     pub(in crate::ui) fn wheel_over_time(&mut self, ctx: &Context<Self>, event: &WheelEvent) {
-        if browser::can_scroll() || self.embed.is_some() || event.ctrl_key() || !self.session.borrow().is_watched() {
+        if browser::can_scroll() || self.embed.is_some() || event.ctrl_key() {
             return;
         }
         self.turned += event.delta_y() + event.delta_x();

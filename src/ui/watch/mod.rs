@@ -3,10 +3,12 @@
 mod foot;
 mod late;
 mod picture;
+mod sentence;
 mod touch;
 
 pub use foot::{story, transport};
 pub use picture::{picture, places};
+pub use sentence::sentence;
 pub use touch::choices;
 
 use yew::prelude::*;
@@ -20,6 +22,9 @@ use crate::ui::entrance::Watched;
 use crate::ui::layout::code::listing;
 use crate::ui::layout::header::emit;
 use crate::ui::widgets::icon::{icon, sized};
+
+/// Styles of what explains a run that is watched.
+pub const STYLES: &str = include_str!("../../../static/watch.css");
 
 /// The parts of the page for a run that is watched; none while something else is asked or taught.
 pub fn watched(session: &Session, act: &Callback<SessionMessage>) -> Option<Watched> {
@@ -47,7 +52,7 @@ fn heading(session: &Shown, view: &WatchView, act: &Callback<SessionMessage>) ->
                     rules => format!(" without {} rules", rules.len()),
                 } }
             </p>
-            <h1 key="sentence">{ view.sentence.clone() }</h1>
+            { sentence(session, view.sentence.clone(), act) }
         </div>
     }
 }
@@ -69,9 +74,15 @@ fn over(session: &Session, view: &WatchView, act: &Callback<SessionMessage>) -> 
             if !view.start.is_empty() {
                 <div key="start" class="watch-start">
                     for paragraph in view.start.clone() { <p>{ paragraph }</p> }
+                    for rule in session.run.entry.card.variants.iter().filter(|rule| session.has_variant(rule.id)) {
+                        <p class="left-out"><span class="unseen">{ "Left out: " }</span><s>{ rule.rule }</s>{ rule.instead }</p>
+                    }
                     <button type="button" class="primary" onclick={play}>{ sized(GlyphKind::IconPlay, 18, "") }{ "Play" }</button>
                 </div>
             }
+            <ul class="unseen" aria-label="The processes now">
+                for process in session.visible().processes_in_words() { <li>{ process }</li> }
+            </ul>
             if let Some(summary) = &view.summary {
                 { self::summary(session, summary, act) }
             }

@@ -1,9 +1,8 @@
 //! Picture of a run that is watched, and the places of the buttons in it.
 
-use crate::explore;
 use crate::model::ProcessId;
 use crate::scene::draw::path::Rect;
-use crate::scene::simple::{Layout, Now, Options, Screen};
+use crate::scene::simple::{Layout, Options, Screen};
 use crate::session::Shown;
 use crate::ui::browser::browser;
 
@@ -22,17 +21,16 @@ pub fn way_id(place: usize) -> String {
     format!("way-{}", place + 1)
 }
 
-/// Makes the picture one that is watched, while the paper is this part of its way on.
-pub fn picture(session: &Shown, options: &mut Options, carried: f32) {
-    let heading = explore::idea(session.run.entry.card.id).map_or(String::new(), |idea| idea.heading.to_owned());
+/// Makes the picture one that is watched, with room for its buttons.
+pub fn picture(session: &Shown, options: &mut Options) {
+    session.watch_options(options);
     let acts = match options.screen {
         Screen::Phone => ACTS_ON_A_PHONE,
         Screen::Room => 0.0,
         Screen::Laptop if browser::matches(SMALL) => 0.0,
         Screen::Laptop | Screen::Card => ACTS,
     };
-    options.now = Some(Now { carried, heading, acts, ..Now::default() });
-    options.lit.insert(session.playback.event);
+    options.now.iter_mut().for_each(|now| now.acts = acts);
 }
 
 /// Places of the ways on.
@@ -48,5 +46,8 @@ pub fn places(session: &Shown, layout: &Layout, (width, height): (f32, f32)) -> 
     }
     let lane = ways.iter().find_map(|way| way.process).unwrap_or(ProcessId(0));
     let buttons = layout.buttons(lane, ways.len());
-    buttons.into_iter().enumerate().map(|(n, button)| (way_id(n), button)).collect()
+    // Several of them say in a line more what they do.
+    let more = if ways.len() > 1 { 14.0 } else { 0.0 };
+    let taller = |button: Rect| Rect::centred(button.centre(), button.w, button.h + more);
+    buttons.into_iter().enumerate().map(|(n, button)| (way_id(n), taller(button))).collect()
 }

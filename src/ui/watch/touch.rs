@@ -1,10 +1,11 @@
 //! Choices for the process or the message that was touched.
 
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::{chosen, picture};
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::{SelectionMessage, SessionMessage, TouchView};
+use crate::session::{RequestValue, SelectionMessage, SessionMessage, TouchView};
 use crate::ui::layout::header::emit;
 use crate::ui::widgets::icon::{icon, sized};
 
@@ -19,15 +20,35 @@ pub fn choices(touched: &TouchView, act: &Callback<SessionMessage>) -> Html {
                 <ul>
                     for choice in group.iter() {
                         <li>
-                            <button type="button" disabled={choice.refused.is_some()} title={choice.refused.clone()} onclick={chosen(act, choice)}>
+                            <button type="button" disabled={choice.refused.is_some()} title={choice.refused.clone()} onclick={chosen(act, choice)}
+                                onpointerenter={tell(act, choice.preview())} onpointerleave={tell(act, SelectionMessage::Preview(None))}
+                                onfocus={tell(act, choice.preview())} onblur={tell(act, SelectionMessage::Preview(None))}>
                                 { sized(choice.icon, 18, "") }
-                                <span>{ choice.name.clone() }if let Some(effect) = &choice.effect { <small>{ effect.clone() }</small> }</span>
+                                <span>{ choice.name.clone() }if let Some(effect) = choice.refused.as_ref().or(choice.effect.as_ref()) { <small>{ effect.clone() }</small> }</span>
                                 if let Some(key) = &choice.key { <kbd class="kbd">{ key.clone() }</kbd> }
                             </button>
+                            if let Some(value) = &choice.value { { field(value, act) } }
                         </li>
                     }
                 </ul>
             }
         </div>
+    }
+}
+
+fn tell<Event: 'static>(act: &Callback<SessionMessage>, message: SelectionMessage) -> Callback<Event> {
+    act.reform(move |_| message.clone().into())
+}
+
+/// Field for the value of a request. The button beside it says what will be asked.
+fn field(value: &RequestValue, act: &Callback<SessionMessage>) -> Html {
+    let offer = value.offer;
+    let typed = act.filter_reform(move |event: InputEvent| {
+        let typed = event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()?;
+        Some(SelectionMessage::Value(offer, typed).into())
+    });
+    html! {
+        <input class="field" type="number" aria-label={value.name.clone()} min={value.range.start().to_string()} max={value.range.end().to_string()}
+            placeholder={value.now.to_string()} oninput={move |event| _ = typed.emit(event)} />
     }
 }

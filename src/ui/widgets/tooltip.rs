@@ -1,7 +1,7 @@
 //! The sentence beside the pointer.
 
 use wasm_bindgen::JsValue;
-use web_sys::{HtmlElement, PointerEvent};
+use web_sys::{HtmlElement, MouseEvent};
 
 use crate::session::{PanelMessage, SelectionMessage, SessionMessage};
 
@@ -10,7 +10,7 @@ const EDGE: f64 = 8.0;
 const BESIDE: (f64, f64) = (14.0, 18.0);
 
 /// Shows this text where the pointer is, or nothing at all: what is not shown is not there to be read either.
-pub fn show(tooltip: &HtmlElement, text: &str, event: Option<&PointerEvent>) {
+pub fn show(tooltip: &HtmlElement, text: &str, event: Option<&MouseEvent>) {
     tooltip.set_text_content(Some(text));
     let style = tooltip.style();
     // These properties always exist; a browser that refused them would only misplace the tooltip.

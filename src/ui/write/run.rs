@@ -133,8 +133,8 @@ fn thousands(number: u64) -> String {
 }
 
 /// Makes the picture one that is watched. Events of a line, or those that explain a violation, have numbers.
-pub fn picture(session: &Shown, options: &mut Options, carried: f32) {
-    watch::picture(session, options, carried);
+pub fn picture(session: &Shown, options: &mut Options) {
+    watch::picture(session, options);
     if session.recording().plan().program.is_some() {
         if let Some(now) = options.now.as_mut().filter(|_| options.screen == Screen::Laptop) {
             // The button stands over its lane, and the values have all the room on it.

@@ -1,0 +1,115 @@
+//! Options of the calm picture: for a question, a lesson, and a run that is watched.
+
+use crate::explore;
+use crate::question::Thing;
+use crate::scene::draw::display_list::HitTarget;
+use crate::scene::simple::{Cut, CutKind, Now, Options, Screen};
+use crate::session::session::Session;
+use crate::session::shown::Shown;
+use crate::session::{AnswerView, DrawnCut, Phase, QuestionView};
+
+impl Session {
+    /// The run that the calm picture draws: the whole one, of whose future it shows nothing, or what one process can know.
+    pub fn calm_run(&self) -> &Shown {
+        if self.lens.process.is_some() { self.visible() } else { self }
+    }
+
+    /// Options for the picture of [`Session::calm_run`], without the ways to buttons. A run that is watched needs
+    /// [`Shown::watch_options`] as well.
+    pub fn calm_options(&self, screen: Screen) -> Options {
+        let shown = self.calm_run();
+        let event = shown.playback.event;
+        let Some(question) = shown.question_view() else {
+            let notes = shown.notes().into_iter().collect();
+            if shown.lens.eyes.is_some() {
+                // What a lesson marks has other numbers there.
+                return Options { screen, notes, ..Options::default() };
+            }
+            let lit = self.beat_lit().iter().copied().filter(|lit| *lit <= event).collect();
+            let cuts = self.beat_cut().map(cut).into_iter().collect();
+            return Options { screen, notes, lit, cuts, ..Options::default() };
+        };
+        let is_past = matches!(question.phase, Phase::Running | Phase::Told);
+        // In front of a room the run may go on without an answer.
+        let is_answered = is_past && question.given.is_some();
+        let lit = if shown.is_beside(&question) { vec![event] } else { question.lit.clone() };
+        Options {
+            screen,
+            notes: question.notes.iter().cloned().collect(),
+            question: Some(question.stop),
+            about: question.about.filter(|_| !is_past || is_answered),
+            // Nobody is lit where the question does not stand.
+            answered: is_answered || event < question.stop,
+            choices: question.choices(),
+            cuts: question.cut.iter().map(|cut| drawn(cut, question.phase)).collect(),
+            chosen: question.answers.iter().find(|answer| answer.chosen).and_then(mark),
+            lit: lit.into_iter().filter(|lit| *lit <= event).collect(),
+            ..Options::default()
+        }
+    }
+}
+
+impl Shown {
+    /// Makes the picture one that is watched: beyond now stands what the processes wait for or hold.
+    pub fn watch_options(&self, options: &mut Options) {
+        let heading = explore::idea(self.run.entry.card.id).map_or(String::new(), |idea| idea.heading.to_owned());
+        let preview = self.selection.preview.clone().filter(|_| self.touched().is_some());
+        options.now = Some(Now { heading, preview, ..Now::default() });
+        options.lit.insert(self.playback.event);
+        if self.is_violated_at(self.playback.event) {
+            // How it came about.
+            options.kept.extend(self.story_marks());
+        }
+        // A change stays in view until it is known what came of it.
+        let changed = self.run.branches.get(self.run.branch).parent.map(|(_, shared)| shared + 1);
+        options.kept.extend(changed.filter(|changed| (changed + 1..=self.story_end()).contains(&self.playback.event)));
+    }
+
+    /// Does somebody look at another step than that of the question or of its answer?
+    pub fn is_beside(&self, question: &QuestionView) -> bool {
+        match question.phase {
+            _ if self.lens.eyes.is_some() => false,
+            Phase::Open => self.playback.event < question.stop,
+            Phase::Told => question.until.is_some_and(|until| self.playback.event != until.max(question.stop)),
+            Phase::Coming | Phase::Running => false,
+        }
+    }
+}
+
+impl QuestionView {
+    /// Marks in the picture that can be chosen, each with the number of its answer, from 1.
+    pub fn choices(&self) -> Vec<(HitTarget, u16)> {
+        if self.phase == Phase::Coming {
+            return Vec::new();
+        }
+        (1..).zip(&self.answers).filter_map(|(number, answer)| Some((mark(answer)?, number))).collect()
+    }
+}
+
+/// The cut that a lesson asks for.
+fn cut((last, is_consistent): (Vec<u32>, bool)) -> Cut {
+    let (kind, label) = match is_consistent {
+        true => (CutKind::Consistent, "your cut"),
+        false => (CutKind::Inconsistent, "your cut: inconsistent"),
+    };
+    Cut { last, label: label.to_owned(), kind, handles: false }
+}
+
+/// The mark of what an answer stands for. A process has a lane, and the way to its answer begins there.
+fn mark(answer: &AnswerView) -> Option<HitTarget> {
+    match answer.thing? {
+        Thing::Event(event) => Some(HitTarget::Event(event)),
+        Thing::Message(serial) => Some(HitTarget::Message(serial)),
+        Thing::Process(_) => None,
+    }
+}
+
+/// The person's own cut, with its handles as long as it can be moved.
+fn drawn(cut: &DrawnCut, phase: Phase) -> Cut {
+    let kind = match cut.is_consistent {
+        None => CutKind::Open,
+        Some(true) => CutKind::Consistent,
+        Some(false) => CutKind::Inconsistent,
+    };
+    Cut { last: cut.last.clone(), label: "your cut".to_owned(), kind, handles: phase == Phase::Open }
+}
