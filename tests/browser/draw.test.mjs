@@ -41,6 +41,16 @@ test("a message is dragged from one lane to another, and undone", async () => {
   await button(page, "Undo");
   await painted(page);
   assert.equal(await text(), "A: a1 a2\nB: b1");
+  // A finger that begins on a lane scrolls and adds nothing; one that begins on an event draws.
+  const device = await page.context().newCDPSession(page);
+  for (const [from, drawn] of [[500, /^A: a1 a2\nB: b1$/], [184, /^a1 -> \w+$/m]]) {
+    for (const [type, part] of [["touchStart", 0], ["touchMove", 0.3], ["touchMove", 0.6], ["touchMove", 1]]) {
+      await device.send("Input.dispatchTouchEvent", { type, touchPoints: [{ x: canvas.x + from + 100 * part, y: canvas.y + 52 + 138 * part }] });
+    }
+    await device.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
+    await painted(page);
+    assert.match(await text(), drawn);
+  }
   assert.deepEqual(await faults(), []);
 });
 
@@ -77,10 +87,12 @@ test("while one writes the picture follows, and a mistake is a sentence", async 
 test("a worksheet marks each answer and says which rule was broken", async () => {
   const { page, faults } = await drawing();
   await type(page, "A: a1 a2\nB: b1\na1 -> b1");
-  await page.getByLabel("On a worksheet").selectOption("all blank");
+  await button(page, "Let me fill in the timestamps");
   await painted(page);
   const write = async (answer) => {
-    await page.locator("#draw-answer").fill(answer);
+    // The keyboard is in the chosen box by itself.
+    await page.keyboard.press("Control+a");
+    await page.keyboard.type(answer);
     await page.keyboard.press("Enter");
     await painted(page);
   };

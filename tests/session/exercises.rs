@@ -281,3 +281,25 @@ fn whatever_is_on_offer_can_be_marked() {
         }
     }
 }
+
+#[test]
+fn on_a_phone_every_timestamp_and_name_of_a_drawing_stands_at_its_own_event() {
+    use orrery::scene::draw::display_list::DrawItem;
+    use orrery::scene::draw::text::{FontTable, TextMeasure};
+    let mut session = Session::landing();
+    session.update(orrery::session::DrawMessage::Show);
+    let panel = &session.workspace.drawing;
+    let ((list, layout), rule) = (panel.picture((390.0, 380.0)), panel.rule().expect("vectors"));
+    for (event, stamp) in (0..).zip(rule.stamps(&panel.run)) {
+        for words in [rule.written(&stamp, 3), panel.run.label(event)] {
+            let middle = list.items.iter().find_map(|item| match item {
+                DrawItem::Text(text) if text.text == words => {
+                    Some(text.at.x + FontTable.width(&words, text.face) / 2.0)
+                }
+                _ => None,
+            });
+            let off = middle.expect(&words) - layout.event(&panel.run, event).x;
+            assert!(off.abs() < layout.step / 2.0, "{words} is {off} px off");
+        }
+    }
+}

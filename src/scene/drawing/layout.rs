@@ -1,6 +1,6 @@
 //! Places in a drawing: lanes from the top, events from left to right.
 
-use super::DrawingOptions;
+use super::{Blanks, DrawingOptions};
 use crate::model::ProcessId;
 use crate::recorded::{LogicalClock, RecordedRun, Span};
 use crate::scene::draw::path::{Point, pt};
@@ -61,7 +61,11 @@ impl DrawingLayout {
             measure.width("0", STAMP) * (numbers * (digits + 1.0) + 2.0)
         });
         let places = (last + 1) as f32;
-        let step = ((width - start - 24.0) / places).clamp(STEP.0.max(stamp * 0.62), STEP.1.max(stamp * 0.62));
+        // A box needs more, with its tick.
+        let gap = if options.blanks == Blanks::None { 16.0 } else { 28.0 };
+        // Timestamps that are wider than the widest step take turns over and under the lane.
+        let least = (stamp + gap).clamp(STEP.0, STEP.1).max(stamp * 0.62);
+        let step = ((width - start - 24.0) / places).clamp(least, least.max(STEP.1));
         let head = match (options.title.is_empty(), options.rule.is_empty()) {
             (true, true) => 0.0,
             (false, false) => 62.0,

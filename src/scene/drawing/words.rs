@@ -86,7 +86,10 @@ impl<'a> Words<'a> {
                     && area.bottom() < self.layout.height - 2.0
             })
             .collect();
-        self.placer.place_clear(&places).map(|place| places[place])
+        // What stands nearer to a neighbour is read as the neighbour's, which is worse than a line through it.
+        let is_own = |area: &Rect| (area.centre().x - at.x).abs() < 0.45 * self.layout.step;
+        let (own, far): (Vec<Rect>, Vec<Rect>) = places.into_iter().partition(is_own);
+        [own, far].iter().find_map(|places| self.placer.place_clear(places).map(|place| places[place]))
     }
 
     pub fn events(&mut self, list: &mut DisplayList, run: &RecordedRun, options: &DrawingOptions) {

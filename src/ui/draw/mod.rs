@@ -32,7 +32,7 @@ pub fn page(
     let hint = match (panel.blanks, panel.begun) {
         (Blanks::None, None) => "Click a lane to add an event. Drag from an event to another lane to send a message.",
         (Blanks::None, Some(_)) => "Choose where the message arrives: an event, or a place in a lane.",
-        _ => "Choose a box, and write its timestamp.",
+        _ => "Write a timestamp into its box, and press Enter.",
     };
     html! {
         <div class="veil is-whole">
@@ -89,11 +89,12 @@ fn button(act: &Callback<SessionMessage>, message: DrawMessage, name: &'static s
 /// Everything that a pointer does in the picture, without dragging.
 fn verbs(panel: &DrawingPanel, act: &Callback<SessionMessage>) -> Html {
     if panel.blanks != Blanks::None {
-        return html! {};
+        let back = button(act, DrawMessage::Blanks(Blanks::None), "Show the timestamps, and draw on", true);
+        return html! { <div key="fill" class="verbs draw-verbs">{ back }</div> };
     }
     let chosen = panel.chosen().is_some();
     html! {
-        <div class="verbs draw-verbs">
+        <div key="draw" class="verbs draw-verbs">
             if panel.begun.is_some() {
                 { button(act, DrawMessage::Add, "It arrives here", true) }
                 { button(act, DrawMessage::Lose, "It is lost on its way here", true) }
@@ -107,6 +108,7 @@ fn verbs(panel: &DrawingPanel, act: &Callback<SessionMessage>) -> Html {
             { button(act, DrawMessage::Undo, "Undo", panel.can_undo()) }
             { button(act, DrawMessage::Redo, "Redo", panel.can_redo()) }
             { button(act, DrawMessage::New, "New drawing", true) }
+            { button(act, DrawMessage::Blanks(Blanks::All), "Let me fill in the timestamps", !panel.run.events.is_empty()) }
             { text_button(act, DrawMessage::Step.into(), "boxed is-main", html! { "Step through it" }) }
         </div>
     }

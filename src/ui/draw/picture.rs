@@ -1,16 +1,17 @@
 //! The picture of a drawing, and what a pointer and the keyboard do in it.
 
+use std::cell::Cell;
 use std::rc::Rc;
 
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlCanvasElement, HtmlElement, KeyboardEvent, PointerEvent};
+use web_sys::{Element, HtmlCanvasElement, HtmlElement, HtmlInputElement, KeyboardEvent, PointerEvent};
 use yew::prelude::*;
 
 use crate::model::ProcessId;
 use crate::paint::canvas::CanvasPainter;
 use crate::paint::colours::Colours;
 use crate::recorded::Edit;
-use crate::scene::draw::display_list::{Dash, DisplayList, HitTarget, Stroke, TARGET, TOUCH_TARGET};
+use crate::scene::draw::display_list::{Dash, DisplayList, HitShape, HitTarget, Stroke, TARGET, TOUCH_TARGET};
 use crate::scene::draw::path::{Point, pt};
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::drawing::{Blanks, DrawingLayout};
@@ -21,6 +22,9 @@ use crate::ui::input::listeners::Listener;
 
 /// Further than this, px, a press is a drag.
 const SLACK: f32 = 6.0;
+
+/// Field of a worksheet, which lies on the chosen box.
+const ANSWER_ID: &str = "draw-answer";
 
 #[derive(Properties)]
 pub struct Props {
@@ -47,6 +51,14 @@ pub struct Picture {
     scale: f32,
     /// Event from which a message is dragged, and where the pointer is.
     drag: Option<(u32, Point, Point)>,
+    /// Whether the pointer draws a message: then a finger does not scroll.
+    draws: Rc<Cell<bool>>,
+    /// Place that is pressed, and counts only if that becomes a click: a finger may want to scroll.
+    pressed: Option<Place>,
+    field: NodeRef,
+    /// Event and answer with which the field was filled last.
+    written: Option<(u32, String)>,
+    touched: Option<Listener>,
     _resized: Option<Listener>,
 }
 
@@ -55,7 +67,10 @@ pub enum Hand {
     Press(PointerEvent),
     Move(PointerEvent),
     Release(PointerEvent),
+    Click,
     Cancel,
+    /// The field has another text.
+    Answer,
     Key(KeyboardEvent),
 }
 
@@ -83,6 +98,11 @@ impl Component for Picture {
             layout: DrawingLayout::default(),
             scale: 1.0,
             drag: None,
+            draws: Rc::default(),
+            pressed: None,
+            field: NodeRef::default(),
+            written: None,
+            touched: None,
             _resized: resized,
         }
     }
@@ -95,15 +115,27 @@ impl Component for Picture {
                 let at = self.point(&event);
                 let session = ctx.props().session.borrow();
                 let place = self.place(&session.workspace.drawing, at, event.pointer_type() == "touch");
+                let fills = session.workspace.drawing.blanks != Blanks::None;
                 drop(session);
-                if let Some(Place::Event(from)) = place {
+                self.draws.set(false);
+                self.pressed = place;
+                if let Some(Place::Event(from)) =
+                    self.pressed.take_if(|place| !fills && matches!(place, Place::Event(_)))
+                {
+                    self.draws.set(true);
+                    self.press(ctx, &Place::Event(from));
                     self.drag = Some((from, at, at));
                     if let Some(canvas) = self.canvas.cast::<Element>() {
                         // Without capture a drag merely ends at the edge of the canvas.
                         let _ = canvas.set_pointer_capture(event.pointer_id());
                     }
                 }
-                place.into_iter().for_each(|place| self.press(ctx, &place));
+            }
+            Hand::Click => self.pressed.take().into_iter().for_each(|place| self.press(ctx, &place)),
+            Hand::Answer => {
+                if let (Some((event, _)), Some(field)) = (&self.written, self.field.cast::<HtmlInputElement>()) {
+                    tell(DrawMessage::Answer(*event, field.value()));
+                }
             }
             Hand::Move(event) => {
                 let at = self.point(&event);
@@ -129,7 +161,11 @@ impl Component for Picture {
                     _ => _ = self.paint(ctx.props()),
                 }
             }
-            Hand::Cancel => self.drag = None,
+            Hand::Cancel => {
+                (self.drag, self.pressed) = (None, None);
+                return true;
+            }
+            Hand::Key(event) if event.target_dyn_into::<HtmlInputElement>().is_some() => {}
             Hand::Key(event) => {
                 let held = event.ctrl_key() || event.meta_key();
                 let message = match event.key().as_str() {
@@ -144,10 +180,14 @@ impl Component for Picture {
                         let fills = ctx.props().session.borrow().workspace.drawing.blanks != Blanks::None;
                         if fills {
                             event.prevent_default();
-                            browser::focus("draw-answer");
+                            browser::focus(ANSWER_ID);
                             return false;
                         }
                         DrawMessage::Add
+                    }
+                    key if key.starts_with(|sign: char| sign.is_ascii_digit() || sign == '(') => {
+                        browser::focus(ANSWER_ID);
+                        return false;
                     }
                     "m" | "M" => DrawMessage::Begin,
                     "l" | "L" => DrawMessage::Lose,
@@ -163,6 +203,7 @@ impl Component for Picture {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let link = ctx.link();
+        let asked = super::side::asked(&ctx.props().session.borrow().workspace.drawing);
         let label = "The drawing. Arrow keys choose a place, Enter adds an event, M begins a message and Enter ends it, Delete removes the \
             event. The text below says the same.";
         html! {
@@ -171,7 +212,10 @@ impl Component for Picture {
                 <div class="draw-whole" ref={self.whole.clone()}>
                     <canvas class="draw-canvas" ref={self.canvas.clone()} role="img" aria-label="Processes as lanes, with their events and messages"
                         onpointerdown={link.callback(Hand::Press)} onpointermove={link.callback(Hand::Move)}
-                        onpointerup={link.callback(Hand::Release)} onpointercancel={link.callback(|_| Hand::Cancel)} />
+                        onpointerup={link.callback(Hand::Release)} onpointercancel={link.callback(|_| Hand::Cancel)}
+                        onclick={link.callback(|_| Hand::Click)} />
+                    <input id={ANSWER_ID} ref={self.field.clone()} class="draw-answer" type="text" autocomplete="off" enterkeyhint="enter"
+                        aria-label={asked} onchange={link.callback(|_| Hand::Answer)} />
                 </div>
             </div>
         }
@@ -180,10 +224,53 @@ impl Component for Picture {
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
         // Without a canvas there is still the text.
         let _ = self.paint(ctx.props());
+        self.follow_blank(ctx.props());
+        if let (None, Some(canvas)) = (&self.touched, self.canvas.cast::<Element>()) {
+            let draws = self.draws.clone();
+            self.touched = Some(browser::listen(&canvas, "touchmove", move |event| {
+                if draws.get() {
+                    event.unchecked_into::<Event>().prevent_default();
+                }
+            }));
+        }
     }
 }
 
 impl Picture {
+    /// Keeps the field on the chosen box of a worksheet. It is the same field for all, so that it keeps the keyboard.
+    fn follow_blank(&mut self, props: &Props) {
+        let Some(field) = self.field.cast::<HtmlInputElement>() else { return };
+        let session = props.session.borrow();
+        let panel = &session.workspace.drawing;
+        let blank = panel.chosen().filter(|event| panel.blanks.has(&panel.run, *event));
+        let now = blank.map(|event| (event, panel.answers.get(&event).cloned().unwrap_or_default()));
+        drop(session);
+        let before = std::mem::replace(&mut self.written, now);
+        let Some((event, text)) = &self.written else { return field.set_hidden(true) };
+        self.lay_on(&field, *event);
+        if before != self.written {
+            field.set_value(text);
+            if field.matches(":focus") == Ok(true) || browser::has_lost_focus() {
+                // A field that gets the keyboard anew is scrolled into view.
+                let _ = field.blur();
+                browser::focus(ANSWER_ID);
+            }
+        }
+    }
+
+    /// Lays the field on the box of an event, or on the event where its box has found no room.
+    fn lay_on(&self, field: &HtmlInputElement, event: u32) {
+        field.set_hidden(false);
+        let hits = self.list.hits.iter().filter(|hit| hit.id == HitTarget::Event(event));
+        let Some(hit) = hits.max_by_key(|hit| matches!(hit.shape, HitShape::Rect(_))) else { return };
+        let area = hit.shape.bounds().inflate(1.0);
+        let (width, height) = (area.right() - area.x, area.bottom() - area.y);
+        for (name, value) in [("left", area.x), ("top", area.y), ("width", width), ("height", height)] {
+            // Fails only for a property that cannot be set.
+            let _ = field.style().set_property(name, &format!("{}px", value * self.scale));
+        }
+    }
+
     fn point(&self, event: &PointerEvent) -> Point {
         pt(event.offset_x() as f32 / self.scale, event.offset_y() as f32 / self.scale)
     }
@@ -211,12 +298,17 @@ impl Picture {
             Place::Event(event) => {
                 let Some(process) = panel.run.event(event).map(|event| event.process) else { return };
                 let nth = panel.run.lane(process).partition_point(|other| *other < event) as u32;
+                let is_blank = panel.blanks.has(&panel.run, event);
                 drop(session);
                 tell(DrawMessage::Choose(process, nth));
                 if begun.is_some_and(|from| from != event) {
                     tell(DrawMessage::Add);
                 } else if fills {
-                    browser::focus("draw-answer");
+                    // At once: a phone shows its keyboard only in answer to a tap.
+                    if let Some(field) = self.field.cast::<HtmlInputElement>().filter(|_| is_blank) {
+                        self.lay_on(&field, event);
+                        browser::focus(ANSWER_ID);
+                    }
                 }
             }
             Place::Lane(process, after) => {

@@ -98,6 +98,11 @@ fn choice(
     }
 }
 
+/// Name of the chosen box on a worksheet.
+pub fn asked(panel: &DrawingPanel) -> Option<String> {
+    Some(format!("Timestamp of {}, at {}", panel.run.label(panel.chosen()?), panel.run.name_of(panel.place.0)))
+}
+
 /// The chosen event: its words, or its timestamp on a worksheet.
 fn chosen(panel: &DrawingPanel, act: &Callback<SessionMessage>) -> Html {
     let Some(event) = panel.chosen() else {
@@ -107,16 +112,9 @@ fn chosen(panel: &DrawingPanel, act: &Callback<SessionMessage>) -> Html {
     let name = panel.run.label(event);
     let act = act.clone();
     if panel.blanks.has(&panel.run, event) {
-        let written = panel.answers.get(&event).cloned().unwrap_or_default();
-        let onchange = Callback::from(move |change: Event| {
-            let input = change.target_dyn_into::<HtmlInputElement>();
-            act.emit(DrawMessage::Answer(event, input.map(|input| input.value()).unwrap_or_default()).into());
-        });
         return html! {
             <div class="draw-chosen">
-                <label><span class="label">{ format!("Timestamp of {name}, at {}", panel.run.name_of(known.process)) }</span>
-                    <input key={event} id="draw-answer" class="field mono" type="text" inputmode="numeric" autocomplete="off" value={written} {onchange} />
-                </label>
+                <p class="label">{ asked(panel) }</p>
                 if let Some(verdict) = panel.verdict(event) { <p role="status">{ verdict }</p> }
             </div>
         };
