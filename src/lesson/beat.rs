@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use super::fill::Blanks;
 use super::setup::Setup;
 use super::task::Task;
-use crate::question::{Next, Question};
+use crate::question::{Next, Note, Question};
 
 /// A chain of beats towards one goal.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -20,7 +20,32 @@ pub struct Lesson {
     pub minutes: u16,
     /// Learning goals: what a person can do afterwards, one sentence each.
     pub learns: Vec<String>,
+    /// What is to be remembered at its end, one sentence each.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub remember: Vec<String>,
+    /// Numbers of the beats that come first, from 1; the others follow as they stand. Links name a beat by its place in
+    /// `beats`, so a beat never moves there.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub first: Vec<usize>,
     pub beats: Vec<Beat>,
+}
+
+impl Lesson {
+    /// Places of all beats from 0, each once, in the order in which they are gone through.
+    pub fn order(&self) -> Vec<usize> {
+        let mut order = Vec::new();
+        for place in self.first.iter().map(|number| number.wrapping_sub(1)).chain(0..self.beats.len()) {
+            if place < self.beats.len() && !order.contains(&place) {
+                order.push(place);
+            }
+        }
+        order
+    }
+
+    /// Sentences with which it ends: what is to be remembered, else its goals.
+    pub fn summary(&self) -> &[String] {
+        if self.remember.is_empty() { &self.learns } else { &self.remember }
+    }
 }
 
 /// Step of a lesson: a run, and exactly one thing that is to be done with it.
@@ -38,6 +63,9 @@ pub struct Beat {
     pub task: Option<Task>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub fill: Option<Blanks>,
+    /// Words beside the events of a task or of blanks. A question has its own.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub notes: Vec<Note>,
 }
 
 /// Exercise of one step.

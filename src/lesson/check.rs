@@ -8,10 +8,11 @@ use super::setup::Setup;
 use super::task::{Goal, Task};
 use crate::question;
 
-/// So many beats, sentences of what is learnt, and blanks at most.
+/// So many beats, sentences of what is learnt, blanks and notes at most.
 const MOST_BEATS: usize = 20;
 const MOST_LEARNT: usize = 6;
 const MOST_BLANKS: usize = 12;
+const MOST_NOTES: usize = 16;
 
 /// A task looks no further than this.
 const FURTHEST: u32 = 2_000;
@@ -34,12 +35,16 @@ impl Lesson {
         text("title", &self.title, LONGEST_LABEL)?;
         text("chapter", &self.chapter, LONGEST_LABEL)?;
         at_most("learns", self.learns.len(), MOST_LEARNT)?;
+        at_most("remember", self.remember.len(), MOST_LEARNT)?;
+        self.remember.iter().try_for_each(|sentence| text("remember", sentence, LONGEST_TEXT))?;
         self.learns.iter().try_for_each(|sentence| text("learns", sentence, LONGEST_TEXT))
     }
 }
 
 impl Beat {
     fn check(&self) -> Result<(), LessonFault> {
+        at_most("notes", self.notes.len(), MOST_NOTES)?;
+        self.notes.iter().try_for_each(|note| text("a note", &note.text, LONGEST_LABEL))?;
         match self.exercise().ok_or(LessonFault::Exercise)? {
             Exercise::Ask(next) if next.algorithm.is_none() => Err(LessonFault::NoAlgorithm),
             Exercise::Ask(_) => Ok(()),

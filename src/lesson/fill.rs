@@ -49,6 +49,34 @@ impl Blanks {
         self.blanks.iter().map(|blank| blank.is.read(&mut run, stop)).collect()
     }
 
+    /// Label of a blank. That of a timestamp begins with the letter that stands at its event.
+    pub fn label(&self, place: usize) -> String {
+        match self.blanks.get(place) {
+            Some(blank) if blank.is.stamped().is_some() => format!("{}: {}", letter(place), blank.label),
+            blank => blank.map_or_else(String::new, |blank| blank.label.clone()),
+        }
+    }
+
+    /// Words beside events: a letter at each whose timestamp is asked for, and once all are right, the timestamps of all.
+    pub fn notes(&self, run: &Recording, is_solved: bool) -> Vec<(u32, String)> {
+        let Some(kind) = self.blanks.iter().map(|blank| &blank.is).find(|is| is.stamped().is_some()) else {
+            return Vec::new();
+        };
+        let mut run = run.clone();
+        let stop = self.stop.reach(&mut run).unwrap_or(0);
+        let asked: Vec<Option<u32>> = self.blanks.iter().map(|blank| blank.is.stamped()?.reach(&mut run)).collect();
+        let stands = if matches!(kind, Stands::Vector(_)) { Stands::Vector } else { Stands::Lamport };
+        let note = |event: u32| {
+            let stamp = is_solved.then(|| stands(Event::Number(event)).read(&mut run, stop)).flatten();
+            let text = match asked.iter().position(|asked| *asked == Some(event)) {
+                Some(place) => format!("{}: {}", letter(place), stamp.as_deref().unwrap_or("?")),
+                None => stamp?,
+            };
+            Some((event, text))
+        };
+        (1..=stop).filter_map(note).collect()
+    }
+
     /// For each blank, is what was filled in right?
     pub fn mark(&self, run: &Recording, filled: &[String]) -> Vec<bool> {
         let right = self.right(run).unwrap_or_default();
@@ -60,7 +88,20 @@ impl Blanks {
     }
 }
 
+/// Letter of a blank: a, b, c.
+fn letter(place: usize) -> char {
+    ('a'..='z').nth(place).unwrap_or('z')
+}
+
 impl Stands {
+    /// Event whose timestamp it is.
+    fn stamped(&self) -> Option<&Event> {
+        match self {
+            Stands::Lamport(event) | Stands::Vector(event) => Some(event),
+            Stands::Variable(_) | Stands::Number(_) => None,
+        }
+    }
+
     fn read(&self, run: &mut Recording, stop: u32) -> Option<String> {
         match self {
             Stands::Lamport(event) => {

@@ -168,8 +168,8 @@ impl Lecture {
         Lecture {
             title: lesson.title.clone(),
             ask: String::new(),
-            steps: (1..=lesson.beats.len()).map(step).collect(),
-            remember: lesson.learns.first().cloned().unwrap_or_default(),
+            steps: lesson.order().into_iter().map(|place| step(place + 1)).collect(),
+            remember: lesson.summary().first().cloned().unwrap_or_default(),
         }
     }
 

@@ -25,10 +25,14 @@
 //! }
 //! ```
 //!
+//! * **`learns`** are the goals in the list of lessons; **`remember`** are the sentences with which the lesson ends.
+//! * **`first`** lists beats that come before the others, by their numbers from 1. Links and work that was handed in name a beat
+//!   by its place in `beats`: change the order here, not there.
 //! * **`ask`** is a question of those that ship, by its scenario; **`predict`** is one of the lesson's own, in the same form.
 //! * **`do`** is a [`Task`]: the person acts in the run until a condition holds, or draws a cut. Only acts of the kinds that
 //!   `allow` lists count, and at most so many `faults`.
 //! * **`fill`** is a list of [`Blank`]s, each with what it stands for: a stamp, a variable, a number that the run gives.
+//! * **`notes`** beside `do` or `fill` stand at events, as those of a question do.
 //! * **`run`** is a scenario that ships, or a run that no scenario has, with what is different in it ([`Setup`]).
 //!
 //! A [`Lecture`] puts runs, questions and parts of lessons in an order, for a room.

@@ -275,10 +275,10 @@ fn every_lesson_can_be_done_from_its_beginning_to_its_end() {
     for lesson in lessons.iter() {
         let mut session = Session::landing();
         session.update(LessonMessage::Open(lesson.id.clone()));
-        for place in 0..lesson.beats.len() {
+        for (turn, place) in lesson.order().into_iter().enumerate() {
             let name = format!("{}, beat {}", lesson.id, place + 1);
             let view = session.beat_view().unwrap_or_else(|| panic!("{name}: {:?}", session.feedback.notice));
-            assert_eq!((view.place, view.phase, view.is_elsewhere), (place, Phase::Open, false), "{name}");
+            assert_eq!((view.place, view.phase, view.is_elsewhere), (turn, Phase::Open, false), "{name}");
             assert!(!view.ask.is_empty() && !view.situation.is_empty() && view.told.is_none(), "{name}");
             if let ExerciseView::Act { groups, .. } = &view.exercise {
                 assert!(!groups.is_empty(), "{name}: there is nothing to press");
@@ -292,10 +292,11 @@ fn every_lesson_can_be_done_from_its_beginning_to_its_end() {
             do_in(&mut session, &right);
             let view = session.beat_view().expect("still open");
             assert_eq!((view.phase, view.told.is_some()), (Phase::Told, true), "{name}: {:?}", view.remark);
-            assert_eq!(session.workspace.learning.progress.done(&lesson.id), place + 1, "{name}");
+            assert_eq!(session.workspace.learning.progress.done(&lesson.id), turn + 1, "{name}");
             session.update(LessonMessage::Next);
         }
         assert_eq!(session.beat_view(), None, "{} is over", lesson.id);
+        assert_eq!(session.lesson_end().expect("it has ended").learns, lesson.remember);
         // What was done in the session is right when somebody else does it again.
         let link = session.handed_link(&lesson.id).expect("a link");
         let handed = Handed::from_link(&link).expect("it can be read");
@@ -421,5 +422,33 @@ fn what_comes_from_outside_is_refused_in_a_sentence() {
     ] {
         let error = lessons.add("raft", text).expect_err(place).to_string();
         assert!(error.contains(place), "{error}");
+    }
+}
+
+#[test]
+fn raft_begins_with_the_election_and_links_keep_their_beats() {
+    let mut session = Session::landing();
+    let ask = |session: &Session| session.beat_view().expect("a beat").ask;
+    session.update(LessonMessage::Open("raft".to_owned()));
+    assert_eq!(ask(&session), "Make E lead, without any fault.");
+    session.update(LessonMessage::OpenAt("raft".to_owned(), 0));
+    assert_eq!(ask(&session), "Whose write will be committed?");
+    session.update(LessonMessage::Previous);
+    assert_eq!(session.lesson_place(), Some(("raft", 14)));
+}
+
+#[test]
+fn timestamps_stand_at_their_events_unless_they_are_asked_for() {
+    let (lessons, questions) = (lessons(), Questions::shipped());
+    let notes =
+        |session: &Session| session.visible().notes().into_iter().map(|note| note.1).collect::<Vec<_>>().join("|");
+    for (place, before, after) in
+        [(2, "a: ?|b: ?|c: ?|d: ?|pays A 10|pays B 20|pays C 40", "1|1|a: 2|2|b: 3|3|c: 4|d: 5"), (7, "", "1|2|3|4|1")]
+    {
+        let mut session = Session::landing();
+        session.update(LessonMessage::OpenAt("clocks".to_owned(), place));
+        assert_eq!(notes(&session), before);
+        do_in(&mut session, &ways(lessons.get("clocks").expect("it ships"), place.into(), &questions).0);
+        assert_eq!(notes(&session), after);
     }
 }

@@ -2,6 +2,7 @@
 
 use crate::causality::Frontier;
 use crate::lesson::{Exercise, Goal, Lesson, Standing, Work};
+use crate::question::notes_in;
 use crate::session::lesson::learning::OpenBeat;
 use crate::session::message::SessionMessage;
 use crate::session::session::Session;
@@ -41,7 +42,29 @@ impl Session {
                 session.judge_task(open);
             }
             session.arrive_at_outcome(open);
+            session.note_events(open);
         });
+    }
+
+    /// Writes beside the events a beat's notes, and the timestamps of which it speaks unless they are its answers.
+    pub(super) fn note_events(&mut self, open: &OpenBeat) {
+        let run = self.recording();
+        let Some(beat) = self.lesson_of(open).and_then(|lesson| lesson.beats.get(open.beat)) else { return };
+        let mut notes = match beat.exercise() {
+            Some(Exercise::Fill(_, blanks)) => blanks.notes(run, open.phase == Phase::Told),
+            Some(Exercise::Do(_, task)) if matches!(task.until, Goal::Apart(_)) => {
+                let row = |event: u32| run.row(event).filter(|row| row.at_process().is_some());
+                let events = 1..=run.last().min(task.last(open.start));
+                events.filter_map(|event| Some((event, row(event)?.lamport.to_string()))).collect()
+            }
+            _ => Vec::new(),
+        };
+        let mut worded = notes_in(&beat.notes, run);
+        worded.retain(|(event, _)| notes.iter().all(|(stamped, _)| stamped != event));
+        notes.append(&mut worded);
+        if self.questions.exercise.notes.is_empty() {
+            self.questions.notes = notes;
+        }
     }
 
     /// The last event up to which the run plays, once a task is done.
@@ -114,6 +137,7 @@ impl Session {
                     self.workspace.learning.note(open, filled);
                 }
                 open.marked = Some(marks);
+                self.note_events(open);
             }
             Some(Exercise::Do(_, task)) => {
                 let Goal::Cut { is, .. } = &task.until else { return };

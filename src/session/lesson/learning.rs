@@ -21,9 +21,9 @@ use crate::trace::BranchTree;
 pub enum LessonMessage {
     /// Goes to the first beat of a lesson that is not done.
     Open(String),
-    /// Goes to this beat of a lesson, from 0.
+    /// Goes to this beat of a lesson, by its place in the file from 0, as links name it.
     OpenAt(String, u16),
-    /// Goes to this beat of the open lesson, from 0.
+    /// Goes to this beat of the open lesson, counted from 0 in the order in which they are gone through.
     Go(u16),
     Next,
     Previous,
@@ -227,8 +227,10 @@ impl Session {
         let Some(open) = &self.workspace.learning.open else {
             return self.refuse("No lesson is open.".to_owned());
         };
-        let (lesson, beat) = (open.lesson.clone(), place(open.beat));
-        self.open_lesson(lesson, Some(beat));
+        let order = self.workspace.learning.lessons().get(&open.lesson).map(Lesson::order).unwrap_or_default();
+        let here = order.iter().position(|beat| *beat == open.beat).unwrap_or(0);
+        let beat = order.get(place(here)).copied().unwrap_or(order.len());
+        self.open_lesson(open.lesson.clone(), Some(beat));
     }
 
     /// Begins this beat, or the first one that is not done.
@@ -243,7 +245,8 @@ impl Session {
             return;
         };
         let is_open = |place: &usize| learning.progress.of(&id).get(*place).is_none_or(Option::is_none);
-        let place = beat.unwrap_or_else(|| (0..lesson.beats.len()).find(is_open).unwrap_or(0));
+        let order = lesson.order();
+        let place = beat.or_else(|| order.iter().copied().find(is_open)).or(order.first().copied()).unwrap_or(0);
         if place >= lesson.beats.len() {
             let work = Handed { work: learning.progress.of(&id).to_vec(), lesson: id };
             let ended = (Submission { work, name: String::new() }, None);
@@ -306,6 +309,7 @@ impl Session {
         if let Some((_, question)) = question {
             self.ask_question(Rc::<Question>::new(question), 0);
         }
+        self.with_beat(|session, open| session.note_events(open));
         Ok(())
     }
 

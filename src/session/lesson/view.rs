@@ -37,7 +37,7 @@ pub struct EndView {
 pub struct BeatView {
     pub lesson: String,
     pub title: String,
-    /// From 0, and of how many.
+    /// Number of beats that are gone through before it.
     pub place: usize,
     /// Completion of each beat.
     pub done: Vec<bool>,
@@ -139,7 +139,7 @@ impl Session {
         Some(EndView {
             lesson: lesson.id.clone(),
             title: lesson.title.clone(),
-            learns: lesson.learns.clone(),
+            learns: lesson.summary().to_vec(),
             report: report.clone()?,
             next: next.map(|next| (next.id.clone(), next.title.clone())),
         })
@@ -167,11 +167,12 @@ impl Session {
         let lesson = learning.lessons().get(&open.lesson)?;
         let beat = lesson.beats.get(open.beat)?;
         let work = learning.progress.of(&lesson.id);
+        let order = lesson.order();
         let mut view = BeatView {
             lesson: lesson.id.clone(),
             title: lesson.title.clone(),
-            place: open.beat,
-            done: (0..lesson.beats.len()).map(|place| work.get(place).is_some_and(Option::is_some)).collect(),
+            place: order.iter().position(|beat| *beat == open.beat)?,
+            done: order.iter().map(|place| work.get(*place).is_some_and(Option::is_some)).collect(),
             is_elsewhere: open.opened != self.run.opened,
             phase: open.phase,
             situation: String::new(),
@@ -195,7 +196,7 @@ impl Session {
                     let is_right = open.marked.as_ref().and_then(|marked| marked.get(place).copied());
                     let text = open.filled.get(place).cloned().unwrap_or_default();
                     let rule = (is_right == Some(false)).then(|| blank.rule.clone());
-                    BlankView { label: blank.label.clone(), text, is_right, rule }
+                    BlankView { label: blanks.label(place), text, is_right, rule }
                 };
                 view.exercise = ExerciseView::Fill(blanks.blanks.iter().enumerate().map(blank).collect());
             }
