@@ -41,11 +41,15 @@ pub fn strip(whole: &Session, act: &Callback<SessionMessage>) -> Html {
     html! {
         <section class="lesson" aria-label={label} inert={whole.view.panel != Panel::None}>
             if beat.is_elsewhere {
-                <p>{ "This is another run than the lesson's." }</p>
-                <button type="button" class="boxed" onclick={emit(act, LessonMessage::Again)}>{ "Back to the lesson" }</button>
+                <div class="lesson-task">
+                    <p>{ "This is another run than the lesson's." }</p>
+                    <p><button type="button" class="boxed" onclick={emit(act, LessonMessage::Again)}>{ "Back to the lesson" }</button></p>
+                </div>
             } else if !is_asked_below {
-                { words(&beat) }
-                <div class="lesson-work">{ exercise(whole, &beat, act) }</div>
+                <div class="lesson-task">
+                    { words(&beat) }
+                    <div class="lesson-work">{ exercise(whole, &beat, act) }</div>
+                </div>
             }
             { foot(&beat, act) }
         </section>
@@ -62,6 +66,7 @@ fn words(beat: &BeatView) -> Html {
             <p>{ line.clone() }</p>
             <h2>{ sentence.clone() }</h2>
             if let Some(remark) = &beat.remark { <p class="lesson-remark">{ remark.clone() }</p> }
+            if let Some(Some(hint)) = &beat.hint { <p class="lesson-remark">{ hint.clone() }</p> }
         </div>
     }
 }
@@ -115,7 +120,7 @@ fn acts(groups: &[ActGroup], faults: Option<(usize, u16)>, act: &Callback<Sessio
     html! {
         <div class="lesson-acts">
             { for groups.iter().map(group) }
-            if let Some((made, most)) = faults { <p class="hint">{ format!("{made} of at most {most} faults made.") }</p> }
+            if let Some((made, most)) = faults.filter(|(_, most)| *most > 0) { <p class="hint">{ format!("{made} of at most {most} faults made.") }</p> }
         </div>
     }
 }
@@ -222,7 +227,6 @@ fn foot(beat: &BeatView, act: &Callback<SessionMessage>) -> Html {
                 <button type="button" onclick={emit(act, LessonMessage::Leave)}>{ "Leave" }</button>
                 <button type="button" id={NEXT_ID} class="boxed" onclick={emit(act, LessonMessage::Next)}>{ next }</button>
             </span>
-            if let Some(Some(hint)) = &beat.hint { <p class="lesson-hint" role="status">{ hint.clone() }</p> }
         </footer>
     }
 }
