@@ -64,7 +64,7 @@ pub use lecture::give::SlideView;
 pub use lecture::view::{LectureRow, LectureView, SpeakerView};
 pub use lecture::votes::VotesView;
 pub use lesson::acts::ActGroup;
-pub use lesson::handed::HandedView;
+pub use lesson::handed::{ClassView, HandedView};
 pub use lesson::learning::{Learning, LessonMessage};
 pub use lesson::view::{BeatView, BlankView, CutRow, EndView, ExerciseView, LessonRow};
 pub use message::SessionMessage;

@@ -354,9 +354,11 @@ fn a_link_cannot_claim_what_was_not_done() {
         let link = Handed { lesson: lesson.id.clone(), work: wrong.collect() }.to_link().expect("a link");
         let mut session = Session::landing();
         session.update(LessonMessage::Receive(format!("https://example.org/{link}")));
-        let view = session.handed_view().expect("it is shown");
+        let view = session.class_view().expect("it is shown");
         assert_eq!((view.waiting, view.reports[0].lesson.as_str()), (0, lesson.title.as_str()));
         let marks: Vec<Mark> = view.reports[0].beats.iter().map(|beat| beat.mark).collect();
+        let beats = Some(view.reports[0].beats.iter().map(|beat| (beat.ask.clone(), beat.mark)).collect());
+        assert_eq!(session.handed_view(), Some(orrery::session::HandedView { title: lesson.title.clone(), beats }));
         assert_eq!(marks, vec![Mark::Wrong; lesson.beats.len()], "{}", lesson.id);
     }
     // There is no field for a mark.
@@ -378,7 +380,7 @@ fn a_class_is_marked_at_once_and_a_lesson_ends_with_what_was_learnt() {
     session.update(LessonMessage::PutAway);
     assert_eq!(session.lesson_end(), None);
     session.update(LessonMessage::Receive(format!("Re: homework\n{link}\n\n{link} and\nhttps://example.org/{link}")));
-    let view = session.handed_view().expect("marked");
+    let view = session.class_view().expect("marked");
     assert_eq!((view.reports.len(), view.waiting), (3, 0));
     assert_eq!((view.reports[2].name.as_str(), view.reports[2].right), ("Berta Meier", right));
     assert_eq!(view.reports[0].beats[0].answer, "The first commit of a participant");

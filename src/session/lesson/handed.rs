@@ -1,13 +1,22 @@
 //! Submitted solutions: the link that a learner makes, and the view of the teacher who opens one or a whole class.
 
-use crate::lesson::{Beat, Handed, HandedReport, Submission, links_in, table};
+use crate::lesson::{Beat, Handed, HandedReport, Mark, Submission, links_in, table};
 use crate::session::Panel;
 use crate::session::lesson::learning::NOT_LOADED;
 use crate::session::session::Session;
 
-/// Submitted solutions, as the teacher sees them.
+/// One submitted solution, in short.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HandedView {
+    /// The lesson's title.
+    pub title: String,
+    /// For each beat what was asked, and how the run marks it. `None` while files are being fetched.
+    pub beats: Option<Vec<(String, Mark)>>,
+}
+
+/// Submitted solutions, as the teacher sees them.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ClassView {
     /// Those that are marked.
     pub reports: Vec<HandedReport>,
     /// Number of those whose files are still being fetched.
@@ -27,13 +36,24 @@ impl Session {
         Submission { work: Handed { lesson: lesson.to_owned(), work }, name: learning.name.clone() }.to_link()
     }
 
+    /// The first solution that was handed in. [`Session::class_view`] has all, with names and answers.
     pub fn handed_view(&self) -> Option<HandedView> {
+        let learning = &self.workspace.learning;
+        let (handed, report) = learning.handed.first()?;
+        let title = learning.lessons().get(&handed.work.lesson).map_or(String::new(), |lesson| lesson.title.clone());
+        let beats =
+            report.as_ref().map(|report| report.beats.iter().map(|beat| (beat.ask.clone(), beat.mark)).collect());
+        Some(HandedView { title, beats })
+    }
+
+    /// All solutions that were handed in.
+    pub fn class_view(&self) -> Option<ClassView> {
         let handed = &self.workspace.learning.handed;
         if handed.is_empty() {
             return None;
         }
         let reports: Vec<HandedReport> = handed.iter().filter_map(|(_, report)| report.clone()).collect();
-        Some(HandedView { waiting: handed.len() - reports.len(), table: table(&reports), reports })
+        Some(ClassView { waiting: handed.len() - reports.len(), table: table(&reports), reports })
     }
 
     /// Takes all links in a text.

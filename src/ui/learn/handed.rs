@@ -6,14 +6,14 @@ use yew::prelude::*;
 
 use crate::lesson::{HandedReport, LONGEST_NAME, Mark, MarkedBeat};
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::{EndView, HandedView, LessonMessage, Session, SessionMessage};
+use crate::session::{ClassView, EndView, LessonMessage, Session, SessionMessage};
 use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::browser;
 use crate::ui::layout::header::emit;
 use crate::ui::panels::share;
 use crate::ui::widgets::icon::icon;
 
-pub fn handed(view: &HandedView, act: &Callback<SessionMessage>) -> Html {
+pub fn handed(view: &ClassView, act: &Callback<SessionMessage>) -> Html {
     let table = view.table.clone();
     let save = Callback::from(move |_: MouseEvent| _ = browser::download("handed-in.csv", "text/csv", &table));
     html! {

@@ -16,7 +16,7 @@ use crate::session::{Session, SessionMessage};
 
 /// Panel of Learn: a submitted solution if there is one, else the lessons or the challenges.
 pub fn panel(session: &Session, link: &Scope<App>, act: &Callback<SessionMessage>) -> Html {
-    match (session.handed_view(), session.lecture_view(), session.lesson_end()) {
+    match (session.class_view(), session.lecture_view(), session.lesson_end()) {
         (Some(view), ..) => handed::handed(&view, act),
         (None, Some(view), _) => lectures::steps(&view, link, act),
         (None, None, Some(view)) => handed::end(session, &view, link, act),
