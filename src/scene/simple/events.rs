@@ -55,6 +55,9 @@ fn event(
         glyph = Glyph::new(fault_icon(row.kind), at - layout.point(0.0, 12.0 * m), Tone::Ink0);
     } else if row.has(flags::CRASHED) {
         glyph = Glyph::new(GlyphKind::Crash, at, Tone::Hue(Hue::Red));
+    } else if glyph.kind == GlyphKind::ReturnFail {
+        // From afar its red cross would be that of a crash. An arrow that turns back says that all is undone.
+        glyph = Glyph::new(GlyphKind::Backwards, at, Tone::Ink0).size(18.0);
     } else if row.kind == EventKind::Request && !options.lit.contains(&event) {
         glyph = Glyph::new(GlyphKind::Local, at, tone);
     }
