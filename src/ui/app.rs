@@ -177,6 +177,7 @@ impl Component for App {
             session.update(WriteMessage::Recall(browser::programs()));
             session.update(LectureMessage::Recall(browser::lectures()));
         }
+        session.view.votes = browser::query("vote").as_deref() == Some("1");
         let run = browser::run_here();
         let is_question = address::question(&run).is_some();
         if is_question || browser::opens_simple(!run.is_empty() && address::lesson(&run).is_none()) {
@@ -191,12 +192,13 @@ impl Component for App {
         let (opened, visits) = (session.run.opened, session.opening.is_some());
         (session.view.looks.code, session.view.looks.theme) = (browser::code_docked(), browser::theme());
         session.view.looks.touched = browser::matches("(pointer: coarse), (max-width: 500px)");
-        session.view.votes = browser::query("vote").as_deref() == Some("1");
         session.view.keymap = Keymap::read(&browser::keymap());
         let embed = Embed::read();
-        if embed.is_some() {
-            // A frame has no place for answers.
-            session.update(QuestionMessage::Leave);
+        match embed {
+            Some(embed) if embed.watches => session.update(QuestionMessage::SetDensity(Density::Simple)),
+            // Between its pictures and its row a frame has no place for answers.
+            Some(_) => session.update(QuestionMessage::Leave),
+            None => {}
         }
         if let Some(refused) = embed.and_then(|embed| embed.refused) {
             session.update(PanelMessage::Say(refused.to_owned()));
@@ -274,7 +276,9 @@ impl Component for App {
             // The buttons stand in the picture from the first moment on.
             let session = self.session.borrow();
             sheet.paint(&session);
-            self.followed.follow(session.visible().question_view().as_ref());
+            // On the wall a focus would point at an answer, and Space would give it.
+            let question = session.visible().question_view().filter(|_| session.view.presenting.is_none());
+            self.followed.follow(question.as_ref());
         } else {
             self.followed.follow(None);
         }
@@ -363,6 +367,8 @@ impl Component for App {
                 if !run.is_empty() {
                     // What it opens is in the browser's history already.
                     self.visits = true;
+                    // A phone takes the code of the next question in the same tab.
+                    self.session.borrow_mut().view.votes = browser::query("vote").as_deref() == Some("1");
                     self.perform(ctx, address::opened(run));
                 }
                 true
@@ -375,8 +381,12 @@ impl Component for App {
                 // Escape ends the browser's full screen, and the page hears of nothing else.
                 let presenting = self.session.borrow().view.presenting;
                 if let Some(presenting) = presenting.filter(|_| !browser::is_full_screen()) {
-                    let closes = if presenting.code { PresentMessage::Code } else { PresentMessage::Toggle };
-                    self.perform(ctx, SessionMessage::Present(closes));
+                    if presenting.is_covered() {
+                        self.perform(ctx, PanelMessage::Close.into());
+                    } else if !presenting.notes {
+                        // To open the window of the notes ends it too.
+                        self.perform(ctx, PresentMessage::Toggle.into());
+                    }
                 }
                 true
             }

@@ -63,6 +63,9 @@ pub struct Tools {
     pub svg: Picture,
     pub marks: fn(&SharedCanvases, &Session, &str) -> Result<JsValue, String>,
     pub png: fn(&Shown, &ExportOptions) -> Result<Promise, String>,
+    /// The calm view for scripts.
+    pub calm_svg: fn(&mut Session, &ExportOptions) -> String,
+    pub calm_png: fn(&mut Session, &ExportOptions) -> Result<Promise, String>,
     /// In a worker: see the functions of the same names.
     pub sweep_prepare: fn(&str, u32) -> bool,
     pub sweep_run: fn(u32, u32) -> String,
@@ -139,6 +142,8 @@ fn all() -> &'static Tools {
         svg: api::picture,
         marks: api::marks_of,
         png: export::png,
+        calm_svg: export::calm_svg,
+        calm_png: export::calm_png,
         sweep_prepare: sweep_runner::prepare,
         sweep_run: sweep_runner::run,
         check_prepare: check_runner::prepare,

@@ -84,3 +84,17 @@ test("what a class has handed in is marked at once", async () => {
   assert.deepEqual(await faults(), []);
   await context.close();
 });
+
+test("the frame that Share writes asks its question, and scripts get the calm picture", async () => {
+  const { page, context, faults } = await open(site, { width: 960, height: 620, path: `/#question=${QUESTION}`, view: null });
+  await page.locator("button.answer").first().waitFor();
+  assert.match(await page.evaluate(() => orrery.svg({ view: "watch" })), />What can B do now\?<[^]*>Only wait</);
+  assert.equal(await page.evaluate(async () => (await orrery.png({ view: "watch" })).type), "image/png");
+  await press(page, "y");
+  const html = await page.getByLabel("HTML for that page").inputValue();
+  await page.goto(html.match(/src="([^"]+)"/)[1].replaceAll("&amp;", "&"));
+  await page.locator(".is-embedded button#answer-3").click();
+  await page.locator("h1", { hasText: "B must wait" }).waitFor();
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});

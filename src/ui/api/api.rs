@@ -182,14 +182,19 @@ impl Orrery {
         )))
     }
 
-    /// The picture of this moment: `{view: "space-time" | "arena", theme: "light" | "dark" | "projector",
+    /// The picture of this moment: `{view: "space-time" | "arena" | "watch", theme: "light" | "dark" | "projector",
     /// axis: "step" | "real" | "logical" | "local", width, height}`; without an axis, the one that is shown.
     pub fn svg(&self, options: JsValue) -> Result<String, JsValue> {
         let options = Options::new("svg", options, &["view", "theme", "axis", "width", "height"]);
         let theme = theme(&options.text("theme").unwrap_or_else(|| "light".to_owned()))?;
-        let side = |name: &str, usual: u32| options.number(name, usual, (100, 8000)) as f32;
-        let size = (side("width", 1046), side("height", 384));
+        let side = |name: &str, usual: u32| options.number(name, usual, (100, 8000));
         let view = options.text("view").unwrap_or_else(|| "space-time".to_owned());
+        if view == "watch" {
+            let (ink, width, height) = (ExportColours::Theme(theme), side("width", 1280), side("height", 720));
+            let figure = ExportOptions { ink, width, height, ..ExportOptions::default() };
+            return page(|session, _| Ok((tools::needed()?.calm_svg)(&mut session.borrow_mut(), &figure)));
+        }
+        let size = (side("width", 1046) as f32, side("height", 384) as f32);
         let named = |name: String| {
             let names = || TimeAxis::ALL.map(TimeAxis::name).join(", ");
             TimeAxis::named(&name).ok_or_else(|| error(&format!("there is no time axis “{name}”; use {}", names())))
@@ -198,16 +203,20 @@ impl Orrery {
         page(|session, _| (tools::needed()?.svg)(&session.borrow(), axis, &view, theme, size))
     }
 
-    /// A promise of the picture of this moment as a PNG (a `Blob`): `{view: "both" | "space-time" | "arena", theme: "light" |
+    /// A promise of the picture of this moment as a PNG (a `Blob`): `{view: "both" | "space-time" | "arena" | "watch", theme: "light" |
     /// "dark" | "projector" | "greys", width, height, scale: 1 | 2 | 3, words, legend, clear}`.
     pub fn png(&self, options: JsValue) -> Result<js_sys::Promise, JsValue> {
         let known = ["view", "theme", "width", "height", "scale", "words", "legend", "clear"];
         let options = Options::new("png", options, &known);
-        let views = match options.text("view").as_deref() {
-            None | Some("both") => ExportViews::Both,
+        let view = options.text("view");
+        let is_calm = view.as_deref() == Some("watch");
+        let views = match view.as_deref() {
+            None | Some("both" | "watch") => ExportViews::Both,
             Some("space-time") => ExportViews::Diagram,
             Some("arena") => ExportViews::Arena,
-            Some(other) => return Err(error(&format!("there is no view “{other}”; use both, space-time or arena"))),
+            Some(other) => {
+                return Err(error(&format!("there is no view “{other}”; use watch, both, space-time or arena")));
+            }
         };
         let ink = match options.text("theme").as_deref() {
             Some("greys") => ExportColours::Greys,
@@ -219,11 +228,14 @@ impl Orrery {
             width: options.number("width", 1280, (100, 4000)),
             height: options.number("height", 720, (100, 4000)),
             sharpness: options.number("scale", 1, (1, 3)),
-            words: options.is("words"),
+            words: options.flag("words").unwrap_or(is_calm),
             legend: options.is("legend"),
             clear: options.is("clear"),
             ..ExportOptions::default()
         };
+        if is_calm {
+            return page(|session, _| (tools::needed()?.calm_png)(&mut session.borrow_mut(), &figure));
+        }
         page(|session, _| (tools::needed()?.png)(session.borrow().visible(), &figure))
     }
 

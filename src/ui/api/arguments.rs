@@ -60,7 +60,12 @@ impl Options {
     }
 
     pub fn is(&self, name: &str) -> bool {
-        self.get(name).is_some_and(|found| found.is_truthy())
+        self.flag(name).unwrap_or(false)
+    }
+
+    /// Yes or no, if the option is given.
+    pub fn flag(&self, name: &str) -> Option<bool> {
+        self.get(name).map(|found| found.is_truthy())
     }
 }
 

@@ -16,7 +16,7 @@ use crate::scene::draw::display_list::DisplayList;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::Tone;
 use crate::scene::words::sentence;
-use crate::session::{ExportColours, ExportOptions, Panel, PanelMessage, Session, SessionMessage, Shown};
+use crate::session::{Density, ExportColours, ExportOptions, Panel, PanelMessage, Session, SessionMessage, Shown};
 use crate::ui::app::{App, AppMessage, SharedSession};
 use crate::ui::browser::browser;
 use crate::ui::draw;
@@ -65,6 +65,25 @@ pub fn svg(whole: &Session, figure: &ExportOptions) -> String {
     let options =
         SvgOptions { title: &title, description: &description, background: ground(figure), ..SvgOptions::default() };
     svg_in(&list, &colours(figure), &options)
+}
+
+/// The calm view as an SVG document, whichever view the page shows.
+pub fn calm_svg(session: &mut Session, figure: &ExportOptions) -> String {
+    calmly(session, |session| svg(session, figure))
+}
+
+/// A promise of the same as a PNG.
+pub fn calm_png(session: &mut Session, figure: &ExportOptions) -> Result<Promise, String> {
+    calmly(session, |session| png_of(&session.calm_figure(figure), figure))
+}
+
+/// Draws as if the calm view were shown and chosen, and leaves the session as it was.
+fn calmly<T>(session: &mut Session, draw: impl FnOnce(&Session) -> T) -> T {
+    let before = (session.view.density, session.view.exports_tools);
+    (session.view.density, session.view.exports_tools) = (Density::Simple, false);
+    let drawn = draw(session);
+    (session.view.density, session.view.exports_tools) = before;
+    drawn
 }
 
 /// A canvas of its own, outside the page, and what paints on it.
