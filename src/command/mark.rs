@@ -26,7 +26,8 @@ pub fn mark(file: &str, json: bool, out: &mut impl Write) -> Result<(), CommandE
         }
     }
     if !json {
-        return Ok(out.write_all(table(&reports).as_bytes())?);
+        // The output would spell a carriage return out, as it does every control character.
+        return Ok(out.write_all(table(&reports).replace("\r\n", "\n").as_bytes())?);
     }
     for report in reports {
         serde_json::to_writer(&mut *out, &report)?;
