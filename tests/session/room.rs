@@ -73,6 +73,7 @@ fn the_code_on_the_wall_asks_the_question_that_is_shown() {
     let mut phone = Session::landing();
     phone.update(RunMessage::Open(session.question_fragment().expect("asked")));
     phone.view.votes = true;
+    answer(&mut phone, 0);
     phone.update(ActMessage::Choose(2));
     let view = phone.question_view().expect("asked");
     assert_eq!((view.ask.as_str(), view.phase, view.vote), ("Is B in doubt?", Phase::Open, Some(1)));
@@ -160,4 +161,13 @@ fn after_an_answer_the_remote_leads_to_the_next_question() {
 fn links_are_found_among_the_signs_of_mails_and_tables() {
     let text = "Here: <#learn=a-_>. And #learn=b. \"Carl\",\"#learn=c\",3 (#learn=d)";
     assert!(orrery::lesson::links_in(text).eq(["#learn=a-_", "#learn=b", "#learn=c", "#learn=d"]));
+}
+
+#[test]
+fn each_row_of_the_commands_table_ends_with_its_last_field() {
+    let file = concat!(env!("CARGO_MANIFEST_DIR"), "/examples/handed-in.txt");
+    let output =
+        std::process::Command::new(env!("CARGO_BIN_EXE_orrery")).args(["mark", file]).output().expect("it runs");
+    let table = String::from_utf8_lossy(&output.stdout);
+    assert!(table.lines().count() == 3 && table.lines().all(|row| row.ends_with('"')), "{table}");
 }

@@ -32,18 +32,19 @@ impl Shown {
             || self.limit().is_some()
     }
 
-    /// A digit answers the open question, or votes on it.
+    /// A digit answers the open question. Where a room votes, an answer is first held up, however it was given.
     pub(in crate::session) fn as_answer(&self, message: SessionMessage) -> SessionMessage {
-        let is_open = self.questions.asked.as_ref().is_some_and(|asked| asked.phase == Phase::Open);
-        match message {
-            SessionMessage::Act(ActMessage::Choose(number)) if is_open && number > 0 => {
-                let place = u16::from(number - 1);
-                match self.view.votes {
-                    true => QuestionMessage::Vote(Some(place)).into(),
-                    false => QuestionMessage::Answer(Given::Choice(place)).into(),
-                }
-            }
-            other => other,
+        let Some(asked) = self.questions.asked.as_ref().filter(|asked| asked.phase == Phase::Open) else {
+            return message;
+        };
+        let place = match message {
+            SessionMessage::Act(ActMessage::Choose(number)) if number > 0 => u16::from(number - 1),
+            SessionMessage::Question(QuestionMessage::Answer(Given::Choice(place))) => place,
+            other => return other,
+        };
+        match self.view.votes && asked.vote != Some(place) {
+            true => QuestionMessage::Vote(Some(place)).into(),
+            false => QuestionMessage::Answer(Given::Choice(place)).into(),
         }
     }
 }
