@@ -112,7 +112,7 @@ test("Page Down frames the answers, then goes on and tells none; only a digit an
   await press(page, "PageDown");
   assert.equal(await page.locator(".is-framed").count(), 1);
   assert.equal(await orrery(page, "event"), stop);
-  await press(page, "3", "PageDown");
+  await press(page, "3");
   await page.locator("h1", { hasText: CONSEQUENCE }).waitFor();
   while ((await orrery(page, "event")) > stop) await press(page, "PageUp");
   await page.locator("h1", { hasText: "What can B do now?" }).waitFor();
@@ -145,7 +145,7 @@ test("no answer runs out of its box, before and after it was given", async () =>
     await page.waitForFunction((ask) => document.querySelector("button.answer") && document.querySelector("h1").textContent === ask, ask);
     await painted(page);
     assert.deepEqual(await spilt(), [], place);
-    await press(page, "1", "PageDown");
+    await press(page, "1");
     await painted(page);
     assert.deepEqual(await spilt(), [], `${place}, answered`);
   }

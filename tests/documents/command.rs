@@ -488,7 +488,7 @@ fn a_picture_that_cannot_be_drawn_leaves_no_file() {
     );
     no(&["--at", "-1"], "--at: “-1” is not the number of an event");
     no(&["--at", "1", "--at", "2"], "--at: it is given twice");
-    no(&["--view", "ring"], "--view: “ring” is not space-time, arena or both");
+    no(&["--view", "ring"], "--view: “ring” is not space-time, arena, both or watch");
     no(&["--theme", "sepia"], "--theme: “sepia” is not light, dark, projector or greys");
     no(&["--axis", "lunar"], "--axis: “lunar” is not step, real, logical or local");
     no(&["--json"], "render: there is no option --json; “orrery help render” lists them");

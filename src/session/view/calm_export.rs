@@ -126,7 +126,8 @@ impl Session {
         let (shown, width, size) = (self.calm_run(), figure.width as f32, type_size(figure));
         let mut options = self.calm_options(screen(figure));
         let question = shown.question_view();
-        if question.is_none() {
+        // What the processes hold would answer what a lesson asks.
+        if question.is_none() && !self.is_in_lesson() {
             shown.watch_options(&mut options);
         }
         let asked = question.filter(|question| figure.words && !shown.is_beside(question));
@@ -137,7 +138,7 @@ impl Session {
         let (moment, room) = (shown.playback.event as f32, (figure.height as f32 - top).max(LOWEST));
         let layout = Layout::of(&shown.scene_input(moment, None, 1.0), &options, width, room);
         // The answers stand beyond now, as on the page, where they fit; else under the run.
-        let left = if layout.is_down() { 0.0 } else { (layout.playhead() + size).max(width - 26.0 * size) };
+        let left = if layout.is_down() { 0.0 } else { (layout.playhead() + 1.6 * size).max(width - 26.0 * size) };
         let beyond = if layout.is_down() { layout.playhead() + 2.0 * size } else { 0.0 };
         let boxes = page_frame::answers(&answers, width - left, size);
         let fits = width - left >= 12.0 * size && boxes.height <= room - beyond;
