@@ -1,13 +1,20 @@
-//! What a search costs, on models of which the number of states is known. `cargo bench --bench search`, or
+//! What a search costs, on models of which the number of states is known, on shipped algorithms and on programs.
+//! `cargo bench --bench search`, or
 //! `cargo bench --bench search -- paxos` for a part.
 //!
 //! Time is processor time where the system tells it (Linux), so that a busy machine does not show; it is the best of several
 //! searches. Memory is that of visited states and their parents at the end, and of everything at the most.
 
+use std::rc::Rc;
 use std::time::{Duration, Instant};
 
-use orrery::check::{Search, SearchLimits, SearchOrder};
+use orrery::check::{SchedulingMode, Search, SearchLimits, SearchOrder, SearchQuery, TransitionSystem, WorldSystem};
 use orrery::conformance::{Model, ModelSystem, ModelVisitor, open};
+use orrery::sim::{DynAlgorithm, Plan, Step, World};
+use orrery::{catalog, program, program_run};
+
+/// Number of states after which the search of an algorithm ends.
+const STATES: u32 = 500_000;
 
 fn main() {
     let part = std::env::args().skip(1).find(|word| !word.starts_with('-')).unwrap_or_default();
@@ -16,6 +23,21 @@ fn main() {
             open(&words.split(' ').collect::<Vec<_>>(), Measured { words, times }).expect("on offer");
         }
     }
+    let worlds = |name: String, algorithm: Rc<dyn DynAlgorithm>, plan: Plan| {
+        let world = World::new(algorithm, Rc::new(plan), &mut Step::default());
+        let query = SearchQuery::usual(&world, 0).at_pace(&world, SchedulingMode::Free);
+        if name.contains(&part) {
+            measure(&name, 3, STATES, || WorldSystem::new(world.clone(), query.clone()));
+        }
+    };
+    for id in ["paxos", "raft"] {
+        let entry = catalog::find(id).expect("it ships");
+        let plan = Plan::new(entry.card);
+        worlds(format!("shipped {id}"), (entry.behaviour)(&plan), plan);
+    }
+    let program = Rc::new(program::read(include_str!("../examples/programs/paxos.orr")).expect("it is a program"));
+    let plan = program_run::first_plan(&program);
+    worlds("program paxos".to_owned(), program_run::behaviour(&program, &plan), plan);
 }
 
 struct Measured {
@@ -27,29 +49,37 @@ impl ModelVisitor for Measured {
     type Output = ();
 
     fn visit<M: Model>(self, model: M) {
-        let limits = SearchLimits { depth: 1_000, states: u32::MAX, bytes: 2_000_000_000, cycles: false, sleep: false };
-        let (mut best, mut most, mut last) = (Duration::MAX, 0, None);
-        for _ in 0..self.times {
-            let clock = Clock::start();
-            let mut search = Search::new(ModelSystem(&model), SearchOrder::Breadth, limits);
-            while !search.run_for(10_000) {
-                most = search.tally().bytes.max(most);
-            }
-            best = best.min(clock.elapsed());
-            assert!(search.is_exhausted() && !search.has_found(0), "all states are seen, and the property holds");
-            last = Some(search.tally());
-        }
-        let Some(tally) = last else { return };
-        println!(
-            "{:20} {:>9} states {:>9} generated {:>9.0} states/s {:>5.1} bytes a state, {} MB at the most",
-            self.words,
-            tally.states,
-            tally.generated,
-            f64::from(tally.states) / best.as_secs_f64(),
-            tally.bytes as f64 / f64::from(tally.states),
-            most / 1_000_000
-        );
+        measure(self.words, self.times, u32::MAX, || ModelSystem(&model));
     }
+}
+
+/// Searches up to this number of states several times, and prints the best of them.
+fn measure<S: TransitionSystem>(name: &str, times: u32, states: u32, system: impl Fn() -> S) {
+    let limits = SearchLimits { depth: 1_000, states, bytes: 2_000_000_000, cycles: false, sleep: false };
+    let (mut best, mut most, mut last) = (Duration::MAX, 0, None);
+    for _ in 0..times {
+        let clock = Clock::start();
+        let mut search = Search::new(system(), SearchOrder::Breadth, limits);
+        while !search.run_for(10_000) {
+            most = search.tally().bytes.max(most);
+        }
+        best = best.min(clock.elapsed());
+        assert!(
+            (search.is_exhausted() || search.tally().states >= states) && !search.has_found(0),
+            "all states are seen, and the property holds"
+        );
+        last = Some(search.tally());
+    }
+    let Some(tally) = last else { return };
+    println!(
+        "{:20} {:>9} states {:>9} generated {:>9.0} states/s {:>5.1} bytes a state, {} MB at the most",
+        name,
+        tally.states,
+        tally.generated,
+        f64::from(tally.states) / best.as_secs_f64(),
+        tally.bytes as f64 / f64::from(tally.states),
+        most / 1_000_000
+    );
 }
 
 /// Of the thread if the system tells it, else of the day.

@@ -6,6 +6,12 @@ use super::transition_system::TransitionSystem;
 use super::visited::{NONE, VisitedStates};
 use crate::model::digest_of;
 
+/// State after a choice.
+enum Successor<S: TransitionSystem> {
+    Computed(S::State),
+    Predicted(S::Kept),
+}
+
 impl<S: TransitionSystem> Search<S> {
     // Nearest first.
 
@@ -58,24 +64,40 @@ impl<S: TransitionSystem> Search<S> {
                 moved |= self.system.must(choice);
                 continue;
             }
-            let Some(next) = self.system.after(&state, choice) else { continue };
+            let (print, next): (u64, Successor<S>) = match self.system.predict(&state, choice) {
+                Some(prediction) => (prediction.fingerprint, Successor::Predicted(prediction.kept)),
+                None => {
+                    let Some(next) = self.system.after(&state, choice) else { continue };
+                    (self.system.fingerprint(&next), Successor::Computed(next))
+                }
+            };
             let must = self.system.must(choice);
             moved |= must;
             self.generated += 1;
-            if !self.system.counts(&next) {
-                self.judge_outside(number, choice, &next);
+            if let Successor::Computed(next) = &next
+                && !self.system.counts(next)
+            {
+                self.judge_outside(number, choice, next);
                 continue;
             }
-            let reached = self.visited.insert(self.system.fingerprint(&next), number);
+            let reached = self.visited.insert(print, number);
             if let Some(graph) = &mut self.graph {
                 let (Ok(to) | Err(to)) = reached;
                 graph.link(number, to, if must { digest_of(&choice) | 1 } else { OPTIONAL });
             }
             if let Ok(new) = reached {
                 self.depth = self.depth.max(depth + 2);
-                self.judge(new, &next);
+                let kept = match next {
+                    Successor::Predicted(kept) => {
+                        self.judge(new, &state);
+                        kept
+                    }
+                    Successor::Computed(next) => {
+                        self.judge(new, &next);
+                        self.system.keep(Some((&state, choice)), next)
+                    }
+                };
                 let asleep = done.iter().copied().filter(|&other| self.system.commute(&state, other, choice)).collect();
-                let kept = self.system.keep(Some((&state, choice)), next);
                 self.queue.push_back(QueuedState { number: new, depth: depth + 1, kept, sleep: asleep });
             }
             if self.limits.sleep {

@@ -22,6 +22,7 @@ mod search;
 mod expansion;
 mod world_system;
 mod open_choices;
+mod memo;
 mod schedule;
 mod shorten;
 mod staged_check;
@@ -37,5 +38,5 @@ pub use search::{FoundPath, Search, SearchLimits, SearchOrder, SearchProgress, S
 pub use staged_check::{CheckRequest, Counterexample, NothingPromised, PropertyResult, SearchCoverage, StagedCheck};
 pub use state::{SearchState, StoredState};
 pub use symmetry::{Symmetry, SymmetryError};
-pub use transition_system::{PropertyInState, TransitionSystem};
+pub use transition_system::{Prediction, PropertyInState, TransitionSystem};
 pub use world_system::WorldSystem;

@@ -105,6 +105,14 @@ impl WorldSystem {
 
     fn can_arrive(&self, node: &SearchState, letter: &NamedMessage) -> bool {
         let smooth = !self.fifo && !node.world.has_obstacles();
+        if !smooth && !node.world.has_obstacles() && !node.world.uses_randomness() {
+            // All links keep order, and nothing else is in the way.
+            return node
+                .letters
+                .iter()
+                .find(|first| first.shares_link(letter))
+                .is_some_and(|first| first.serial == letter.serial);
+        }
         smooth || node.world.refusal(&Action::Deliver { message: letter.id }).is_none()
     }
 
@@ -153,18 +161,22 @@ impl WorldSystem {
         }
     }
 
-    /// Adds crashes in the middle of the handlers that could run next. The number of a handler's effects is known only
-    /// after it has run.
+    /// Process of a handler and the number of its effects, which is known only after it has run.
+    fn effects_of(&mut self, node: &SearchState, handler: HandlerTrigger) -> Option<(ProcessId, usize)> {
+        if let Some(step) = self.memoized(node, SearchChoice::Run(handler)) {
+            return Some((step.process, step.effects));
+        }
+        let moves = self.run_moves(node, handler)?;
+        let has_run = self.apply_steps(&mut node.world.clone(), &moves) && !self.step.row.kind.is_fault();
+        let process = self.step.row.at_process().filter(|_| has_run)?;
+        Some((process, self.step.effects.list.iter().filter(|layered| counts(&layered.effect)).count()))
+    }
+
+    /// Adds crashes in the middle of the handlers that could run next.
     fn crashes_amid(&mut self, node: &SearchState, choices: &mut Vec<SearchChoice>) {
         for at in 0..choices.len() {
             let SearchChoice::Run(handler) = choices[at] else { continue };
-            let Some(moves) = self.run_moves(node, handler) else { continue };
-            let mut world = node.world.clone();
-            if !self.apply_steps(&mut world, &moves) {
-                continue;
-            }
-            let (Some(process), false) = (self.step.row.at_process(), self.step.row.kind.is_fault()) else { continue };
-            let effects = self.step.effects.list.iter().filter(|layered| counts(&layered.effect)).count();
+            let Some((process, effects)) = self.effects_of(node, handler) else { continue };
             // After all of them is a crash after the event.
             choices.extend((1..effects.min(64) as u16).map(|after| SearchChoice::CrashAmid {
                 process,

@@ -27,6 +27,12 @@ pub(super) struct NamedMessage {
     pub id: MessageId,
 }
 
+impl NamedMessage {
+    pub fn shares_link(&self, other: &NamedMessage) -> bool {
+        (self.id.from, self.id.to) == (other.id.from, other.id.to)
+    }
+}
+
 /// State that waits to be expanded. Successors share the state before them and are computed when their turn comes,
 /// because a world is large.
 pub enum StoredState {

@@ -25,6 +25,13 @@ pub trait TransitionSystem {
     /// State after a choice; `None` if the choice changes nothing and is no transition.
     fn after(&mut self, state: &Self::State, choice: Self::Choice) -> Option<Self::State>;
 
+    /// What is known of the state after a choice without computing it, if that is one that the search explores. `None` is
+    /// always right.
+    fn predict(&mut self, state: &Self::State, choice: Self::Choice) -> Option<Prediction<Self::Kept>> {
+        let _ = (state, choice);
+        None
+    }
+
     /// Whether the search explores this state. The others are judged as they are reached, and then forgotten.
     fn counts(&self, state: &Self::State) -> bool {
         let _ = state;
@@ -68,6 +75,13 @@ pub trait TransitionSystem {
     fn kept_bytes(&self) -> usize {
         size_of::<Self::Kept>()
     }
+}
+
+/// Successor that has not been computed. Every property has in it the status that it had before.
+pub struct Prediction<Kept> {
+    pub fingerprint: u64,
+    /// The state as it waits to be expanded.
+    pub kept: Kept,
 }
 
 /// Status of a property in a state.

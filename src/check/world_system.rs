@@ -8,9 +8,10 @@ use std::rc::Rc;
 
 use super::budget::{Budget, BudgetItem};
 use super::choice::{HandlerTrigger, ReplayStep, SearchChoice};
+use super::memo::Memo;
 use super::query::{SchedulingMode, SearchGoal, SearchQuery};
 use super::state::{NamedMessage, SearchState, StoredState};
-use super::transition_system::{PropertyInState, TransitionSystem};
+use super::transition_system::{Prediction, PropertyInState, TransitionSystem};
 use crate::model::{Digest, ProcessId, digest_of};
 use crate::sim::{
     DeliveryStatus, Effect, LayeredEffect, LivenessProgress, PendingEvent, PropertyKind, PropertyStatus, Step, World,
@@ -30,6 +31,7 @@ pub struct WorldSystem {
     pub(super) waits: RefCell<Vec<Option<String>>>,
     /// Cache for the current state: whether each choice leaves the observers alone.
     quiet: (Option<Rc<SearchState>>, Vec<(SearchChoice, bool)>),
+    pub(super) memo: Memo,
 }
 
 impl WorldSystem {
@@ -43,7 +45,8 @@ impl WorldSystem {
         let start = Rc::new(SearchState { world, budget, processes, letters, surroundings });
         let (step, unfired, quiet) = (Step::default(), Cell::new(false), (None, Vec::new()));
         let waits = RefCell::new(vec![None; question.goals.len()]);
-        let mut worlds = WorldSystem { start, question, least, fifo, step, unfired, waits, quiet };
+        let mut worlds =
+            WorldSystem { start, question, least, fifo, step, unfired, waits, quiet, memo: Memo::default() };
         let letters = worlds.named(letters_of(&worlds.start.world, 0).collect());
         if let Some(start) = Rc::get_mut(&mut worlds.start) {
             start.letters = letters;
@@ -114,32 +117,41 @@ impl WorldSystem {
     /// keeps order.
     fn named(&self, mut letters: Vec<NamedMessage>) -> Vec<NamedMessage> {
         for place in 0..letters.len() {
-            let NamedMessage { id, print, .. } = letters[place];
-            letters[place].name = print;
-            if self.fifo {
-                let same_link = |other: &&NamedMessage| (other.id.from, other.id.to) == (id.from, id.to);
-                let ahead = letters[..place].iter().filter(same_link).count();
-                letters[place].name = digest_of(&(print, ahead as u64));
-            }
+            let letter = letters[place];
+            letters[place].name =
+                self.name(&letter, || letters[..place].iter().filter(|other| other.shares_link(&letter)).count());
         }
         letters
     }
 
+    /// Name of a message. `ahead` counts those before it on its link.
+    pub(super) fn name(&self, letter: &NamedMessage, ahead: impl FnOnce() -> usize) -> u64 {
+        if self.fifo { digest_of(&(letter.print, ahead() as u64)) } else { letter.print }
+    }
+
     /// Fingerprint of the messages in flight. Equal ones count once each, or once in all where they can arrive again.
     fn letters_fingerprint(&self, letters: &[NamedMessage]) -> u64 {
-        let (mut sum, mut count) = (0u64, 0u64);
-        for (place, letter) in letters.iter().enumerate() {
-            if self.question.repeats && letters[..place].iter().any(|other| other.name == letter.name) {
-                continue;
-            }
-            (sum, count) = (sum.wrapping_add(letter.name), count + 1);
-        }
-        sum ^ count.rotate_right(8)
+        let is_repeated = |place: usize| {
+            self.question.repeats && letters[..place].iter().any(|other| other.name == letters[place].name)
+        };
+        fingerprint_of_names((0..letters.len()).filter(|place| !is_repeated(*place)).map(|place| letters[place].name))
+    }
+
+    /// Fingerprint of a state from its parts.
+    pub(super) fn joined(mut processes: Digest, surroundings: u64, budget: Budget, pending: u64) -> u64 {
+        [surroundings, digest_of(&budget), pending].into_iter().for_each(|part| processes.mix(part));
+        processes.value()
     }
 }
 
+/// Fingerprint of messages by their names, in any order.
+pub(super) fn fingerprint_of_names(names: impl Iterator<Item = u64>) -> u64 {
+    let (sum, count) = names.fold((0u64, 0u64), |(sum, count), name| (sum.wrapping_add(name), count + 1));
+    sum ^ count.rotate_right(8)
+}
+
 /// Process at which a message arrives or a timer fires.
-fn receiver(node: &SearchState, choice: SearchChoice) -> Option<ProcessId> {
+pub(super) fn receiver(node: &SearchState, choice: SearchChoice) -> Option<ProcessId> {
     match choice {
         SearchChoice::Run(HandlerTrigger::Deliver(name)) => {
             node.letters.iter().find(|letter| letter.name == name).map(|letter| letter.id.to)
@@ -184,13 +196,22 @@ impl TransitionSystem for WorldSystem {
         }
         let mut digest = Digest::new();
         node.processes.iter().for_each(|&process| digest.mix(process));
-        digest.mix(node.surroundings);
-        digest.mix(digest_of(&node.budget));
-        digest.mix(match self.question.pace {
+        let pending = match self.question.pace {
             SchedulingMode::Free => self.letters_fingerprint(&node.letters),
             SchedulingMode::Clock => node.world.time_fingerprint(),
-        });
-        digest.value()
+        };
+        Self::joined(digest, node.surroundings, node.budget, pending)
+    }
+
+    /// Only where all goals are about safety: the others are judged by the whole world.
+    fn predict(&mut self, node: &Rc<SearchState>, choice: SearchChoice) -> Option<Prediction<StoredState>> {
+        let properties = node.world.algorithm().properties();
+        let mut goals = self.question.goals.iter().filter_map(|(property, _)| properties.get(usize::from(*property)));
+        if goals.any(|property| property.kind != PropertyKind::Always) {
+            return None;
+        }
+        let fingerprint = self.memoized_fingerprint(node, choice)?;
+        Some(Prediction { fingerprint, kept: StoredState::After(node.clone(), choice) })
     }
 
     fn choices(&mut self, node: &Rc<SearchState>, choices: &mut Vec<SearchChoice>) {
@@ -230,7 +251,9 @@ impl TransitionSystem for WorldSystem {
         };
         let letters = self.named(letters);
         let budget = choice.costs(self.question.pace).fold(node.budget, Budget::spent);
-        Some(Rc::new(SearchState { world, budget, processes, letters, surroundings }))
+        let next = Rc::new(SearchState { world, budget, processes, letters, surroundings });
+        self.memoize(node, choice, &next);
+        Some(next)
     }
 
     /// Whether two choices commute. Choices at different processes do, unless both tell the observers something or both

@@ -1,8 +1,11 @@
 //! Fingerprints of worlds: equal for equal states, whatever way led to them. A [`World::digest`] is equal for equal
 //! runs.
 
-use super::dyn_value::DynValue;
-use super::parts::{InFlight, PendingEvent};
+use std::rc::Rc;
+
+use super::DynGlobalState;
+use super::dyn_value::{DynValue, make_mut};
+use super::parts::{Host, InFlight, PendingEvent};
 use super::world::World;
 use crate::links::Network;
 use crate::model::{Digest, ProcessId, digest_of, renamed};
@@ -19,7 +22,7 @@ impl World {
     pub fn process_print(&self, process: ProcessId, names: Option<&[u64]>) -> u64 {
         let mut digest = Digest::new();
         let Some(host) = self.host(process) else { return 0 };
-        let object = |object: &Option<std::rc::Rc<dyn DynValue>>| object.as_ref().map_or(0, |it| it.digest_by(names));
+        let object = |object: &Option<Rc<dyn DynValue>>| object.as_ref().map_or(0, |it| it.digest_by(names));
         digest.mix(object(&host.state));
         digest.mix(object(&host.stable));
         digest.mix(u64::from(host.paused) << 32 | u64::from(host.percent));
@@ -59,8 +62,36 @@ impl World {
     /// Fingerprint of all but processes, messages and timers: what observers remember, which links are cut, which
     /// properties are violated.
     pub fn surroundings_fingerprint(&self) -> u64 {
+        self.surroundings_with(&*self.ghost)
+    }
+
+    /// Fingerprint that the surroundings would have after a handler which leaves its process as `host` and indicates these;
+    /// `None` if that would violate a property.
+    pub(crate) fn surroundings_after(
+        &self,
+        process: ProcessId,
+        host: &Rc<Host>,
+        indications: &[Rc<dyn DynValue>],
+    ) -> Option<u64> {
+        let (mut slots, mut ghost, mut broken) = (self.slots.clone(), self.ghost.clone(), self.broken.clone());
+        slots[process.index()] = host.clone();
+        for indication in indications {
+            self.behaviour.observe(make_mut(&mut ghost), process, host.state.as_deref()?, &**indication);
+        }
+        let moment = DynGlobalState {
+            slots: &slots,
+            ghost: &*ghost,
+            now: self.true_time(),
+            touched: Some(process),
+            over: false,
+        };
+        let watched = self.behaviour.watch_and_check(&moment, self.events(), &mut broken);
+        (broken.len() == self.broken.len()).then(|| self.surroundings_with(&*watched.unwrap_or(ghost)))
+    }
+
+    fn surroundings_with(&self, ghost: &dyn DynValue) -> u64 {
         let mut digest = Digest::new();
-        digest.mix(self.ghost.digest());
+        digest.mix(ghost.digest());
         for (from, to, _) in self.cuts() {
             digest.mix(u64::from(from.0) << 16 | u64::from(to.0) | 1 << 32);
         }
@@ -108,7 +139,7 @@ impl World {
     /// byzantine sender.
     pub fn uses_randomness(&self) -> bool {
         let Network { loss, duplicate, corrupt, .. } = self.plan.network;
-        let lucky = |host: &std::rc::Rc<super::Host>| host.is_byzantine() || host.omission() != (0, 0);
+        let lucky = |host: &Rc<Host>| host.is_byzantine() || host.omission() != (0, 0);
         self.unusual || loss > 0 || duplicate > 0 || corrupt > 0 || self.slots.iter().any(lucky)
     }
 }

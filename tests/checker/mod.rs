@@ -4,6 +4,7 @@ mod check;
 mod check_page;
 mod conformance;
 mod lasso;
+mod memo;
 mod search;
 mod symmetry;
 mod verdicts;

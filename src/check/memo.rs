@@ -1,0 +1,150 @@
+//! Memoized handlers: the fingerprint of a successor, without building its world.
+//!
+//! A search runs the same handler in the same state of its process again and again, while the others are in all their states.
+//! What the handler does is kept. Observers and properties, which see all processes, are still asked, once for each
+//! combination of their states. This assumes what the search assumes anyway: equal fingerprints mean equal behaviour.
+
+use std::rc::Rc;
+
+use super::budget::Budget;
+use super::choice::{HandlerTrigger, SearchChoice};
+use super::open_choices::counts;
+use super::query::SchedulingMode;
+use super::state::{NamedMessage, SearchState};
+use super::world_system::{WorldSystem, fingerprint_of_names, receiver};
+use crate::model::{Digest, ProcessId};
+use crate::sim::{DynValue, Effect, EventKind, Host, flags};
+
+/// Number of places of each cache.
+const PLACES: usize = 1 << 14;
+
+/// What a handler did.
+pub struct LocalStep {
+    pub process: ProcessId,
+    /// The process afterwards, and its fingerprint.
+    host: Rc<Host>,
+    print: u64,
+    sent: Vec<NamedMessage>,
+    indications: Vec<Rc<dyn DynValue>>,
+    /// Number of effects between which the process may crash.
+    pub effects: usize,
+}
+
+/// Direct-mapped cache by fingerprint: a new entry replaces the one at its place.
+struct Cache<T>(Vec<Option<(u64, T)>>);
+
+impl<T> Default for Cache<T> {
+    fn default() -> Self {
+        Cache(Vec::new())
+    }
+}
+
+impl<T: Clone> Cache<T> {
+    fn get(&self, key: u64) -> Option<T> {
+        let (known, value) = self.0.get(key as usize % PLACES)?.as_ref()?;
+        (*known == key).then(|| value.clone())
+    }
+
+    fn insert(&mut self, key: u64, value: T) {
+        self.0.resize(PLACES, None);
+        self.0[key as usize % PLACES] = Some((key, value));
+    }
+}
+
+/// What a search remembers of handlers and properties.
+#[derive(Default)]
+pub struct Memo {
+    steps: Cache<Rc<LocalStep>>,
+    /// Fingerprint of the surroundings after a step; `None` where it violates a property.
+    surroundings: Cache<Option<u64>>,
+}
+
+impl WorldSystem {
+    /// Key of a handler in the state of its process; `None` where time, chance or a cut link have a say in what it does.
+    fn memo_key(&self, node: &SearchState, choice: SearchChoice) -> Option<u64> {
+        let (question, world) = (&self.question, &node.world);
+        let is_plain = question.pace == SchedulingMode::Free && !question.repeats && question.symmetry.is_none();
+        let SearchChoice::Run(trigger) = choice else { return None };
+        if !is_plain || world.has_obstacles() || world.cuts().next().is_some() || world.uses_randomness() {
+            return None;
+        }
+        let (process, kind, which) = match trigger {
+            HandlerTrigger::Clock => return None,
+            HandlerTrigger::Deliver(name) => (receiver(node, choice)?, 0, name),
+            HandlerTrigger::Fire { process, timer } => (process, 1, u64::from(timer)),
+            HandlerTrigger::Request(place) => (question.requests.get(usize::from(place))?.0, 2, u64::from(place)),
+        };
+        let mut key = Digest::new();
+        [node.processes[process.index()], u64::from(process.0) << 2 | kind, which]
+            .into_iter()
+            .for_each(|part| key.mix(part));
+        Some(key.value())
+    }
+
+    /// What this choice did when it was last made in the same state of its process.
+    pub(super) fn memoized(&self, node: &SearchState, choice: SearchChoice) -> Option<Rc<LocalStep>> {
+        self.memo.steps.get(self.memo_key(node, choice)?)
+    }
+
+    /// Keeps the step that has just led from `node` to `next`, if it was that of a handler which ran to its end.
+    pub(super) fn memoize(&mut self, node: &SearchState, choice: SearchChoice, next: &SearchState) {
+        let Some(key) = self.memo_key(node, choice).filter(|key| self.memo.steps.get(*key).is_none()) else { return };
+        let (row, process) = (&self.step.row, self.step.row.process);
+        if !matches!(row.kind, EventKind::Deliver | EventKind::Fire | EventKind::Request) || row.has(flags::CRASHED) {
+            return;
+        }
+        let effects = || self.step.effects.list.iter().map(|layered| &layered.effect);
+        let indications = effects().filter_map(|effect| match effect {
+            Effect::Indicate { indication, .. } => Some(indication.clone()),
+            _ => None,
+        });
+        let step = LocalStep {
+            process,
+            host: next.world.hosts()[process.index()].clone(),
+            print: next.processes[process.index()],
+            sent: next.letters.iter().filter(|letter| letter.serial >= node.world.serials()).copied().collect(),
+            indications: indications.collect(),
+            effects: effects().filter(|effect| counts(effect)).count(),
+        };
+        self.memo.steps.insert(key, Rc::new(step));
+    }
+
+    /// Fingerprint of the state after a choice whose step is memoized, changes something, and violates nothing.
+    pub(super) fn memoized_fingerprint(&mut self, node: &SearchState, choice: SearchChoice) -> Option<u64> {
+        let key = self.memo_key(node, choice)?;
+        let step = self.memo.steps.get(key)?;
+        if step.sent.is_empty() && step.print == node.processes[step.process.index()] {
+            return None;
+        }
+        let mut processes = Digest::new();
+        for (place, print) in node.processes.iter().enumerate() {
+            processes.mix(if place == step.process.index() { step.print } else { *print });
+        }
+        let mut observed = processes;
+        observed.mix(node.surroundings);
+        observed.mix(if step.indications.is_empty() { u64::from(step.process.0) } else { key });
+        let surroundings = self.memo.surroundings.get(observed.value()).unwrap_or_else(|| {
+            let surroundings = node.world.surroundings_after(step.process, &step.host, &step.indications);
+            self.memo.surroundings.insert(observed.value(), surroundings);
+            surroundings
+        })?;
+        let budget = choice.costs(SchedulingMode::Free).fold(node.budget, Budget::spent);
+        Some(Self::joined(processes, surroundings, budget, self.letters_fingerprint_after(node, choice, &step.sent)))
+    }
+
+    /// Fingerprint of the messages in flight after a choice that sends these. Only those on the links concerned get other names.
+    fn letters_fingerprint_after(&self, node: &SearchState, choice: SearchChoice, sent: &[NamedMessage]) -> u64 {
+        let delivered =
+            node.letters.iter().find(|letter| choice == SearchChoice::Run(HandlerTrigger::Deliver(letter.name)));
+        let staying = || node.letters.iter().filter(|letter| delivered.is_none_or(|gone| gone.serial != letter.serial));
+        let mut places = 0..;
+        let old = staying().map(|letter| match delivered.is_some_and(|gone| gone.shares_link(letter)) {
+            true => self.name(letter, || places.next().unwrap_or_default()),
+            false => letter.name,
+        });
+        let new = sent.iter().enumerate().map(|(place, letter)| {
+            self.name(letter, || staying().chain(&sent[..place]).filter(|other| other.shares_link(letter)).count())
+        });
+        fingerprint_of_names(old.chain(new))
+    }
+}
