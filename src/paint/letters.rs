@@ -1,7 +1,8 @@
 //! Outlines of letters, for what is no browser: a PNG and a PDF hold the shapes of the fonts, not their names.
 //!
 //! The fonts are those of `static/fonts`, with the weights that pictures use and without the rules for joining letters. Their letters
-//! are as wide as [`FontTable`] says.
+//! are as wide as [`FontTable`] says. They hold the Greek and Cyrillic letters of the same families too, each fitted to the width that
+//! the layout allows a letter which it does not know.
 
 use std::sync::OnceLock;
 
@@ -130,7 +131,7 @@ mod tests {
             .flat_map(|weight| [Font::new(1000.0), Font::new(1000.0).mono()].map(|font| font.weight(weight)))
         {
             let face = faces()[file_of(font)].as_ref().expect("a bundled font can be read");
-            for letter in "AgW1→·é".chars() {
+            for letter in "AgW1→·éφЖ".chars() {
                 let glyph = face.glyph_index(letter).expect("a letter of the page");
                 let advance = f32::from(face.glyph_hor_advance(glyph).unwrap_or(0));
                 let (is, told) =

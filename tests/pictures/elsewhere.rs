@@ -17,6 +17,9 @@ use orrery::scene::draw::theme::{Theme, Tone};
 use orrery::session::{ExportOptions, Session};
 
 use crate::support::pixels::Pixels;
+use crate::support::plays_all;
+
+const SHELL: &str = "chromium-headless-shell";
 
 /// A label or a mark: what it is, its colour, and the part of the picture in which it must be.
 struct Sign {
@@ -95,8 +98,9 @@ fn renderings(name: &str, text: &str) -> Vec<(&'static str, Pixels)> {
     let (inkscape, librsvg, drawn) = (place("inkscape.png"), place("librsvg.png"), format!("{office}/{name}.png"));
     let (browser, shot) = (place("browser.png"), format!("--screenshot={}", place("browser.png")));
     let (size, address) = ("--window-size=1280,720", format!("file://{source}"));
+    let chromium = if runs(SHELL, &["--version"]) { SHELL } else { "chromium" };
     let all: [(&str, &str, &str, &[&str]); 4] = [
-        ("Chromium", "chromium", &browser, &["--headless", "--no-sandbox", "--hide-scrollbars", size, &shot, &address]),
+        ("Chromium", chromium, &browser, &["--headless", "--no-sandbox", "--hide-scrollbars", size, &shot, &address]),
         ("Inkscape", "inkscape", &inkscape, &[&source, "-o", &inkscape]),
         ("librsvg", "rsvg-convert", &librsvg, &[&source, "-o", &librsvg]),
         (
@@ -122,17 +126,40 @@ fn every_label_and_every_mark_is_seen_in_other_programs() {
     let entry = catalog::find("raft").expect("in the catalogue");
     let session = Session::shipped(entry, entry.scenario("two-crowns").expect("shipped"));
     let list = session.figure(&ExportOptions::default(), session.playback.event as f32);
-    let signs = signs(&list);
-    assert!(signs.len() > 60, "{} labels and marks", signs.len());
+    assert!(signs_seen_everywhere("two-crowns", &list) > 60);
+    assert!(signs_seen_everywhere("watched", &session.calm_figure(&ExportOptions::default())) > 15);
+    let others = [
+        "vector-clock",
+        "phi-accrual",
+        "bully",
+        "maekawa",
+        "chord",
+        "dynamo-quorum",
+        "two-phase-commit",
+        "paxos",
+        "pbft",
+    ];
+    for id in others.into_iter().filter(|_| plays_all()) {
+        let entry = catalog::find(id).expect("in the catalogue");
+        let session = Session::shipped(entry, (entry.scenarios)().remove(0));
+        assert!(signs_seen_everywhere(id, &session.figure(&ExportOptions::default(), 8.0)) > 15);
+    }
+}
+
+/// Looks for all labels and marks of a picture in each rendering, and returns their number.
+fn signs_seen_everywhere(name: &str, list: &DisplayList) -> usize {
+    let signs = signs(list);
     let colours = Colours::of(Theme::Light);
-    let own = png(&list, &colours, Some(Tone::Canvas), 1).expect("a picture");
-    let text = svg(&list, Theme::Light, &SvgOptions { background: Some(Tone::Canvas), ..SvgOptions::default() });
-    let mut all = renderings("two-crowns", &text);
+    let own = png(list, &colours, Some(Tone::Canvas), 1).expect("a picture");
+    let text = svg(list, Theme::Light, &SvgOptions { background: Some(Tone::Canvas), ..SvgOptions::default() });
+    let mut all = renderings(name, &text);
     all.push(("our own PNG", Pixels::read(&own)));
     for (program, pixels) in &all {
-        assert_eq!((pixels.width, pixels.height), (1280, 720), "{program}");
-        assert_eq!(missing(&signs, pixels), Vec::<&str>::new(), "{program} does not show these");
+        // LibreOffice rounds a size up.
+        assert!(matches!((pixels.width, pixels.height), (1280..=1281, 720..=721)), "{program}");
+        assert_eq!(missing(&signs, pixels), Vec::<&str>::new(), "{program} does not show these of {name}");
     }
+    signs.len()
 }
 
 #[test]
