@@ -70,7 +70,13 @@ pub fn explain(error: &clap::Error, words: &[String]) -> CommandError {
             ("sweep", "--seed") => CommandError::SeedOfSweep,
             ("check", "--until" | "--events") => CommandError::EndOfCheck { option },
             _ => {
-                let suggestion = suggestion(text(ContextKind::SuggestedArg));
+                let suggestion = match option.trim_start_matches('-') {
+                    fault @ ("crash" | "pause" | "recover" | "resume") => {
+                        suggestion(&format!("--script \"300ms {fault} A\""))
+                    }
+                    "loss" | "delay" => suggestion("--network"),
+                    _ => suggestion(text(ContextKind::SuggestedArg)),
+                };
                 CommandError::UnknownOption { command, option, suggestion }
             }
         },

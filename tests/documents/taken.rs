@@ -254,3 +254,12 @@ fn an_act_is_due_at_its_time_also_beside_a_scenario() {
     let pause = lines.iter().find(|line| line["kind"] == "pause").expect("it is paused");
     assert!(pause["at_us"] == 1_000 && last.0 > 1_000, "{pause} {last}");
 }
+
+#[test]
+fn a_guess_at_an_option_or_a_name_is_led_to_what_there_is() {
+    for (words, meant) in [("run raft --crash A", "--script \"300ms crash A\""), ("list primary", "primary-backup")] {
+        let output = std::process::Command::new(env!("CARGO_BIN_EXE_orrery")).args(words.split(' ')).output().unwrap();
+        let said = String::from_utf8_lossy(&output.stderr);
+        assert!(said.contains(&format!("(did you mean {meant}?)")), "{said}");
+    }
+}
