@@ -81,7 +81,10 @@ impl SearchQuery {
                 .set(BudgetItem::Recoveries, acts(|fault| matches!(fault, Fault::Recover { .. })))
                 .set(BudgetItem::Duplicates, acts(|fault| matches!(fault, Fault::Duplicate { .. })))
                 .set(BudgetItem::Timers, 3)
-                .set(BudgetItem::Requests, if asked == 0 { 2 } else { asked }),
+                .set(
+                    BudgetItem::Requests,
+                    if asked == 0 || world.plan().program.is_some() { asked.max(2) } else { asked },
+                ),
         };
         SearchQuery { pace, budget, ..self }
     }
@@ -97,10 +100,17 @@ fn requests(world: &World) -> Vec<(ProcessId, u8, u32)> {
             requests.push((process, offer, argument));
         }
     }
-    if requests.is_empty() {
-        for process in ProcessId::all(world.plan().processes) {
-            for (offer, kind) in (0..).zip(world.algorithm().offers()) {
-                requests.push((process, offer, kind.argument.map_or(0, |argument| argument.default)));
+    // The script of a program is only what it begins with. What that leaves out, or asks of one process alone, any may be asked.
+    let scripted = requests.clone();
+    let is_open = |offer: u8| {
+        let is_scripted = scripted.len() > 1 && scripted.iter().any(|request| request.1 == offer);
+        scripted.is_empty() || world.plan().program.is_some() && !is_scripted
+    };
+    for process in ProcessId::all(world.plan().processes) {
+        for (offer, kind) in (0..).zip(world.algorithm().offers()) {
+            let request = (process, offer, kind.argument.map_or(0, |argument| argument.default));
+            if is_open(offer) && !scripted.contains(&request) {
+                requests.push(request);
             }
         }
     }

@@ -65,6 +65,9 @@ impl<'l, 'a> Cursor<'l, 'a> {
         let found = match self.peek() {
             None => return fail(self.place(), Problem::Missing { wanted }),
             Some(Token::Sign("=")) => return fail(self.place(), Problem::OneEqualsSign),
+            Some(Token::Name("is")) => {
+                return fail(self.place(), Problem::Foreign { word: "is".to_owned(), instead: "write == or !=" });
+            }
             Some(Token::Name(name)) => name.to_owned(),
             Some(Token::Sign(sign)) => sign.to_owned(),
             Some(Token::Text(text)) => text.to_owned(),

@@ -41,6 +41,8 @@ impl<'p> Interpreter<'p, '_> {
             Builtin::Sum => {
                 let mut sum = 0_i64;
                 for item in self.elements(first)? {
+                    // As in Python, True counts 1.
+                    let item = if let Datum::Truth(truth) = item { Datum::Number(truth.into()) } else { item };
                     let Datum::Number(number) = item else {
                         let found = self.described(&item);
                         return fault(first.place, Problem::Kind { wanted: "a list of numbers", found });

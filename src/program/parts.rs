@@ -105,6 +105,9 @@ impl PartReader<'_, '_> {
             "eventually" => self.promise(cursor, PromiseKind::Eventually),
             "clients" => self.clients(cursor, place),
             "show" => self.looks(cursor),
+            word @ ("processes" | "nodes") => {
+                fail(cursor.place(), Problem::Foreign { word: format!("{word} …"), instead: "write “run 4 processes”" })
+            }
             word => self.no_part(word, cursor),
         }
     }

@@ -270,6 +270,8 @@ pub const FOREIGN: &[Phrase<&'static str>] = &[
     ("await", "write “when” with the condition, as a part of its own"),
     ("async", "every handler is run by itself, upon its event"),
     ("sleep", "set a timer: “timer next in 20 ms”, and write “on timer next:”"),
+    ("set_timer", "write “timer next in 20 ms”, and “on timer next:”"),
+    ("start_timer", "write “timer next in 20 ms”, and “on timer next:”"),
     ("with", "write the lines alone"),
     ("del", "write x.pop(key) or x.remove(element)"),
     ("match", "write “if” and “elif”"),

@@ -254,7 +254,11 @@ impl<'p> Interpreter<'p, '_> {
                 let receivers = self.receivers(to)?;
                 self.pass(place, |_| {
                     let names: Vec<String> = receivers.iter().map(ToString::to_string).collect();
-                    if names.is_empty() { "to nobody".to_owned() } else { format!("to {}", names.join(", ")) }
+                    if names.is_empty() {
+                        "to nobody (never to itself)".to_owned()
+                    } else {
+                        format!("to {}", names.join(", "))
+                    }
                 });
                 if !receivers.is_empty() {
                     self.save()?;

@@ -23,7 +23,15 @@ impl ProgramAlgorithm {
         let first = run.first_values(&program.variables).unwrap_or_default();
         let known = program.variables.iter().zip(&state.variables).enumerate();
         let changed = known.filter(|(place, (_, value))| Some(*place) != role && first.get(*place) != Some(*value));
-        let cells = changed.map(|(_, (known, value))| HeldCell::new(&known.name.name, value.written(&program.words)));
+        // What properties read comes first.
+        let is_read = |place: usize| {
+            program.promises.iter().flat_map(|promise| &promise.reads).any(|read| usize::from(*read) == place)
+        };
+        let (read, others): (Vec<_>, Vec<_>) = changed.partition(|(place, _)| is_read(*place));
+        let cells = read
+            .into_iter()
+            .chain(others)
+            .map(|(_, (known, value))| HeldCell::new(&known.name.name, value.written(&program.words)));
         let word = role.and_then(|role| state.variables.get(role)).map(|word| word.written(&program.words));
         Held {
             words: word.unwrap_or_default(),
@@ -36,8 +44,9 @@ impl ProgramAlgorithm {
     pub fn evidence_of(&self, property: u8, moment: &DynGlobalState<'_>) -> Option<Evidence> {
         let program = self.program();
         let promise = program.promises.get(usize::from(property.checked_sub(1)?))?;
-        let [variable] = promise.reads.as_slice() else { return None };
-        let first = program.variables.get(usize::from(*variable))?.words.first()?;
+        let named = Evidence { words: kept(&promise.name.name), ..Evidence::default() };
+        let [variable] = promise.reads.as_slice() else { return Some(named) };
+        let Some(first) = program.variables.get(usize::from(*variable))?.words.first() else { return Some(named) };
         let differs = |process: &ProcessId| {
             let state = moment.slots.get(process.index()).and_then(|host| ProcessState::at(host));
             let value = state.and_then(|state| state.variables.get(usize::from(*variable)));
@@ -45,6 +54,6 @@ impl ProgramAlgorithm {
         };
         let mut others = ProcessId::all(moment.slots.len() as u16).filter(differs);
         let pair = others.next().zip(others.next()).filter(|_| others.next().is_none());
-        Some(Evidence { words: kept(&promise.name.name), ..Evidence::between(pair) })
+        Some(Evidence { words: named.words, ..Evidence::between(pair) })
     }
 }

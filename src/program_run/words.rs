@@ -140,7 +140,7 @@ impl Names {
             }
             ProcessStepCause::Timer { timer, .. } => {
                 let timer = program.timers.get(usize::try_from(timer).ok()?)?;
-                format!("{me}'s timer “{}” is over", timer.name.name)
+                format!("{me} is woken by its timer “{}”", timer.name.name)
             }
             ProcessStepCause::Request { offer, .. } => {
                 format!("{me} is asked to {}", program.requests.get(usize::from(offer))?.name.name)

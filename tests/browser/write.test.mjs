@@ -90,6 +90,9 @@ test("a bug is found, and explained by its lines", async () => {
   await page.getByRole("button", { name: "Back to your run" }).waitFor();
   assert.match(await page.locator(".ask p").innerText(), /: a bug, found in \d+ states/);
   assert.ok((await page.locator(".script output em").count()) > 1);
+  await button(page, "Language");
+  assert.match(await page.locator(".reference").innerText(), /timer name in time\s+sets a timer/);
+  await button(page, "Language");
   await button(page, "Back to your run");
   assert.equal(await page.locator(".script .is-broken").count(), 0);
   assert.deepEqual(await faults(), []);

@@ -32,6 +32,21 @@ fn change(session: &mut Session, from: &str, to: &str) {
     session.update(WriteMessage::Type(changed));
 }
 
+/// Presses *Find a bug*, and waits for the end.
+fn search(session: &mut Session) {
+    session.update(WriteMessage::FindBug(String::new()));
+    assert!(matches!(view(session).search, BugSearch::Running(_)));
+    let check = session.workspace.checks.last.clone().unwrap();
+    let mut errand = CheckTask::begin(&check.task.to_text()).unwrap();
+    let news = loop {
+        let news = errand.work(f64::MAX, || 0.0);
+        if news.over {
+            break news;
+        }
+    };
+    session.update(CheckMessage::News(check.number, news));
+}
+
 fn told(lines: &[LineView]) -> Vec<String> {
     lines.iter().map(|view| format!("{} {}", view.line, view.value).trim_end().to_owned()).collect()
 }
@@ -127,23 +142,13 @@ fn a_bug_is_found_and_explained_by_its_lines() {
     let mut session = exclusion();
     change(&mut session, "phase == held or ", "");
     let own = text(&session);
-    session.update(WriteMessage::FindBug(String::new()));
-    assert!(matches!(view(&session).search, BugSearch::Running(_)));
-    let check = session.workspace.checks.last.clone().unwrap();
-    let mut errand = CheckTask::begin(&check.task.to_text()).unwrap();
-    let news = loop {
-        let news = errand.work(f64::MAX, || 0.0);
-        if news.over {
-            break news;
-        }
-    };
-    session.update(CheckMessage::News(check.number, news));
+    search(&mut session);
     let found = view(&session);
     let heading = found.heading.clone().unwrap();
     assert!(found.is_bug && heading.line.starts_with(": a bug, found in "), "{}", heading.line);
     let broken: Vec<&LineView> = found.lines.iter().filter(|view| view.tone == LineTone::Broken).collect();
     assert_eq!(broken.len(), 1);
-    assert_eq!(heading.sentence.as_deref(), Some("Mutual exclusion is violated: A and B are both held."));
+    assert_eq!(heading.sentence.as_deref(), Some("“Mutual exclusion” is violated: A and B are both held."));
     let numbers: Vec<u16> = found.lines.iter().flat_map(|view| view.numbers.clone()).collect();
     let events = session.numbered_events().len() as u16;
     assert!(events >= 2 && (1..=events).all(|number| numbers.contains(&number)), "{numbers:?} of {events}");
@@ -230,4 +235,54 @@ fn what_a_program_does_not_have_is_said_when_a_run_goes_on_with_it() {
     session.update(WriteMessage::Change);
     assert_eq!(notice(&session), "There is no program of “Raft” yet: begin with an example under Write.");
     assert_eq!(session.card().id, "raft");
+}
+
+#[test]
+fn a_verdict_names_its_bounds_and_ends_with_the_program_that_it_is_about() {
+    let mut session = exclusion();
+    search(&mut session);
+    assert!(matches!(view(&session).search, BugSearch::Nothing { whole: true, .. }));
+    assert_eq!(view(&session).searched, "in any order, with at most 3 timers, 2 requests");
+    change(&mut session, "phase == held or ", "");
+    assert_eq!(view(&session).search, BugSearch::None);
+    search(&mut session);
+    assert!(view(&session).is_bug);
+    session.update(WriteMessage::Type(EXAMPLE_PROGRAMS[0].text.to_owned()));
+    assert!(!view(&session).is_bug);
+}
+
+#[test]
+fn the_late_write_of_a_second_client_is_found_and_a_fencing_token_mends_it() {
+    let mut session = exclusion();
+    session.update(WriteMessage::Type(include_str!("../data/programs/lease-and-storage.orr").to_owned()));
+    session.update(RunMessage::Configure(SetupMessage::Processes(4)));
+    search(&mut session);
+    assert!(view(&session).heading.unwrap().sentence.unwrap().starts_with("“No late write” is violated"));
+    change(&mut session, "on WRITE(t) from q:", "on WRITE(t) from q when all(t >= known for known in log):");
+    search(&mut session);
+    assert!(matches!(view(&session).search, BugSearch::Nothing { whole: true, .. }));
+}
+
+#[test]
+fn a_property_that_cannot_be_evaluated_is_not_said_to_hold() {
+    use orrery::session::StatusTone::{Broken, Holds, Open};
+    for (property, states) in
+        [("sum(p.x == 0 for p in processes) == 3", vec![Holds]), ("1 // A.x == 1", vec![Broken, Open])]
+    {
+        let mut session = exclusion();
+        session.update(WriteMessage::Type(format!("state:\n    x = 0\n\nalways \"p\": {property}\n")));
+        assert_eq!(session.write_promises().iter().map(|(_, view)| view.state).collect::<Vec<_>>(), states);
+    }
+}
+
+#[test]
+fn a_text_with_a_mistake_comes_back_after_a_look_at_an_example() {
+    let mut session = exclusion();
+    change(&mut session, "phase == held or ", "phase is held or ");
+    let own = view(&session);
+    assert_eq!(own.mistake.unwrap().sentence, "“is” is not in this language; write == or !=.");
+    session.update(WriteMessage::Example(0));
+    session.update(WriteMessage::Example(1));
+    session.update(WriteMessage::Undo);
+    assert_eq!(text(&session), own.text);
 }

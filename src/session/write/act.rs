@@ -1,5 +1,7 @@
 //! What the person does on the page *Write*: typing, choosing a program, looking at a line, going back.
 
+use std::rc::Rc;
+
 use crate::document::Density;
 use crate::program::{self, Mistake};
 use crate::session::session::Session;
@@ -8,6 +10,7 @@ use crate::session::write::difference::LineShift;
 use crate::session::write::examples::{EXAMPLE_PROGRAMS, name_of};
 use crate::session::write::kept::{KeptProgram, KeptPrograms};
 use crate::session::{BranchMessage, LessonMessage, Panel};
+use crate::sim::Plan;
 
 /// Messages to the page *Write*.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -74,6 +77,10 @@ pub struct WritingPanel {
     pub(in crate::session) typed: Option<u16>,
     /// Number of the search that was begun here.
     pub(in crate::session) search: Option<u32>,
+    /// Plan, with its program, that this search is about.
+    pub(in crate::session) searched: Option<Rc<Plan>>,
+    /// Text that could not be read yet when another program was opened.
+    pub(in crate::session) abandoned: Option<String>,
     pub(in crate::session) bug: Option<FoundBug>,
 }
 
@@ -159,9 +166,16 @@ impl Session {
 
     /// Opens a program with the run that it begins with.
     fn open_program(&mut self, text: &str) {
+        let unread = self.unread_text().map(|draft| draft.text.clone());
         self.open(text);
         self.record_ahead();
         self.show_program();
+        if unread.is_some() {
+            self.workspace.writing.abandoned = unread;
+            self.notify(
+                "Your text could not be read yet, so it is not among your programs. Undo brings it back.".to_owned(),
+            );
+        }
     }
 
     /// Shows the program of the run that has just been opened.
@@ -192,7 +206,11 @@ impl Session {
 
     fn type_program(&mut self, text: String) {
         self.workspace.writing.is_choosing = false;
-        self.workspace.writing.deleted = None;
+        (self.workspace.writing.deleted, self.workspace.writing.abandoned) = (None, None);
+        if name_of(&text) != name_of(self.program_text()) {
+            // The steps of a bug say nothing of another algorithm.
+            self.leave_bug();
+        }
         let own = self.program_text().to_owned();
         if text == own {
             self.workspace.writing.draft = None;
@@ -249,6 +267,9 @@ impl Session {
         writing.typed = None;
         if let Some((place, program)) = writing.deleted.take() {
             writing.kept.put_back(place, program);
+        } else if let Some(text) = writing.abandoned.take() {
+            writing.kept.open = None;
+            self.type_program(text);
         } else if self.unread_text().is_some() {
             self.workspace.writing.draft = None;
         } else {

@@ -2,7 +2,7 @@
 
 use crate::session::session::Session;
 use crate::session::write::act::FoundBug;
-use crate::session::{CheckMessage, PropertyReply};
+use crate::session::{CheckJob, CheckMessage, PropertyReply};
 use crate::sim::{Action, PropertyStatus};
 
 /// Timers that fire in a search where faults are allowed too.
@@ -16,11 +16,19 @@ impl Session {
         if self.unread_text().is_some() {
             return self.refuse("The search waits until the program can be read.".to_owned());
         }
+        self.leave_bug();
+        if let Some(broken) = self.recording().world_at(0).violations().first() {
+            return self.refuse(format!(
+                "No search is needed, for this is so from the start: {}.",
+                broken.violation.sentence.trim_end_matches('.')
+            ));
+        }
+        self.workspace.writing.searched = Some(self.recording().plan().clone());
         let script = &self.recording().plan().script;
         let asked = script.iter().filter(|entry| matches!(entry.act, Action::Request { .. })).count();
         let budget = match faults {
             "" => String::new(),
-            faults => format!("{faults},timers={TIMERS},requests={}", asked.clamp(1, REQUESTS)),
+            faults => format!("{faults},timers={TIMERS},requests={}", asked.clamp(2, REQUESTS)),
         };
         self.playback.playing = false;
         self.workspace.checks = self.workspace.checks.anew();
@@ -30,12 +38,36 @@ impl Session {
         (self.workspace.writing.search, self.selection.line) = (started, None);
     }
 
+    /// The search that was begun here, as long as program and settings are those that it is about.
+    pub(super) fn own_search(&self) -> Option<&CheckJob> {
+        let writing = &self.workspace.writing;
+        let is_current = writing.searched.as_ref() == Some(self.recording().plan());
+        self.workspace.checks.last.as_ref().filter(|check| is_current && writing.search == Some(check.number))
+    }
+
+    /// Bounds within which that search found nothing: “in any order, with at most 3 timers, 2 requests”.
+    pub(super) fn searched_within(&self) -> String {
+        let covered =
+            self.own_search().into_iter().flat_map(|check| &check.news.answers).find_map(|reply| match reply {
+                PropertyReply::Nothing(covered) => Some(covered),
+                _ => None,
+            });
+        let Some(covered) = covered else { return String::new() };
+        let bound = |(what, most): (&str, &str)| match (what, most) {
+            ("crashes", "1") => "1 crash".to_owned(),
+            ("recoveries", "1") => "1 recovery".to_owned(),
+            ("drops", "1") => "1 lost message".to_owned(),
+            ("early", "1") => "1 early message".to_owned(),
+            _ => format!("{most} {what}"),
+        };
+        let bounds: Vec<String> =
+            covered.budget.split(',').filter_map(|part| part.split_once('=')).map(bound).collect();
+        format!("{}, with at most {}", if covered.free { "in any order" } else { "by the clock" }, bounds.join(", "))
+    }
+
     /// After news of a search: opens what it has found, if it was begun here.
     pub(in crate::session) fn follow_search(&mut self) {
-        let Some(check) = self.workspace.checks.last.as_ref().filter(|check| !check.running) else { return };
-        if self.workspace.writing.search != Some(check.number) || self.workspace.writing.bug.is_some() {
-            return;
-        }
+        let Some(check) = self.own_search().filter(|check| !check.running) else { return };
         let length = |reply: &PropertyReply| match reply {
             PropertyReply::Found { events: events @ 1.., .. } => Some(*events),
             _ => None,

@@ -83,6 +83,8 @@ pub struct WriteView {
     /// What can be done now, or what is to be known.
     pub hint: String,
     pub search: BugSearch,
+    /// Bounds of a search that found nothing, in words.
+    pub searched: String,
     pub is_choosing: bool,
     /// Whether the run is one that a search has found.
     pub is_bug: bool,
@@ -164,7 +166,10 @@ impl Shown {
         let broken = world.violations().iter().find(|broken| broken.event == self.playback.event)?;
         let name = world.algorithm().properties().get(usize::from(broken.property))?.name;
         let told = self.who_is_alike(program, broken.property).unwrap_or_else(|| broken.violation.sentence.clone());
-        Some(sentence::full(format!("{} is violated: {told}", sentence::capital(name))))
+        Some(sentence::full(match broken.property {
+            0 => format!("A line cannot be carried out: {told}"),
+            _ => format!("“{}” is violated: {told}", sentence::capital(name)),
+        }))
     }
 
     /// Processes that are the same and may not be, where a property reads one variable that is a word: “A and B are both held”.
@@ -285,17 +290,27 @@ impl Session {
             wrong: mistakes.iter().map(|mistake| mistake.place).collect(),
             text: text.to_owned(),
             search: self.bug_search(),
+            searched: self.searched_within(),
             is_choosing: writing.is_choosing,
-            can_undo: draft.is_some() || writing.deleted.is_some() || self.undo.can_undo(),
+            can_undo: draft.is_some()
+                || writing.deleted.is_some()
+                || writing.abandoned.is_some()
+                || self.undo.can_undo(),
             is_bug,
             lines,
             mistake,
         })
     }
 
-    /// Promises of the program. That no line fails is told only once one does.
+    /// Promises of the program. That no line fails is told only once one does; from then on nothing is known to hold.
     pub fn write_promises(&self) -> Vec<(u8, PropertyView)> {
-        let all = (0..).zip(self.lamps());
+        let mut all = self.lamps();
+        if all.first().is_some_and(|first| first.state == StatusTone::Broken) {
+            all.iter_mut()
+                .filter(|view| view.state == StatusTone::Holds)
+                .for_each(|view| view.state = StatusTone::Open);
+        }
+        let all = (0..).zip(all);
         all.filter(|(place, view)| *place > 0 || view.state == StatusTone::Broken).collect()
     }
 
@@ -328,7 +343,11 @@ impl Session {
         match &writing.bug {
             Some(bug) => Some(WriteHeading {
                 names: true,
-                line: format!(": a bug, found in {} states", bug.states),
+                line: if is_right {
+                    ": the steps that led to the bug".to_owned()
+                } else {
+                    format!(": a bug, found in {} states", bug.states)
+                },
                 sentence: if is_right { Some("These steps are all right now.".to_owned()) } else { violated },
             }),
             None => violated.map(|sentence| WriteHeading {
@@ -348,7 +367,7 @@ impl Session {
         match (mistake, unused.len()) {
             (Some(mistake), _) => format!("The run follows when line {} can be read.", mistake.line),
             _ if writing.is_choosing => {
-                "“on HELLO” says what a process does when a HELLO arrives. The rest reads like Python.".to_owned()
+                "“on NAME” says what a process does when that message arrives. The rest is close to Python.".to_owned()
             }
             _ if self.selection.line.is_some() => "A press on this line, or Escape, ends this.".to_owned(),
             (_, 1) => format!("One line never ran: {}.", unused[0]),
@@ -360,10 +379,7 @@ impl Session {
     }
 
     fn bug_search(&self) -> BugSearch {
-        let last = self.workspace.checks.last.as_ref();
-        let Some(check) = last.filter(|check| self.workspace.writing.search == Some(check.number)) else {
-            return BugSearch::None;
-        };
+        let Some(check) = self.own_search() else { return BugSearch::None };
         let is_whole = |reply: &PropertyReply| matches!(reply, PropertyReply::Nothing(extent) if extent.whole);
         match check.running {
             true => BugSearch::Running(check.news.states),

@@ -9,6 +9,9 @@ use crate::session::{CodePiece, LineShift, LineTone, LineView, SessionMessage, W
 use crate::ui::browser::browser;
 use crate::ui::layout::header::emit;
 
+/// Characters of a line and its value that are surely in sight. A value that needs more stands behind its line, not over it.
+const ROOM: usize = 60;
+
 /// The text field.
 pub const PROGRAM_ID: &str = "program";
 /// So many milliseconds after the last letter the text is read.
@@ -153,7 +156,7 @@ impl Editor {
         });
         let value = mark.map(|mark| {
             html! {
-                <output title={mark.value.clone()}>
+                <output class={(text.chars().count() + mark.value.chars().count() > ROOM).then_some("is-behind")} title={mark.value.clone()}>
                     <span>{ mark.value.clone() }</span>
                     for number in mark.numbers.iter() { <em>{ number.to_string() }</em> }
                 </output>

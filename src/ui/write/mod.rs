@@ -1,6 +1,7 @@
 //! Write: a program at the left, and at the right its run as it is watched, which follows each change.
 
 mod editor;
+mod reference;
 mod run;
 mod start;
 
@@ -53,6 +54,7 @@ fn foot(view: &WriteView, act: &Callback<SessionMessage>) -> Html {
             if view.can_undo || !view.is_choosing {
                 <button type="button" class="wide" disabled={!view.can_undo} onclick={emit(act, WriteMessage::Undo)}>{ icon(GlyphKind::IconBack) }{ "Undo" }</button>
             }
+            <reference::Reference />
             <p>{ view.hint.clone() }</p>
         </div>
     }

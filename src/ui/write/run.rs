@@ -99,7 +99,7 @@ fn search(view: &WriteView, act: &Callback<SessionMessage>) -> Html {
     html! {
         <div class="bug-search" role="status">
             if view.is_bug {
-                { button(WriteMessage::BackToRun.into(), "Back to your run") }
+                { button(WriteMessage::BackToRun.into(), "Back to your run") }{ find("", "Search again") }
             } else {
                 { match view.search {
                     BugSearch::None => find("", "Find a bug"),
@@ -108,7 +108,7 @@ fn search(view: &WriteView, act: &Callback<SessionMessage>) -> Html {
                     },
                     BugSearch::Nothing { states, whole: true } => html! {
                         <>
-                            <span>{ format!("No order of events breaks it: all {} states tried.", thousands(states)) }</span>
+                            <span>{ format!("Not broken {}: all {} states tried.", view.searched, thousands(states)) }</span>
                             { find("crashes=1,recoveries=1", "Allow a crash") }{ find("drops=1", "Allow a lost message") }
                         </>
                     },
@@ -140,6 +140,8 @@ pub fn picture(session: &Shown, options: &mut Options) {
             // The button stands over its lane, and the values have all the room on it.
             now.acts = 0.0;
         }
+        // Beside a program the paper is short: it shrinks to hold the story.
+        options.kept.extend(session.story_marks());
         let events = session.numbered_events();
         options.lit.extend(events.iter().copied());
         options.choices = events.iter().map(|event| HitTarget::Event(*event)).zip(1..).collect();

@@ -1,0 +1,52 @@
+//! Every form of the language, to be looked up beside a program: the tables of the manual's reference.
+
+use yew::prelude::*;
+
+const MANUAL: &str = include_str!("../../../docs/language.md");
+
+/// Its rows are made only once somebody opens it.
+#[function_component]
+pub fn Reference() -> Html {
+    let is_open = use_state(|| false);
+    let set = |open: bool| {
+        let is_open = is_open.clone();
+        move || is_open.set(open)
+    };
+    let (toggle, close) = (set(!*is_open), set(false));
+    let onkeydown = move |event: KeyboardEvent| {
+        if event.key() == "Escape" {
+            close();
+        }
+    };
+    html! {
+        <div {onkeydown}>
+            <button type="button" class="wide" aria-expanded={is_open.to_string()} onclick={move |_| toggle()}>{ "Language" }</button>
+            if *is_open {
+                <section class="reference" tabindex="0" aria-label="The language">{ for MANUAL.split("\n## ").map(section) }</section>
+            }
+        </div>
+    }
+}
+
+/// A section with its first example and the rows of its tables that begin with a form.
+fn section(text: &'static str) -> Html {
+    let title = text.lines().next().unwrap_or_default().trim_start_matches("# ");
+    let example = text.split_once("```orr\n").and_then(|(_, rest)| rest.split("```").next());
+    let rows = text.lines().filter(|line| line.starts_with("| `"));
+    let rows: Vec<_> = rows.filter_map(|row| row.trim_matches(['|', ' ']).split_once(" | ")).collect();
+    html! {
+        if example.is_some() || !rows.is_empty() {
+            <h2>{ title }</h2>
+            if let Some(example) = example { <pre>{ example }</pre> }
+            for (form, meaning) in rows { <p><span>{ with_code(form) }</span><span>{ with_code(meaning) }</span></p> }
+        }
+    }
+}
+
+fn with_code(text: &str) -> Html {
+    let piece = |(place, piece): (usize, &str)| {
+        let piece = piece.replace("\\|", "|");
+        html! { if place % 2 == 1 { <code>{ piece }</code> } else { { piece } } }
+    };
+    text.split('`').enumerate().map(piece).collect()
+}
