@@ -201,4 +201,10 @@ impl World {
         let moment = DynGlobalState { slots, ghost, now, touched: acted, over: false };
         self.algorithm().evidence(property, &moment).unwrap_or_default()
     }
+
+    /// What a process holds: what its algorithm says, else what its summary does. `None` while it is down.
+    pub fn held_or_summed_up(&self, process: ProcessId) -> Option<Held> {
+        let state = self.host(process)?.state.as_ref()?;
+        Some(self.held(process).unwrap_or_else(|| Held::of(&self.algorithm().summary(&**state, self.plan().processes))))
+    }
 }

@@ -73,7 +73,9 @@ impl Held {
 
     /// The same, or else what stands in the cells.
     pub fn values_in_words(&self) -> String {
-        let cells = self.cells.iter().map(|cell| format!("{} {}", cell.name, cell.value).trim().to_owned());
+        let cells = self.cells.iter().map(|cell| {
+            format!("{} {} {}", cell.name, cell.value, if cell.settled { "" } else { "(pending)" }).trim().to_owned()
+        });
         Some(self.in_words()).filter(|words| !words.is_empty()).unwrap_or_else(|| cells.collect::<Vec<_>>().join(", "))
     }
 

@@ -95,10 +95,12 @@ test("a term of the sentence says what it means", async () => {
   const { page, context, faults } = await watch(SCRIPTED);
   await says(page, "Who will lead?");
   await orrery(page, "seek", 7);
-  await page.locator("h1 button", { hasText: "majority" }).click();
-  assert.match(await page.locator(".meaning").textContent(), /More than half of all processes/);
+  const term = page.locator("h1 dfn", { hasText: "majority" });
+  const meaning = () => term.evaluate((term) => getComputedStyle(term, "::after").content);
+  await term.click();
+  assert.match(await meaning(), /More than half of all processes/);
   await press(page, "Escape");
-  assert.equal(await page.locator(".meaning").count(), 0);
+  assert.equal(await meaning(), "none");
   assert.match(await page.getByRole("list", { name: "The processes now" }).textContent(), /B, leader.*3 of 5 votes/);
   assert.deepEqual(await faults(), []);
   await context.close();

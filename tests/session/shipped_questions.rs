@@ -42,6 +42,10 @@ fn turn(session: &mut Session, question: &Question, name: &str) {
         return;
     }
     assert_eq!(turned.consequence.as_ref(), Some(&turn.then), "{name}");
+    assert!(
+        session.playback.event > 0 && !session.visible().is_beside(&turned),
+        "{name}: the page does not show what came of it"
+    );
     assert_ne!(outside::summary(session).digest, before, "{name}: the change has changed nothing");
     session.update(QuestionMessage::Again);
     let notice = session.feedback.notice.clone();

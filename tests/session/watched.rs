@@ -150,7 +150,10 @@ fn what_is_touched_can_be_broken_and_the_run_goes_on_from_there() {
     play(&mut session);
     assert!(session.playback.event > 8 && session.watch_view().expect("it is watched").can_undo);
     let view = session.watch_view().expect("it is watched");
-    assert_eq!(view.line, "You crash B. As it was: B stays leader: its heartbeats come before anyone’s time runs out.");
+    assert_eq!(
+        view.line,
+        "You crash B. Without that: B stays leader: its heartbeats come before anyone’s time runs out."
+    );
     assert_eq!(view.sentence, "In the end E leads instead. For 228 ms there was no leader.");
     assert_eq!(
         view.original.map(|original| (original.branch, original.words)),

@@ -45,7 +45,7 @@ pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, now: &Now, layout: &
             continue;
         }
         let timer = next_timer(input, host).filter(|_| input.world.held(process).is_none());
-        let held = held(input, process).unwrap_or_default();
+        let held = input.world.held_or_summed_up(process).unwrap_or_default();
         waits |= timer.is_some();
         let held = match timer {
             Some(timer) => {
@@ -84,13 +84,6 @@ pub fn room<'a>(
     };
     let face = Font::new(if layout.is_down() { 13.0 } else { 15.0 } * scale);
     Room { input, layout, process, at, end, bottom, face, scale, lowest: at.y, right: at.x }
-}
-
-/// What a process holds: what its algorithm says, else what its summary does.
-pub fn held(input: &SceneInput<'_>, process: ProcessId) -> Option<Held> {
-    let state = input.world.host(process)?.state.as_ref()?;
-    let summed_up = || Held::of(&input.world.algorithm().summary(&**state, input.count()));
-    Some(input.world.held(process).unwrap_or_else(summed_up))
 }
 
 /// Process of the newest event, and the world before that.

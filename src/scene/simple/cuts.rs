@@ -21,7 +21,7 @@ fn places(input: &SceneInput<'_>, layout: &Layout, cut: &Cut) -> Vec<(ProcessId,
         let lane = history.events_of(process);
         let next =
             lane.get(lane.partition_point(|event| *event <= last)).filter(|next| **next <= input.event && **next > 0);
-        let high = next.map_or(layout.playhead(), |next| layout.along(*next));
+        let high = next.map_or(layout.playhead() - layout.disc(), |next| layout.along(*next));
         (low, high)
     };
     let lanes: Vec<_> = layout.lanes().iter().map(|&(process, across)| (process, across, around(process))).collect();
@@ -80,7 +80,9 @@ pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, options: &Options, l
         if !cut.label.is_empty() {
             let face = Font::new(layout.sizes().word).weight(FontWeight::Strong);
             let tone = if wrong { Tone::TextHue(Hue::Red) } else { Tone::Ink0 };
-            let at = if layout.is_down() { top + pt(4.0, -6.0) } else { top - pt(0.0, 0.6 * face.size) };
+            // It keeps off the sign of now, and the processes there.
+            let last = layout.playhead() - 2.4 * face.size - 0.5 * input.measure.width(&cut.label, face);
+            let at = if layout.is_down() { top + pt(4.0, -6.0) } else { pt(top.x.min(last), top.y - 0.6 * face.size) };
             let text = Text::new(cut.label.clone(), at, face, tone).halo(Tone::Canvas);
             labels.push((at, if layout.is_down() { text } else { text.middle() }));
         }

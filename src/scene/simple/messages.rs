@@ -159,7 +159,11 @@ fn message(
     let offends = options.cuts.iter().any(|cut| cut.kind == CutKind::Inconsistent && is_torn(&cut.last, row));
     let kinds = input.recording.algorithm().kinds();
     let spec = ArrowSpec {
-        from_reach: if row.sent == 0 { 0.0 } else { radius(input, options, layout, row.sent) },
+        from_reach: if row.sent == 0 || layout.is_folded(row.sent) {
+            0.0
+        } else {
+            radius(input, options, layout, row.sent)
+        },
         to_reach: if let Known::Arrived(event) = known { radius(input, options, layout, event) } else { 0.0 },
         verdict: verdict_of(row.sign).filter(|_| m > 0.7),
         fate,

@@ -55,7 +55,7 @@ pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, now: &Now, layout: &
         let held = match found {
             _ if host.status() == ProcessStatus::Crashed => Held::state("is down"),
             Some(held) => held,
-            None if read.is_empty() => super::beside::held(input, process).unwrap_or_default(),
+            None if read.is_empty() => input.world.held_or_summed_up(process).unwrap_or_default(),
             None => continue,
         };
         let mut room = room(list, input, now, layout, (process, across));

@@ -317,6 +317,10 @@ fn request(input: &SceneInput<'_>, event: u32) -> String {
 fn said(input: &SceneInput<'_>, sent: &[&MessageRow]) -> String {
     let Some(first) = sent.first() else { return String::new() };
     let Some(kind) = input.recording.algorithm().kinds().get(usize::from(first.kind)) else { return String::new() };
+    if input.recording.plan().program.is_some() {
+        // Its author has named it.
+        return format!("sends {}", kind.name);
+    }
     let votes = kind.name.to_lowercase().contains("vote");
     match (kind.family, first.sign) {
         (MessageFamily::Ask, _) => match sent {

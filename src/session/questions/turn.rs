@@ -48,8 +48,15 @@ impl Session {
         if stop.is_none() {
             // The question does not come up there, so what the change leads to is the end of what it made.
             judged.decides = self.recording().last().max(self.playback.event);
+            if judged.decides == 0 {
+                // Another run, of which nothing is recorded yet.
+                self.record_ahead();
+                judged.decides = self.story_end();
+            }
             judged.lit = vec![judged.decides];
         }
+        // What decides may lie in the past; the change is still played up to the question.
+        judged.decides = judged.decides.max(self.playback.event).max(stop.unwrap_or(0));
         let turned = Some(turn.then);
         self.run_to(Asked {
             stop: stop.unwrap_or(asked.stop),

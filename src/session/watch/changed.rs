@@ -44,13 +44,9 @@ impl Ending {
         }
     }
 
-    /// The end in a few words.
-    fn words(&self) -> String {
-        match self.leaders.as_slice() {
-            [] => "another end".to_owned(),
-            [leader] => format!("{leader} leads"),
-            leaders => format!("{} lead", sentence::names(leaders)),
-        }
+    /// Who leads in the end, if anybody does.
+    fn words(&self) -> Option<String> {
+        (!self.leaders.is_empty()).then(|| leading(&self.leaders))
     }
 
     /// What is different from the end of the run as it was, the weightiest first.
@@ -59,6 +55,12 @@ impl Ending {
             return Some(match (was.leaders.as_slice(), self.leaders.as_slice()) {
                 ([], leaders) => format!("Now {}.", leading(leaders)),
                 (_, []) => "In the end nobody leads.".to_owned(),
+                ([old], [one, other]) if old == one || old == other => {
+                    format!(
+                        "In the end {} leads too: {old} has not heard of it, and goes on leading.",
+                        if old == one { other } else { one }
+                    )
+                }
                 (_, leaders) => format!("In the end {} instead.", leading(leaders)),
             });
         }
@@ -66,10 +68,12 @@ impl Ending {
         let turned = self.reached.iter().find(|(name, reached, _)| status(name).is_some_and(|was| was != *reached));
         if let Some((name, reached, why)) = turned {
             let name = sentence::capital(name);
-            let full = format!("{name}: not reached. {}", sentence::full(sentence::capital(why)));
+            let full = format!("“{name}” does not come true. {}", sentence::full(sentence::capital(why)));
             return Some(match reached {
-                true => format!("{name}: reached now, and not before."),
-                false if why.is_empty() || full.chars().count() > telling::LONGEST => format!("{name}: not reached."),
+                true => format!("“{name}” comes true now, and did not before."),
+                false if why.is_empty() || full.chars().count() > telling::LONGEST => {
+                    format!("“{name}” does not come true.")
+                }
                 false => full,
             });
         }
@@ -111,14 +115,15 @@ impl Shown {
         let (branch, shared) = self.original()?;
         let told = telling::told(self.recording(), shared + 1);
         let done = told.split([':', ',']).next().unwrap_or_default().trim_end_matches('.');
-        Some(format!("{done}. As it was: {}", sentence::full(self.end_of(branch))))
+        let before = self.end_of(branch).map(|end| format!(" Without that: {}", sentence::full(end)));
+        Some(format!("{done}.{}", before.unwrap_or_default()))
     }
 
     /// How a branch ended, in the words of its story if it has one.
-    fn end_of(&self, branch: usize) -> String {
+    fn end_of(&self, branch: usize) -> Option<String> {
         let shipped = self.run.shipped.as_ref().filter(|_| branch == 0);
         let story = shipped.and_then(|shipped| explore::story(self.run.entry.card.id, shipped.id));
-        story.map_or_else(|| self.ending(branch).words(), |story| story.end.to_owned())
+        story.map(|story| story.end.to_owned()).or_else(|| self.ending(branch).words())
     }
 
     fn ending(&self, branch: usize) -> Ending {
@@ -161,7 +166,11 @@ impl Shown {
     pub(in crate::session) fn original_view(&self, marks: &[u32]) -> Option<OriginalView> {
         let (branch, shared) = self.original()?;
         let mark = marks.partition_point(|mark| *mark <= shared).saturating_sub(1);
-        Some(OriginalView { branch, words: format!("as it was: {}", self.ending(branch).words()), mark })
+        Some(OriginalView {
+            branch,
+            words: self.ending(branch).words().map_or("as it was".to_owned(), |words| format!("as it was: {words}")),
+            mark,
+        })
     }
 }
 

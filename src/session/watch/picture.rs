@@ -70,7 +70,9 @@ impl Shown {
         match question.phase {
             _ if self.lens.eyes.is_some() => false,
             Phase::Open => self.playback.event < question.stop,
-            Phase::Told => question.until.is_some_and(|until| self.playback.event != until.max(question.stop)),
+            Phase::Told => {
+                question.until.is_some_and(|until| ![until, until.max(question.stop)].contains(&self.playback.event))
+            }
             Phase::Coming | Phase::Running => false,
         }
     }

@@ -4,6 +4,7 @@ use std::ops::RangeInclusive;
 
 use crate::faults::Fault;
 use crate::model::{MILLISECOND, ProcessId};
+use crate::scene::draw::display_list::HitTarget;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::input::scene_input::Selection;
 use crate::scene::words::sentence;
@@ -90,6 +91,13 @@ impl Shown {
             Selection::Link(from, to) => Some(self.touched_between(from, to)),
             _ => None,
         }
+    }
+
+    /// For a message that has arrived: the last event after which something could be done to it.
+    pub fn last_on_its_way(&self, mark: HitTarget) -> Option<u32> {
+        let HitTarget::Message(serial) = mark else { return None };
+        let row = self.recording().message(serial).filter(|_| self.lens.process.is_none())?;
+        (row.sent < row.ended && row.ended <= self.playback.event).then(|| row.ended - 1)
     }
 
     /// A choice that lets something happen in the run.
@@ -183,12 +191,33 @@ impl Shown {
         let crash = |process| {
             self.choice(format!("{process} crashes"), GlyphKind::Crash, Action::Fault(Fault::Crash { process }))
         };
-        let now = up.take(CRASHES).map(crash).collect();
+        let next = world.pending().iter().rev().find_map(|pending| match &pending.what {
+            PendingEvent::Message(message) => Some(message.id),
+            PendingEvent::Timer { .. } => None,
+        });
+        let lost = next.map(|message| {
+            (
+                format!("the message from {} to {} is lost", message.from, message.to),
+                GlyphKind::Lost,
+                Fault::Drop { message },
+            )
+        });
+        let acted = self.recording().row(self.playback.event).and_then(|row| row.at_process()).unwrap_or(ProcessId(0));
+        let others = lost.into_iter().chain([
+            (format!("{acted} is paused"), GlyphKind::Pause, Fault::Pause { process: acted }),
+            (
+                format!("{acted} is cut off from the others"),
+                GlyphKind::IconKnife,
+                Fault::Isolate { group: vec![acted] },
+            ),
+        ]);
+        let others = others.map(|(name, icon, fault)| self.choice(name, icon, Action::Fault(fault)));
+        let now = up.take(CRASHES).map(crash).chain(others).collect();
         let again = |name: String, icon, setting| {
             TouchChoice::new(name, icon, RunMessage::Configure(setting).into()).going_on()
         };
         let mut anew = vec![again(
-            "all times are others".to_owned(),
+            "delays and timers are drawn anew".to_owned(),
             GlyphKind::IconTurn,
             SetupMessage::Seed(plan.seed.wrapping_add(1)),
         )];

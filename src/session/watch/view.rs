@@ -15,7 +15,7 @@ use crate::session::shown::Shown;
 use crate::session::watch::changed::OriginalView;
 use crate::session::watch::summary::SummaryView;
 use crate::session::watch::touch::TouchChoice;
-use crate::session::{QuestionMessage, RunMessage, SetupMessage, SweepMessage};
+use crate::session::{PlaybackMessage, QuestionMessage, RunMessage, SetupMessage, SweepMessage};
 use crate::sim::{Action, EventKind, EventRow, ProcessStatus, flags};
 
 /// Most processes whose state a screen reader is given.
@@ -97,7 +97,7 @@ impl Shown {
         let is_known = |process: &ProcessId| self.lens.process.is_none_or(|seen| seen == *process);
         let line = |process: ProcessId| {
             let Some(role) = world.role(process) else { return format!("{process} is down.") };
-            let held = world.held(process).unwrap_or_default();
+            let held = world.held_or_summed_up(process).unwrap_or_default();
             let parts = [process.to_string(), role.name.to_owned(), held.values_in_words(), held.count_in_words()];
             let timers = world.host(process).into_iter().flat_map(|host| host.timers.iter());
             let due = timers.map(|timer| timer.due).min();
@@ -131,7 +131,7 @@ impl Shown {
         }
     }
 
-    /// What can be done next: at the end three ways on, at a mark one act; nothing while the run plays. Each frame asks for it.
+    /// What can be done next: at the end three ways on, before it the next mark and one act; nothing while the run plays. Each frame asks for it.
     pub fn ways_on(&self) -> Vec<WayView> {
         let (event, end) = (self.playback.event, self.story_end());
         if event == 0 || self.playback.playing || self.lens.eyes.is_some() {
@@ -160,6 +160,9 @@ impl Shown {
                 let back = Fault::Recover { process };
                 Some(fault(process, format!("What if {process} comes back?"), GlyphKind::Recover, back))
             }
+            (None, Some(process)) if world.cuts().next().is_some() => {
+                Some(fault(process, "What if the network heals?".to_owned(), GlyphKind::IconRelease, Fault::HealAll))
+            }
             (None, Some(process)) => {
                 let crash = Fault::Crash { process };
                 Some(fault(process, format!("What if {process} crashes?"), GlyphKind::Crash, crash))
@@ -167,7 +170,9 @@ impl Shown {
             _ => None,
         };
         if event < end {
-            return change.into_iter().filter(|way| way.choice.refused.is_none()).collect();
+            let play = TouchChoice::new("Go on".to_owned(), GlyphKind::IconPlay, PlaybackMessage::TogglePlay.into());
+            let play = WayView { choice: play, about: "to what matters next".to_owned(), process: None };
+            return [play].into_iter().chain(change).filter(|way| way.choice.refused.is_none()).collect();
         }
         let asked = up.map(|process| (process, self.requests_of(process)));
         let request = asked.and_then(|(process, choices)| {

@@ -52,6 +52,13 @@ pub fn ways(layout: &Layout, options: &mut Options, question: &QuestionView, loo
         // Under them there must be room for the act.
         buttons.iter_mut().for_each(|button| button.y -= RAISED);
     }
+    let has_turn = question.turn.is_some() && !question.turned;
+    let mut beside = layout.button_beside(question.turns.unwrap_or(lane), &buttons);
+    if has_turn && buttons.iter().any(|button| button.intersects(&beside)) {
+        // No place is free for the act: the answers move together.
+        buttons = layout.buttons(lane, buttons.len() + 1);
+        beside = buttons.pop().unwrap_or(beside);
+    }
     for (answer, button) in question.answers.iter().zip(&buttons) {
         let line = match question.phase {
             Phase::Open if !looks_back => Line::Open,
@@ -69,9 +76,9 @@ pub fn ways(layout: &Layout, options: &mut Options, question: &QuestionView, loo
         }
     }
     let mut places: Places = Vec::new();
-    if question.turn.is_some() && !question.turned {
+    if has_turn {
         let lane = question.turns.unwrap_or(lane);
-        let mut button = layout.button_beside(lane, &buttons);
+        let mut button = beside;
         if layout.is_down() {
             // What became of the answers is written between.
             button.y += 12.0;

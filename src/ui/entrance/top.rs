@@ -1,7 +1,5 @@
 //! The top line of the simple view: the places of the page, the search, and the way to all tools.
 
-use wasm_bindgen::JsCast;
-use web_sys::Element;
 use yew::prelude::*;
 
 use super::first_question;
@@ -11,6 +9,7 @@ use crate::session::{
 };
 use crate::ui::layout::header::{emit, theme};
 use crate::ui::widgets::icon::{icon, sized};
+use crate::ui::widgets::menu;
 
 pub fn top(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     let search = emit(act, PanelMessage::Show(Panel::Search));
@@ -25,7 +24,7 @@ pub fn top(session: &Shown, act: &Callback<SessionMessage>) -> Html {
             // On a phone the rest is behind one button.
             <details class="top-menu">
                 <summary aria-label="Menu">{ sized(GlyphKind::IconMenu, 18, "") }</summary>
-                <div class="menu-list" onclick={Callback::from(close)}>{ places(session, act) }{ given(act) }{ theme(session, act) }{ tools(act) }</div>
+                <div class="menu-list" onclick={|event: MouseEvent| menu::close_around(&event)}>{ places(session, act) }{ given(act) }{ theme(session, act) }{ tools(act) }</div>
             </details>
         </header>
     }
@@ -56,14 +55,4 @@ fn given(act: &Callback<SessionMessage>) -> Html {
 
 fn tools(act: &Callback<SessionMessage>) -> Html {
     html! { <button type="button" class="boxed" onclick={emit(act, QuestionMessage::ToggleDensity)}>{ "All tools" }</button> }
-}
-
-/// The menu does not stay open over what was chosen in it.
-fn close(event: MouseEvent) {
-    let chosen = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-    let menu = chosen.and_then(|chosen| chosen.closest("details").ok().flatten());
-    if let Some(menu) = menu {
-        // Fails only for a name that no attribute can have.
-        let _ = menu.remove_attribute("open");
-    }
 }

@@ -112,15 +112,15 @@ impl App {
         let hit = hit.filter(|id| !id.is_ground()).or_else(between).or(hit);
         let answer = hit.and_then(|id| entrance::pressed(&self.session.borrow(), id));
         let answer = answer.or_else(|| self.moved_cut(x, y));
+        let has_choices = matches!(hit, Some(HitTarget::Message(_))) && self.session.borrow().is_watched();
+        if let Some(before) = hit.filter(|_| has_choices).and_then(|hit| self.session.borrow().last_on_its_way(hit)) {
+            self.perform(ctx, PlaybackMessage::Seek(before).into());
+        }
         let answers = matches!(answer, Some(SessionMessage::Question(_)));
         if let Some(answer) = answer {
             self.perform(ctx, answer);
         }
-        // A finger cannot hover. A message on its way has its choices instead.
-        let has_choices = matches!(hit, Some(HitTarget::Message(serial)) if {
-            let session = self.session.borrow();
-            session.is_watched() && session.recording().message(serial).is_some_and(|row| row.ended > session.playback.event)
-        });
+        // A finger cannot hover. A message has its choices instead.
         self.explain(mark.filter(|_| !answers && !has_choices), event);
     }
 

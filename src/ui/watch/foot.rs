@@ -9,6 +9,7 @@ use crate::session::{
 };
 use crate::ui::layout::header::emit;
 use crate::ui::widgets::icon::{icon, sized};
+use crate::ui::widgets::menu;
 
 /// Speeds on offer, by their places in [`SPEEDS`](crate::session::SPEEDS), with their names.
 const WATCHED_SPEEDS: [(usize, &str); 4] = [(1, "½×"), (2, "1×"), (3, "2×"), (4, "4×")];
@@ -112,9 +113,9 @@ fn what_if(session: &Shown, act: &Callback<SessionMessage>) -> Html {
         }
     };
     html! {
-        <details key="what-if" class="reason what-if">
+        <details key="what-if" class="reason what-if" onkeydown={|event: KeyboardEvent| if event.key() == "Escape" { menu::close_around(&event) }}>
             <summary class="wide boxed">{ "What if…?" }</summary>
-            <ul class="what-if-list">{ for session.what_if().into_iter().map(list) }</ul>
+            <ul class="what-if-list" onclick={|event: MouseEvent| menu::close_around(&event)}>{ for session.what_if().into_iter().map(list) }</ul>
         </details>
     }
 }

@@ -1,68 +1,36 @@
-//! The sentence over the picture. Terms of the field are dotted, and a press says what they mean.
+//! The sentence over the picture. Terms of the field are dotted, and say what they mean while they have the focus.
 
+use std::cell::Cell;
+
+use web_sys::HtmlElement;
 use yew::prelude::*;
 
-use crate::explore::{Concept, Glossary, Piece};
+use crate::explore::Piece;
 use crate::session::{SessionMessage, Shown};
 use crate::ui::explore::fetch_glossary;
 
+thread_local! {
+    /// Whether the glossary was asked for. Sentences do without one that does not come.
+    static ASKED: Cell<bool> = const { Cell::new(false) };
+}
+
 pub fn sentence(session: &Shown, text: String, act: &Callback<SessionMessage>) -> Html {
-    if session.view.presenting.is_some() {
-        return html! { <h1>{ text }</h1> };
+    let glossary = session.view.glossary;
+    if !ASKED.replace(true) && glossary.concepts().next().is_none() {
+        fetch_glossary(act.clone());
     }
-    html! { <Sentence {text} glossary={session.view.glossary} act={act.clone()} /> }
+    let piece = |(words, concept): Piece<'_>| match concept.filter(|_| session.view.presenting.is_none()) {
+        Some(concept) => html! {
+            <dfn tabindex="0" aria-description={concept.meaning} onkeydown={close}>{ words.to_owned() }</dfn>
+        },
+        None => html! { { words.to_owned() } },
+    };
+    html! { <h1>{ for glossary.terms(&text).into_iter().map(piece) }</h1> }
 }
 
-#[derive(PartialEq, Properties)]
-struct Props {
-    text: String,
-    glossary: Glossary,
-    act: Callback<SessionMessage>,
-}
-
-struct Sentence {
-    explained: Option<Concept>,
-}
-
-impl Component for Sentence {
-    type Message = Option<Concept>;
-    type Properties = Props;
-
-    fn create(ctx: &Context<Self>) -> Self {
-        if ctx.props().glossary.concepts().next().is_none() {
-            fetch_glossary(ctx.props().act.clone());
-        }
-        Sentence { explained: None }
-    }
-
-    fn update(&mut self, _: &Context<Self>, concept: Option<Concept>) -> bool {
-        self.explained = concept.filter(|_| concept != self.explained);
-        true
-    }
-
-    fn changed(&mut self, ctx: &Context<Self>, before: &Props) -> bool {
-        let is_new = ctx.props().text != before.text;
-        self.explained.take_if(|_| is_new);
-        is_new || ctx.props().glossary != before.glossary
-    }
-
-    fn view(&self, ctx: &Context<Self>) -> Html {
-        let (Props { text, glossary, .. }, link) = (ctx.props(), ctx.link());
-        let piece = |(words, concept): Piece<'_>| match concept {
-            Some(_) => html! {
-                <button type="button" class="card-link" aria-expanded={(concept == self.explained).to_string()}
-                    onclick={link.callback(move |_| concept)} onblur={link.callback(|_| None)}
-                    onkeydown={link.batch_callback(|event: KeyboardEvent| (event.key() == "Escape").then_some(None))}>{ words.to_owned() }</button>
-            },
-            None => html! { { words.to_owned() } },
-        };
-        html! {
-            <>
-                <h1>{ for glossary.terms(text).into_iter().map(piece) }</h1>
-                if let Some(concept) = self.explained {
-                    <div class="meaning" role="alert"><b>{ concept.name }</b>{ concept.meaning }</div>
-                }
-            </>
-        }
+fn close(event: KeyboardEvent) {
+    if let Some(term) = event.target_dyn_into::<HtmlElement>().filter(|_| event.key() == "Escape") {
+        // Else the meaning stays until the focus goes on.
+        let _ = term.blur();
     }
 }

@@ -3,5 +3,6 @@
 pub mod fields;
 pub mod icon;
 pub mod memo;
+pub mod menu;
 pub mod process_list;
 pub mod tooltip;

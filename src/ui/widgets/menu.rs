@@ -1,0 +1,16 @@
+//! Menus made of a `details` element, which a browser would leave open.
+
+use wasm_bindgen::JsCast;
+use web_sys::{Element, Event, HtmlElement};
+
+/// Closes the menu in which this has happened. The keyboard goes back to its button.
+pub fn close_around(event: &Event) {
+    let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
+    let Some(menu) = target.and_then(|target| target.closest("details").ok().flatten()) else { return };
+    // Fails only for a name that no attribute can have.
+    let _ = menu.remove_attribute("open");
+    if let Some(button) = menu.first_element_child().and_then(|button| button.dyn_into::<HtmlElement>().ok()) {
+        // One that is hidden takes no focus, and needs none.
+        let _ = button.focus();
+    }
+}
