@@ -62,3 +62,21 @@ test("a lesson that does not come is said, and asked for again", async () => {
   await page.getByText("2 of").first().waitFor();
   await context.close();
 });
+
+test("a link shows the title of its run before the program has come", async () => {
+  const sender = await open(site);
+  const forked = await sender.page.evaluate(() => {
+    globalThis.orrery.load({ algorithm: "raft", scenario: "cold-start" });
+    globalThis.orrery.act({ fault: { crash: { process: 1 } } });
+    return globalThis.orrery.link();
+  });
+  await sender.context.close();
+  for (const path of ["/#question=raft/cold-start/1", `/${forked}`]) {
+    const context = await site.browser.newContext();
+    const page = await context.newPage();
+    await page.route("**/*.wasm", () => {});
+    await page.goto(site.origin + path, { waitUntil: "commit" });
+    await page.locator(".boot h1", { hasText: "Raft: The first election" }).waitFor();
+    await context.close();
+  }
+});

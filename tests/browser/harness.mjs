@@ -7,6 +7,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, extname, join, normalize } from "node:path";
 import { fileURLToPath } from "node:url";
+import { gzipSync } from "node:zlib";
 import { chromium } from "playwright-core";
 
 const TOP = join(dirname(fileURLToPath(import.meta.url)), "../..");
@@ -41,7 +42,8 @@ const REPORT_MS = 50;
 const GRAVE = ["serious", "critical"];
 
 /** Serves a folder on a free port; answers like a plain file server, with 404 for what is not there. */
-export async function serve(folder = DIST) {
+export async function serve(folder = DIST, { compressed = false } = {}) {
+  const packed = new Map();
   if (!existsSync(join(folder, "index.html"))) {
     throw new Error("dist/ holds no page; run `cargo xtask build` first");
   }
@@ -50,8 +52,10 @@ export async function serve(folder = DIST) {
     const file = join(folder, path.endsWith("/") ? `${path}index.html` : path);
     try {
       const body = await readFile(file);
+      if (compressed) response.setHeader("content-encoding", "gzip");
+      if (compressed && !packed.has(file)) packed.set(file, gzipSync(body, { level: 9 }));
       response.writeHead(200, { "content-type": TYPES[extname(file)] ?? "application/octet-stream" });
-      response.end(body);
+      response.end(packed.get(file) ?? body);
     } catch {
       response.writeHead(404).end();
     }
