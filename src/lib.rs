@@ -31,6 +31,7 @@ pub mod catalog;
 pub mod explore;
 pub mod question;
 pub mod lesson;
+pub mod lab;
 pub mod document;
 pub mod sweep;
 

@@ -38,7 +38,7 @@ const ANY_TYPE: &str =
     "src.then((answer) => answer.arrayBuffer()).then((bytes) => WebAssembly.instantiate(bytes, imports))";
 
 /// Folders with texts, beside the page.
-const TEXTS: [&str; 4] = ["explore", "lessons", "questions", "source"];
+const TEXTS: [&str; 5] = ["explore", "labs", "lessons", "questions", "source"];
 
 type Done<T = ()> = Result<T, Box<dyn Error>>;
 

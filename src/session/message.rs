@@ -14,6 +14,7 @@ use crate::session::field::FieldId;
 use crate::session::interfere::act::ActMessage;
 use crate::session::interfere::selection::SelectionMessage;
 use crate::session::interfere::split::SplitMessage;
+use crate::session::lab::LabMessage;
 use crate::session::lecture::desk::LectureMessage;
 use crate::session::lesson::learning::LessonMessage;
 use crate::session::questions::asked::QuestionMessage;
@@ -70,6 +71,8 @@ pub enum SessionMessage {
     Lecture(LectureMessage),
     /// Goals to reach by acting in a run.
     Challenge(ChallengeMessage),
+    /// Laboratories.
+    Lab(LabMessage),
     /// Material for others: questions, and notes on steps.
     Exercise(ExerciseMessage),
     /// In front of a room.
@@ -131,6 +134,7 @@ groups! {
     Lesson(LessonMessage),
     Lecture(LectureMessage),
     Challenge(ChallengeMessage),
+    Lab(LabMessage),
     Exercise(ExerciseMessage),
     Present(PresentMessage),
     Keymap(KeymapMessage),

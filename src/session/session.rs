@@ -13,6 +13,7 @@ use crate::session::challenge::opening::Challenges;
 use crate::session::drawing::draw::DrawingPanel;
 use crate::session::drawing::reading::ReadingPanel;
 use crate::session::explore::page::{Explore, ExploreMessage};
+use crate::session::lab::Labs;
 use crate::session::lecture::desk::LectureDesk;
 use crate::session::lesson::learning::{Learning, LessonMessage};
 use crate::session::message::SessionMessage;
@@ -115,6 +116,7 @@ pub struct Workspace {
     /// Lectures, and the one that is being given.
     pub lectures: LectureDesk,
     pub challenges: Challenges,
+    pub labs: Labs,
     /// The question that is to be asked as soon as its file has arrived.
     pub awaited: Option<Next>,
     /// Algorithms whose questions could not be had.

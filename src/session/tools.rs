@@ -73,6 +73,7 @@ fn apply_tool(session: &mut Session, message: SessionMessage) {
         SessionMessage::Lesson(message) => session.update_lesson(message),
         SessionMessage::Lecture(message) => session.update_lecture(message),
         SessionMessage::Challenge(message) => session.update_challenge(message),
+        SessionMessage::Lab(message) => session.update_lab(message),
         SessionMessage::Exercise(message) => session.update_exercise(message),
         SessionMessage::Present(message) => session.update_presentation(message),
         SessionMessage::Keymap(message) => {

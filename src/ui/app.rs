@@ -180,7 +180,7 @@ impl Component for App {
         session.view.votes = browser::query("vote").as_deref() == Some("1");
         let run = browser::run_here();
         let is_question = address::question(&run).is_some();
-        if is_question || browser::opens_simple(!run.is_empty() && address::lesson(&run).is_none()) {
+        if is_question || browser::opens_simple(!run.is_empty() && address::needs_view(&run)) {
             session.update(QuestionMessage::SetDensity(Density::Simple));
         }
         if !run.is_empty() {

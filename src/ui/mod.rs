@@ -24,6 +24,7 @@ mod challenge;
 mod draw;
 mod entrance;
 mod explore;
+mod lab;
 mod learn;
 mod room;
 mod tools;

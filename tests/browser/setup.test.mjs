@@ -117,8 +117,8 @@ test("Explore opens scenarios of every algorithm", async () => {
   const runs = page.locator(".shelves .run");
   let chapter = 1;
   await press(page, "g");
-  // Between all chapters, which stand first, and the two lists.
-  const last = (await chapters.count()) - 3;
+  // Between all chapters, which stand first, and the three lists.
+  const last = (await chapters.count()) - 4;
   await press(page, "Escape");
   assert.ok(last >= 7, "there are too few chapters");
   for (; chapter <= last; chapter++) {

@@ -11,6 +11,7 @@ mod finding;
 mod inquiries;
 mod lens;
 mod keys;
+mod labs;
 mod lectures;
 mod lessons;
 mod own_questions;

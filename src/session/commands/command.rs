@@ -1,11 +1,12 @@
 //! Every command by name and key: one table for the keyboard, the search and the sheet of keys.
 
+use crate::lab::LabKind;
 use crate::scene::input::arrangement::ArenaLayout;
 use crate::session::message::SessionMessage;
 use crate::session::{
     ActMessage, ArenaMessage, BranchMessage, CausalityMessage, ChallengeMessage, CompareMessage, DEEDS, DiagramMessage,
-    DrawMessage, EventFilterMessage, HistoryMessage, LaneMessage, LectureMessage, LensMessage, OpenMessage, Panel,
-    PanelMessage, PlaybackMessage, PresentMessage, QuestionMessage, QuickAction, ReadMessage, RunMessage,
+    DrawMessage, EventFilterMessage, HistoryMessage, LabMessage, LaneMessage, LectureMessage, LensMessage, OpenMessage,
+    Panel, PanelMessage, PlaybackMessage, PresentMessage, QuestionMessage, QuickAction, ReadMessage, RunMessage,
     SelectionMessage, ViewMessage, WriteMessage,
 };
 
@@ -180,6 +181,9 @@ pub fn commands() -> Vec<Command> {
     );
     all.push(run("Run by the current rules of the algorithm", &[], SessionMessage::Run(RunMessage::CurrentRules)));
     all.push(run("Change this algorithm: go on with its program", &[], WriteMessage::Change));
+    all.push(run("Laboratory: What may a read return? (consistency models)", &[], LabMessage::Show(LabKind::Read)));
+    all.push(run("Laboratory: What a partition costs (CAP)", &[], LabMessage::Show(LabKind::Partition)));
+    all.push(run("Laboratory: Impossible to be certain (FLP)", &[], LabMessage::Show(LabKind::Certain)));
     all.push(see("Put every process back to its place in the network layout", &[], ArenaMessage::PutBack));
     all.extend(
         DEEDS
@@ -203,6 +207,7 @@ mod tests {
                     | SessionMessage::Arena(ArenaMessage::PutBack)
                     | SessionMessage::Run(RunMessage::CurrentRules)
                     | SessionMessage::Write(WriteMessage::Change)
+                    | SessionMessage::Lab(_)
                     | SessionMessage::Run(RunMessage::Opening(_))
             );
             assert!(!command.keys.is_empty() || by_name, "{} has no key", command.name);

@@ -105,7 +105,7 @@ impl Session {
                 let cards = runs.map(|(entry, scenario)| self.card_of(entry, scenario)).collect();
                 vec![ShelfView { title: name, about: "Runs that do not keep it.", cards, all: None, also: Vec::new() }]
             }
-            ExplorePage::Concepts | ExplorePage::Commands => Vec::new(),
+            ExplorePage::Concepts | ExplorePage::Commands | ExplorePage::Labs => Vec::new(),
         }
     }
 

@@ -44,6 +44,8 @@ pub enum ExplorePage {
     Property(&'static str),
     Concepts,
     Commands,
+    /// Cards of the laboratories.
+    Labs,
 }
 
 /// The state of Explore. It outlives the run, so that one comes back to where one was.

@@ -53,6 +53,8 @@ pub enum Panel {
     Draw,
     /// Files with a recorded run.
     Open,
+    /// The laboratory that is open.
+    Lab,
 }
 
 impl Session {

@@ -4,11 +4,12 @@ use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
 use super::browser;
+use crate::lab;
 use crate::lesson::Attempt;
 use crate::question::Next;
 use crate::session::{
-    ChallengeMessage, DrawingPanel, LessonMessage, OpenMessage, Panel, QuestionMessage, RunMessage, Session,
-    SessionMessage, WriteMessage,
+    ChallengeMessage, DrawingPanel, LabMessage, LessonMessage, OpenMessage, Panel, QuestionMessage, RunMessage,
+    Session, SessionMessage, WriteMessage,
 };
 use crate::ui::app::{App, AppMessage};
 
@@ -42,9 +43,9 @@ pub fn of_task(session: &Session) -> Option<String> {
     of_lesson(session).or_else(|| session.challenge_link().map(str::to_owned))
 }
 
-/// Whether an address must say `view=watch` for this fragment to open calmly. The name of a question or of a lesson need not.
+/// Whether an address must say `view=watch` for this fragment to open calmly. The name of a question, a lesson or a laboratory need not.
 pub fn needs_view(fragment: &str) -> bool {
-    ![QUESTION, LESSON].iter().any(|sign| fragment.starts_with(sign))
+    ![QUESTION, LESSON, lab::LINK].iter().any(|sign| fragment.starts_with(sign))
 }
 
 /// The question that a fragment names, of those that ship.
@@ -65,6 +66,7 @@ const LARGE: usize = 512 << 10;
 pub fn opened(run: String) -> SessionMessage {
     match (question(&run), lesson(&run)) {
         _ if run == WRITE => WriteMessage::Show.into(),
+        _ if run.starts_with(lab::LINK) => LabMessage::Open(run).into(),
         _ if Attempt::is_link(&run) => ChallengeMessage::Receive(run).into(),
         (Some(place), _) => QuestionMessage::Open(place).into(),
         (_, Some(lesson)) => lesson.into(),
@@ -87,9 +89,9 @@ impl App {
         }
         // The history of a frame is that of the page around it.
         if before != opened && !self.visits && self.embed.is_none() {
-            // That of a question or of a lesson says nothing of its run.
+            // That of a question, a lesson or a laboratory says nothing of its run.
             let here = browser::fragment();
-            if !left.is_empty() && question(&here).is_none() && lesson(&here).is_none() && !Attempt::is_link(&here) {
+            if !left.is_empty() && needs_view(&here) && !Attempt::is_link(&here) {
                 browser::set_fragment(&left);
             }
             self.write_address(true);
@@ -114,7 +116,8 @@ impl App {
             let drawing = Some(&session.workspace.drawing).filter(|_| session.view.panel == Panel::Draw);
             let begins = session.is_choosing_program().then(|| WRITE.to_owned());
             let worksheet = drawing.and_then(DrawingPanel::worksheet_link);
-            let named = begins.or(worksheet).or_else(|| of_task(&session)).or_else(|| asked.map(of_question));
+            let lab = session.lab_link().map(str::to_owned);
+            let named = lab.or(begins).or(worksheet).or_else(|| of_task(&session)).or_else(|| asked.map(of_question));
             named.or_else(|| session.asked_fragment()).unwrap_or_else(|| session.fragment())
         };
         if fragment.is_empty() && self.embed.is_none() {

@@ -13,6 +13,7 @@ const KEYS_KEY: &str = "orrery.single-keys";
 const KEYMAP_KEY: &str = "orrery.keys";
 const PRESENT_KEY: &str = "orrery.presenting";
 const LESSONS_KEY: &str = "orrery.lessons";
+const LABS_KEY: &str = "orrery.labs";
 const PROGRAMS_KEY: &str = "orrery.programs";
 const LECTURES_KEY: &str = "orrery.lectures";
 const CODE_KEY: &str = "orrery.code";
@@ -81,6 +82,15 @@ pub fn lessons() -> String {
 
 pub fn keep_lessons(text: &str) {
     remember(LESSONS_KEY, text);
+}
+
+/// Marks of the laboratories that the browser has kept.
+pub fn lab_marks() -> u16 {
+    recall(LABS_KEY).and_then(|marks| marks.parse().ok()).unwrap_or(0)
+}
+
+pub fn keep_lab_marks(marks: u16) {
+    remember(LABS_KEY, &marks.to_string());
 }
 
 /// Programs of the person's own, as text that the browser has kept.

@@ -99,7 +99,7 @@ impl Component for Explore {
     }
 }
 
-/// The chapters, and the two lists.
+/// The chapters, and the three lists.
 fn contents(session: &Session, act: &Callback<SessionMessage>) -> Html {
     let page = session.workspace.explore.page;
     let row = |number: String, title: &'static str, to: ExplorePage, is_here: bool| {
@@ -121,6 +121,7 @@ fn contents(session: &Session, act: &Callback<SessionMessage>) -> Html {
                 for (place, chapter) in chapters().enumerate() {
                     { row((place + 1).to_string(), chapter.title, ExplorePage::Chapter(place), is_in(place, chapter.algorithms)) }
                 }
+                { row(String::new(), "Laboratories", ExplorePage::Labs, page == ExplorePage::Labs) }
                 { row(String::new(), "Concepts", ExplorePage::Concepts, matches!(page, ExplorePage::Concepts | ExplorePage::Concept(_))) }
                 { row(String::new(), "Commands", ExplorePage::Commands, page == ExplorePage::Commands) }
             </ul>

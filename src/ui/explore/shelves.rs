@@ -1,4 +1,4 @@
-//! Contents under the search: cards of runs, or one of the two lists.
+//! Contents under the search: cards of runs, or one of the three lists.
 
 use std::rc::Rc;
 
@@ -12,6 +12,7 @@ use crate::session::{
     CardView, ExploreMessage, ExplorePage, RunMessage, Session, SessionMessage, ShelfView, Shown, commands,
 };
 use crate::ui::app::SharedSession;
+use crate::ui::lab;
 use crate::ui::layout::header::emit;
 use crate::ui::panels::keys;
 
@@ -53,6 +54,7 @@ impl Component for Shelves {
 fn page(session: &Session, shared: &SharedSession, act: &Callback<SessionMessage>) -> Html {
     match session.workspace.explore.page {
         ExplorePage::Concepts => concepts(session, act),
+        ExplorePage::Labs => lab::cards(act),
         ExplorePage::Commands => all_commands(session, shared, act),
         _ => html! { for shelf in session.shelves() { { draw(shelf, shared, act) } } },
     }

@@ -3,13 +3,15 @@
 use yew::prelude::*;
 
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::{ChallengeMessage, ChallengeRow, Session, SessionMessage};
+use crate::session::{
+    ChallengeMessage, ChallengeRow, ExploreMessage, ExplorePage, Panel, PanelMessage, Session, SessionMessage,
+};
 use crate::ui::browser::sheets;
 use crate::ui::challenge;
 use crate::ui::layout::header::emit;
 use crate::ui::widgets::icon::icon;
 
-/// The way from the lessons to the challenges, and back.
+/// The way from the lessons to the challenges and back, and to the laboratories.
 pub fn tabs(session: &Session, act: &Callback<SessionMessage>) -> Html {
     sheets::adopt(challenge::STYLES);
     let tab = |name: &'static str, is_listed: bool| {
@@ -18,7 +20,18 @@ pub fn tabs(session: &Session, act: &Callback<SessionMessage>) -> Html {
             <button type="button" aria-pressed={is_here.to_string()} onclick={emit(act, ChallengeMessage::List(is_listed))}>{ name }</button>
         }
     };
-    html! { <p class="learn-tabs" role="group" aria-label="What to learn with">{ tab("Lessons", false) }{ tab("Challenges", true) }</p> }
+    let onclick = {
+        let act = act.clone();
+        move |_| {
+            act.emit(PanelMessage::Show(Panel::Explore).into());
+            act.emit(ExploreMessage::Show(ExplorePage::Labs).into());
+        }
+    };
+    html! {
+        <p class="learn-tabs" role="group" aria-label="What to learn with">
+            { tab("Lessons", false) }{ tab("Challenges", true) }<button type="button" {onclick}>{ "Laboratories" }</button>
+        </p>
+    }
 }
 
 pub fn challenges(session: &Session, act: &Callback<SessionMessage>) -> Html {

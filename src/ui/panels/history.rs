@@ -7,6 +7,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlCanvasElement, HtmlElement, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
+use crate::lab;
 use crate::paint::canvas::CanvasPainter;
 use crate::paint::colours::Colours;
 use crate::paint::svg::{SvgOptions, svg_in};
@@ -16,8 +17,8 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::session::{
-    HistoryMessage, JudgedHistory, JudgementStatus, LONGEST, OrderView, PanelMessage, Session, SessionMessage,
-    consistencies, models, too_long,
+    HistoryMessage, JudgedHistory, JudgementStatus, LONGEST, LabMessage, OrderView, PanelMessage, Session,
+    SessionMessage, consistencies, models, too_long,
 };
 use crate::ui::app::SharedSession;
 use crate::ui::browser::browser;
@@ -32,6 +33,14 @@ const ZOOM: f32 = 1.5;
 
 fn tell(act: &Callback<SessionMessage>, message: HistoryMessage) -> Callback<MouseEvent> {
     emit(act, SessionMessage::History(message))
+}
+
+/// The way to the laboratory, for a history that it can show.
+fn to_laboratory(trial: &JudgedHistory, act: &Callback<SessionMessage>) -> Option<Html> {
+    let link = lab::read::import(&trial.history, trial.model)?.link();
+    Some(
+        html! { <p><button type="button" class="boxed" onclick={emit(act, LabMessage::Open(link))}>{ "What may a read return?" }</button></p> },
+    )
 }
 
 fn act_button(act: &Callback<SessionMessage>, message: HistoryMessage, name: &str) -> Html {
@@ -146,6 +155,7 @@ pub fn panel(
                 <p class="hint">{ trial.summary() }</p>
                 { standing(trial.verdict(), "status") }
                 if trial.may_take_longer() { { passing(act, HistoryMessage::Longer, "Search ten times as long") } }
+                { to_laboratory(trial, act) }
                 <Picture movable={trial.points.is_some()} session={shared.clone()} colours={colours.clone()} act={act.clone()} />
                 { chosen(trial, act) }
                 <div class="history-orders">

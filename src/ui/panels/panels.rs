@@ -15,7 +15,7 @@ use crate::ui::layout::header::emit;
 use crate::ui::layout::{branches, code, legend, lens};
 use crate::ui::widgets::fields;
 use crate::ui::widgets::icon::icon;
-use crate::ui::{draw, explore, learn};
+use crate::ui::{draw, explore, lab, learn};
 
 pub fn panel(
     session: &Session,
@@ -34,6 +34,7 @@ pub fn panel(
             return html! { <explore::Explore session={painted.0.clone()} act={act.clone()} /> };
         }
         Panel::Draw => return draw::page(session, painted, act),
+        Panel::Lab => return lab::page(painted.0, act),
         Panel::Open => ("Open a run", open::panel(session, link, act)),
         Panel::Card | Panel::Setup if recorded.is_some() => {
             ("About this run", recorded.map_or(html! {}, |run| record::panel(session, run, act)))

@@ -1,0 +1,100 @@
+//! A round of Ben-Or's protocol among three servers, and the search for what can still be decided.
+//!
+//! What a server does depends only on whom it hears in each half of a round, not on when. So a search that lets the servers hear
+//! in turn reaches every decision that any schedule reaches.
+
+/// What a server tells the others: a value, or that it has no proposal.
+pub type Vote = Option<bool>;
+
+/// State of a round.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Round {
+    servers: [Server; 3],
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct Server {
+    value: bool,
+    proposal: Option<Vote>,
+    /// Value for the next round.
+    next: Option<bool>,
+    decides: bool,
+}
+
+impl Round {
+    /// A round that begins with these values.
+    pub fn new(values: [bool; 3]) -> Round {
+        Round { servers: values.map(|value| Server { value, proposal: None, next: None, decides: false }) }
+    }
+
+    /// The round after a server has heard another, if that one has sent what it waits for. Without any proposal it takes `fallback`.
+    pub fn hear(mut self, to: usize, from: usize, fallback: bool) -> Option<Round> {
+        let other = *self.servers.get(from).filter(|_| from != to)?;
+        let server = self.servers.get_mut(to).filter(|server| server.next.is_none())?;
+        match server.proposal {
+            None => server.proposal = Some((server.value == other.value).then_some(server.value)),
+            Some(own) => {
+                let heard = other.proposal?;
+                server.decides = own.and(heard).is_some();
+                server.next = Some(own.or(heard).unwrap_or(fallback));
+            }
+        }
+        Some(self)
+    }
+
+    /// What a server has told the others last, and whether it has decided that.
+    pub fn vote(&self, server: usize) -> (Vote, bool) {
+        let server = self.servers[server];
+        (server.next.or(server.proposal.unwrap_or(Some(server.value))), server.decides)
+    }
+
+    /// The value that somebody has decided in this round.
+    pub fn decided(&self) -> Option<bool> {
+        self.servers.iter().find(|server| server.decides)?.next
+    }
+
+    /// The server whose turn it is to hear; none when the round is over.
+    fn due(&self) -> Option<usize> {
+        let first = self.servers.iter().position(|server| server.proposal.is_none());
+        first.or_else(|| self.servers.iter().position(|server| server.next.is_none()))
+    }
+
+    /// The next round if this one is over, else itself.
+    pub fn carried(self) -> Round {
+        if self.due().is_some() { self } else { Round::new(self.servers.map(|server| server.next == Some(true))) }
+    }
+
+    /// The states after the server whose turn it is has heard this one: one for each side of its coin.
+    fn steps(self, from: usize, has_coins: bool) -> impl Iterator<Item = Round> {
+        [false, has_coins].into_iter().filter_map(move |fallback| self.hear(self.due()?, from, fallback))
+    }
+
+    /// Whether 0, and whether 1, can still be decided.
+    pub fn decidable(self, has_coins: bool) -> [bool; 2] {
+        let (mut seen, mut stack, mut found) = (Vec::new(), vec![self], [false; 2]);
+        while let Some(round) = stack.pop().filter(|_| found != [true; 2]) {
+            if let Some(value) = round.decided() {
+                found[usize::from(value)] = true;
+            } else if !seen.contains(&round) {
+                seen.push(round);
+                stack.extend((0..3).flat_map(|from| round.carried().steps(from, has_coins)));
+            }
+        }
+        found
+    }
+
+    /// Probability that the round ends with different values, if the servers hear in turn and the network plays its best.
+    pub fn survival(self, has_coins: bool) -> f32 {
+        if self.due().is_none() {
+            return f32::from(u8::from((1..3).any(|server| self.vote(server).0 != self.vote(0).0)));
+        }
+        (0..3).map(|from| self.survival_after(from, has_coins)).fold(0.0, f32::max)
+    }
+
+    /// The same, if the next message is from this server.
+    pub(super) fn survival_after(self, from: usize, has_coins: bool) -> f32 {
+        let mut sides: Vec<Round> = self.steps(from, has_coins).collect();
+        sides.dedup();
+        sides.iter().map(|round| round.survival(has_coins) / sides.len() as f32).sum()
+    }
+}

@@ -1,0 +1,99 @@
+//! Moves in a laboratory. In an address each is a letter and a number, so a released letter keeps its meaning.
+
+use std::fmt;
+
+/// Kind of a move, with its letter.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[repr(u8)]
+pub enum Verb {
+    /// Gives the n-th answer to the open question.
+    Answer = b'a',
+    /// Goes on to the next stage.
+    Next = b'n',
+    /// Opens the n-th puzzle; 0 is a history without a goal.
+    Puzzle = b'p',
+    /// Selects the n-th operation.
+    Select = b's',
+    /// Moves the selected operation to the free place nearest to n.
+    Place = b'x',
+    /// Moves its call.
+    Call = b'f',
+    /// Moves its answer.
+    End = b'e',
+    /// Sets the value that it reads.
+    Value = b'v',
+    /// Takes the answer of a write away, or gives it back.
+    Unanswered = b'u',
+    /// Gives it to the n-th client.
+    Client = b'k',
+    /// Adds a read (0) or a write (1).
+    Add = b'i',
+    /// Removes the selected operation.
+    Remove = b'r',
+    /// Adds an operation of a recorded history.
+    Import = b'b',
+    /// Chooses the n-th consistency model.
+    Model = b'm',
+    /// Shows the order of the n-th client, or the run in which Ann does not write.
+    View = b'o',
+    /// Chooses who asks first: B (1), A (2), both (3).
+    Way = b'w',
+    /// Heals the cut, or cuts again.
+    Heal = b'h',
+    /// Sets the delay between the servers, in milliseconds.
+    Distance = b'd',
+    /// Lets the message arrive (0) or delays it (1).
+    Delay = b'l',
+    /// Begins a game with coins, from the seed n.
+    Coins = b'c',
+}
+
+impl Verb {
+    const ALL: [Verb; 20] = {
+        use Verb::*;
+        [
+            Answer, Next, Puzzle, Select, Place, Call, End, Value, Unanswered, Client, Add, Remove, Import, Model,
+            View, Way, Heal, Distance, Delay, Coins,
+        ]
+    };
+
+    /// The move with this number.
+    pub fn with(self, number: usize) -> Move {
+        Move { verb: self, number }
+    }
+
+    /// Whether only the last of several in a row counts, so that a drag is one move.
+    pub(super) fn replaces_itself(self) -> bool {
+        matches!(self, Verb::Select | Verb::Place | Verb::Call | Verb::End | Verb::Model | Verb::Distance)
+    }
+}
+
+/// One thing that a learner does.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Move {
+    pub verb: Verb,
+    pub number: usize,
+}
+
+impl Move {
+    /// Moves as an address has them.
+    pub fn read_all(text: &str) -> Option<Vec<Move>> {
+        let mut moves: Vec<Move> = Vec::new();
+        for sign in text.bytes() {
+            if sign.is_ascii_digit() {
+                // Nine digits fit the numbers of every platform.
+                let last = moves.last_mut().filter(|last| last.number < 100_000_000)?;
+                last.number = last.number * 10 + usize::from(sign - b'0');
+            } else {
+                moves.push(Verb::ALL.into_iter().find(|verb| *verb as u8 == sign)?.with(0));
+            }
+        }
+        Some(moves)
+    }
+}
+
+impl fmt::Display for Move {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}{}", char::from(self.verb as u8), self.number)
+    }
+}

@@ -1,0 +1,123 @@
+//! The store: the ABD register of the atlas, with quorums of one (“at once”) or two (“asks first”). Times are milliseconds.
+
+use std::rc::Rc;
+
+use crate::catalog;
+use crate::lab::read::{Bar, Model};
+use crate::links::{DelayDistribution, Network};
+use crate::sim::prelude::{Action, Fault, MILLISECOND, Plan, ProcessId, Time, When};
+use crate::sim::{ClientResponse, Effect};
+use crate::trace::Recording;
+
+/// Delay between a client and its server.
+pub const HOP: usize = 3;
+/// When the readers ask; Ann writes at 0.
+pub const READ_AT: usize = 16;
+/// Whoever has no answer by then waits. Nothing is sent again before.
+const HORIZON: usize = 1_000;
+/// More events than three copies need.
+const EVENTS: u32 = 20;
+
+/// Settings of a run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Store {
+    /// Number of servers, each with one client. The first client writes 1, the others read.
+    pub copies: u16,
+    /// Who asks another server first: readers (1), the writer (2), all (3).
+    pub way: usize,
+    /// Whether the last server is cut off.
+    pub is_cut: bool,
+    /// Delay between servers.
+    pub distance: usize,
+    pub ann_writes: bool,
+}
+
+/// Message between servers.
+pub struct Flight {
+    pub from: usize,
+    pub sent: usize,
+    /// Place among the register's kinds of messages.
+    pub kind: usize,
+}
+
+/// What came of a run.
+#[derive(Default)]
+pub struct Outcome {
+    /// Operation of each client that has one.
+    pub bars: Vec<Bar>,
+    pub flights: Vec<Flight>,
+    pub is_linearizable: bool,
+}
+
+/// How a client fared.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Fate {
+    Stored,
+    Right,
+    Old,
+    Waits,
+}
+
+impl Outcome {
+    /// How the client of an operation fared.
+    pub fn fate(&self, bar: &Bar) -> Fate {
+        match bar.answer {
+            None => Fate::Waits,
+            Some(_) if bar.writes => Fate::Stored,
+            Some(_) if self.is_linearizable => Fate::Right,
+            Some(_) => Fate::Old,
+        }
+    }
+}
+
+impl Store {
+    /// Runs the register, and judges what its clients saw.
+    pub fn run(self) -> Outcome {
+        let Some(entry) = catalog::find("abd-register") else { return Outcome::default() };
+        let micros = |ms: usize| ms as u64 * MILLISECOND;
+        let mut plan = Plan::new(entry.card)
+            .processes(self.copies)
+            .network(Network::of(DelayDistribution::Constant { micros: micros(self.distance) }))
+            .variant("no-write-back")
+            .set("single-writer", 1)
+            .set("resend", HORIZON as i64)
+            .set("read-quorum", 1 + (self.way & 1) as i64)
+            .set("write-quorum", 1 + (self.way >> 1) as i64);
+        if self.is_cut {
+            plan = plan
+                .then(When::At(Time::ZERO), Action::Fault(Fault::Isolate { group: vec![ProcessId(self.copies - 1)] }));
+        }
+        let mut bars = Vec::new();
+        for client in u16::from(!self.ann_writes)..self.copies {
+            let (writes, call) = if client == 0 { (true, 0) } else { (false, READ_AT) };
+            bars.push(Bar { client: client.into(), writes, value: writes.into(), call, answer: None });
+            let request = Action::Request { process: ProcessId(client), offer: writes.into(), argument: writes.into() };
+            plan = plan.then(When::At(Time(micros(call + HOP))), request);
+        }
+        let mut run = Recording::new((entry.behaviour)(&plan), Rc::new(plan), Vec::new());
+        run.record_to(EVENTS);
+        observe(&run, bars)
+    }
+}
+
+/// Finds the answers and the messages in a run.
+fn observe(run: &Recording, mut bars: Vec<Bar>) -> Outcome {
+    let ms = |time: Time| (time.0 / MILLISECOND) as usize;
+    for (event, row) in run.rows(run.first(), run.last()).filter(|(_, row)| row.mark.is_some()) {
+        for entry in run.replayed(event).step.effects.list.iter() {
+            if let Effect::Indicate { indication, .. } = &entry.effect
+                && let Some(ClientResponse::Ends(value)) = run.algorithm().answer(&**indication)
+                && let Some(bar) = bars.iter_mut().find(|bar| bar.client == usize::from(row.process.0))
+            {
+                bar.answer = Some(ms(row.at) + HOP);
+                bar.value = value.map_or(bar.value, |value| value as usize);
+            }
+        }
+    }
+    let flights = (0..run.messages()).filter_map(|serial| {
+        let message = run.message(serial)?;
+        let sent = ms(run.row(message.sent)?.at);
+        (sent < HORIZON).then_some(Flight { from: message.id.from.0.into(), sent, kind: message.kind.into() })
+    });
+    Outcome { is_linearizable: Model::Linearizable.allows(&bars), flights: flights.collect(), bars }
+}

@@ -1,0 +1,143 @@
+//! Verdicts of six consistency models on a small history of one register, which holds 0 at first.
+
+use crate::history::{
+    ClientView, ConsistencyModel, Datum, HistoryBuilder, HistoryLimits, HistoryVerdict, OperationKind,
+    OperationOutcome, SequentialSpec, SessionGuarantees, check,
+};
+
+/// Operation, as a bar from its call to its answer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Bar {
+    pub client: usize,
+    pub writes: bool,
+    pub value: usize,
+    pub call: usize,
+    /// `None`: it is never answered.
+    pub answer: Option<usize>,
+}
+
+impl Bar {
+    /// Whether it was answered when the other one was called.
+    pub(super) fn precedes(&self, other: &Bar) -> bool {
+        self.answer.is_some_and(|answer| answer <= other.call)
+    }
+
+    pub(super) fn overlaps(&self, other: &Bar) -> bool {
+        !self.precedes(other) && !other.precedes(self)
+    }
+}
+
+/// Consistency model. What one allows, all later ones allow.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Model {
+    /// Operations take effect in the order of their calls.
+    Strict,
+    Linearizable,
+    Sequential,
+    Causal,
+    /// PRAM: three of the four session guarantees.
+    Session,
+    /// A read returns any value that is written.
+    Eventual,
+}
+
+impl Model {
+    /// All, from the strictest down.
+    pub const ALL: [Model; 6] =
+        [Model::Strict, Model::Linearizable, Model::Sequential, Model::Causal, Model::Session, Model::Eventual];
+
+    /// Orders that explain the history: one for all, one for each client, or none where none is needed. `None`: it is forbidden.
+    pub fn explain(self, bars: &[Bar]) -> Option<Vec<ClientView>> {
+        match self {
+            Model::Strict => {
+                let (mut held, mut order) = (0, Vec::new());
+                for (place, bar, _) in events(bars).into_iter().filter(|(.., is_call)| *is_call) {
+                    held = (bar.writes || bar.value == held).then_some(bar.value)?;
+                    order.push(place);
+                }
+                Some(vec![ClientView { client: None, order }])
+            }
+            Model::Linearizable => search(bars, ConsistencyModel::Linearizable),
+            // An order runs back in time only if it has to.
+            Model::Sequential => {
+                Model::Linearizable.explain(bars).or_else(|| search(bars, ConsistencyModel::Sequential))
+            }
+            Model::Causal => search(bars, ConsistencyModel::Session(SessionGuarantees::CAUSAL)),
+            Model::Session => search(bars, ConsistencyModel::Session(SessionGuarantees::PRAM)),
+            Model::Eventual => bars.iter().all(|bar| is_written(bars, bar.value)).then(Vec::new),
+        }
+    }
+
+    /// Whether it allows the history.
+    pub fn allows(self, bars: &[Bar]) -> bool {
+        self.explain(bars).is_some()
+    }
+
+    /// Operations of a forbidden history of which none can be left out. A read keeps the writes of its value.
+    pub fn reason(self, bars: &[Bar]) -> Vec<Bar> {
+        for gone in bars {
+            let rest: Vec<Bar> = bars.iter().copied().filter(|bar| bar != gone).collect();
+            let is_read = gone.writes && rest.iter().any(|bar| !bar.writes && bar.value == gone.value);
+            if !is_read && !self.allows(&rest) {
+                return self.reason(&rest);
+            }
+        }
+        bars.to_vec()
+    }
+}
+
+/// Which of [`SessionGuarantees::EACH`] the history keeps.
+pub(super) fn guarantees(bars: &[Bar]) -> [bool; 4] {
+    SessionGuarantees::EACH.map(|(one, ..)| search(bars, ConsistencyModel::Session(one)).is_some())
+}
+
+pub(super) fn is_written(bars: &[Bar], value: usize) -> bool {
+    value == 0 || bars.iter().any(|bar| bar.writes && bar.value == value)
+}
+
+/// Whether a value exists by the time that a read is answered.
+pub(super) fn exists_for(bars: &[Bar], read: &Bar, value: usize) -> bool {
+    value == 0 || bars.iter().any(|bar| bar.writes && bar.value == value && !read.precedes(bar))
+}
+
+/// A read of a value that nobody has written yet.
+pub(super) fn premature(bars: &[Bar]) -> Option<&Bar> {
+    bars.iter().find(|bar| !exists_for(bars, bar, bar.value))
+}
+
+/// Calls (`true`) and answers in order of time, each with the place of its bar. Bars that only touch do not overlap.
+fn events(bars: &[Bar]) -> Vec<(u32, Bar, bool)> {
+    let time = |(_, bar, is_call): &(u32, Bar, bool)| (if *is_call { Some(bar.call) } else { bar.answer }, *is_call);
+    let mut events = Vec::new();
+    for event in (0..).zip(bars).flat_map(|(place, bar)| [(place, *bar, true), (place, *bar, false)]) {
+        if time(&event).0.is_some() {
+            events.insert(events.partition_point(|other| time(other) <= time(&event)), event);
+        }
+    }
+    events
+}
+
+/// Asks the checker of histories, and renames what it finds to places and clients of bars.
+fn search(bars: &[Bar], model: ConsistencyModel) -> Option<Vec<ClientView>> {
+    let (mut builder, mut places) = (HistoryBuilder::new(), Vec::new());
+    for (place, bar, is_call) in events(bars) {
+        let (client, value) = (bar.client.to_string(), Datum::Number(bar.value as i64));
+        places.extend(is_call.then_some(place));
+        let noted = match (is_call, bar.writes) {
+            (true, true) => builder.call(&client, OperationKind::Write, None, value, None, 0),
+            (true, false) => builder.call(&client, OperationKind::Read, None, Datum::Nil, None, 0),
+            (false, writes) => builder.answer(&client, OperationOutcome::Ok((!writes).then_some(value)), None, 0),
+        };
+        noted.ok()?;
+    }
+    // Twelve operations stay far within the limits, so no verdict is left undecided.
+    let (history, limits) = (builder.finish(), HistoryLimits::default());
+    let report =
+        check(&history, SequentialSpec::Register, Some(&Datum::Number(0)), model, limits, &mut || true).ok()?;
+    let HistoryVerdict::Allowed(mut views) = report.verdict else { return None };
+    for view in &mut views {
+        view.client = view.client.and_then(|client| history.clients.get(client as usize)?.parse().ok());
+        view.order = view.order.iter().filter_map(|operation| places.get(*operation as usize).copied()).collect();
+    }
+    Some(views)
+}

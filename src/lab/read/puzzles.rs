@@ -1,0 +1,71 @@
+//! Puzzles: the history with which each begins, and what solves it.
+
+use super::judge::{Bar, Model, guarantees, premature};
+
+/// Number of puzzles; they count from 1.
+pub const PUZZLES: usize = 8;
+
+const W: bool = true;
+const R: bool = false;
+
+/// History with which a puzzle begins; for 0, that of the first question.
+pub fn start(puzzle: usize) -> Vec<Bar> {
+    // Client, kind, value, call, answer.
+    let bars: &[(u8, bool, u8, u8, u8)] = match puzzle {
+        0 => &[(0, W, 1, 2, 22), (1, R, 1, 28, 44), (0, W, 2, 50, 74), (1, R, 1, 60, 82)],
+        1 => &[(0, W, 1, 4, 30), (1, W, 2, 36, 62), (2, R, 2, 70, 94)],
+        2 => &[(0, W, 1, 2, 24), (1, W, 2, 30, 54), (2, R, 2, 70, 96), (0, R, 2, 64, 86)],
+        3 => &[
+            (0, W, 1, 2, 30),
+            (1, W, 2, 8, 36),
+            (2, R, 2, 42, 64),
+            (2, R, 2, 72, 94),
+            (3, R, 2, 46, 68),
+            (3, R, 2, 76, 98),
+        ],
+        4 => &[(0, W, 1, 2, 18), (1, R, 1, 22, 38), (1, W, 2, 42, 58), (2, R, 2, 62, 78), (2, R, 2, 82, 98)],
+        5 => &[(0, W, 1, 4, 30)],
+        6 => &[(0, W, 1, 4, 30), (1, R, 1, 34, 52), (2, R, 1, 58, 76)],
+        _ => &[(0, W, 1, 4, 30), (1, R, 1, 36, 58)],
+    };
+    bars.iter()
+        .map(|&(client, writes, value, call, answer)| Bar {
+            client: client.into(),
+            writes,
+            value: value.into(),
+            call: call.into(),
+            answer: Some(answer.into()),
+        })
+        .collect()
+}
+
+/// Whether a history solves a puzzle. One that reads from the future solves none.
+pub fn solves(puzzle: usize, bars: &[Bar]) -> bool {
+    let reads = || bars.iter().filter(|bar| !bar.writes);
+    let is_first = |place| Model::ALL.iter().position(|model| model.allows(bars)) == Some(place);
+    let is_right_alone = |read: &Bar| {
+        Model::Linearizable.allows(&bars.iter().copied().filter(|bar| bar.writes || bar == read).collect::<Vec<_>>())
+    };
+    match puzzle {
+        _ if premature(bars).is_some() => false,
+        1..=4 => is_first(puzzle),
+        5 => bars.len() == 2 && is_first(puzzle),
+        6 => !Model::Linearizable.allows(bars) && reads().all(is_right_alone),
+        7 => guarantees(bars) == [true, false, true, true],
+        8 => {
+            Model::Linearizable.allows(bars)
+                && reads().any(|read| bars.iter().any(|bar| bar.answer.is_none() && bar.value == read.value))
+        }
+        _ => false,
+    }
+}
+
+/// Model that shows best what a puzzle is about.
+pub fn model(puzzle: usize) -> Model {
+    match puzzle {
+        2 => Model::Sequential,
+        3 => Model::Causal,
+        4 | 5 | 7 => Model::Session,
+        _ => Model::Linearizable,
+    }
+}

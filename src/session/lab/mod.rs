@@ -1,0 +1,53 @@
+//! The laboratory that is open over the run.
+
+use crate::lab::{Lab, LabKind, Marks, Move};
+use crate::session::session::Session;
+use crate::session::{Panel, PresentMessage};
+
+/// Messages to the laboratories.
+#[derive(Clone, Debug, PartialEq)]
+pub enum LabMessage {
+    /// Shows a laboratory; the one that was open last, as it was left.
+    Show(LabKind),
+    /// Opens the fragment of an address.
+    Open(String),
+    Play(Move),
+    Undo,
+    /// Begins or ends a presentation, and stays in the laboratory.
+    Present,
+}
+
+/// Laboratories of a session.
+#[derive(Default)]
+pub struct Labs {
+    pub open: Option<Lab>,
+    /// Marks that were earned in this session.
+    pub marks: Marks,
+    /// Address of the open one. It is kept so that the code which writes it stays out of the first download.
+    link: String,
+}
+
+impl Session {
+    pub(in crate::session) fn update_lab(&mut self, message: LabMessage) {
+        let labs = &mut self.workspace.labs;
+        match (message, &mut labs.open) {
+            (LabMessage::Show(kind), Some(lab)) if lab.kind == kind => {}
+            (LabMessage::Show(kind), open) => *open = Some(Lab::new(kind)),
+            (LabMessage::Open(link), open) => match Lab::from_link(&link) {
+                Some(lab) => *open = Some(lab),
+                None => return self.refuse("This link to a laboratory is damaged: choose one under Learn.".to_owned()),
+            },
+            (_, None) => return,
+            (LabMessage::Play(made), Some(lab)) => labs.marks |= lab.play(made),
+            (LabMessage::Undo, Some(lab)) => lab.undo(),
+            (LabMessage::Present, _) => self.update_presentation(PresentMessage::Toggle),
+        }
+        self.workspace.labs.link = self.workspace.labs.open.as_ref().map(Lab::link).unwrap_or_default();
+        (self.view.panel, self.playback.playing) = (Panel::Lab, false);
+    }
+
+    /// Fragment of the address, while a laboratory is shown.
+    pub fn lab_link(&self) -> Option<&str> {
+        (self.view.panel == Panel::Lab).then_some(&self.workspace.labs.link)
+    }
+}

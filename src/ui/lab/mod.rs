@@ -1,0 +1,136 @@
+//! Laboratories: their cards in Explore, and the page of the one that is open.
+//!
+//! One component is both, because both wait for the same words and styles.
+
+mod figure;
+mod page;
+
+use std::cell::Cell;
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::app::SharedSession;
+use super::browser::{browser, sheets, texts};
+use super::layout::header::emit;
+use crate::lab::{Lab, LabKind, Marks, Words};
+use crate::session::{LabMessage, Panel, PanelMessage, SessionMessage};
+
+thread_local! {
+    /// The words, once they and the styles have arrived.
+    static WORDS: Cell<Option<&'static Words>> = const { Cell::new(None) };
+}
+
+/// Windows in which figures are drawn for a phone, as in `lab.css`.
+const NARROW: &str = "(max-width: 600px)";
+
+/// Cards of all laboratories.
+pub fn cards(act: &Callback<SessionMessage>) -> Html {
+    html! { <Laboratories session={None::<SharedSession>} act={act.clone()} /> }
+}
+
+/// The open laboratory, over the whole page.
+pub fn page(session: &SharedSession, act: &Callback<SessionMessage>) -> Html {
+    html! { <div key="lab" class="veil is-whole"><Laboratories session={Some(session.clone())} act={act.clone()} /></div> }
+}
+
+struct Laboratories {
+    has_failed: bool,
+    drag: Rc<figure::Drag>,
+    _narrow: Option<gloo_events::EventListener>,
+}
+
+#[derive(Properties)]
+struct Props {
+    /// Without a session it shows the cards.
+    session: Option<SharedSession>,
+    act: Callback<SessionMessage>,
+}
+
+/// The session is the same one always, and may have changed.
+impl PartialEq for Props {
+    fn eq(&self, other: &Props) -> bool {
+        self.session.is_none() && other.session.is_none()
+    }
+}
+
+async fn fetch() -> Option<()> {
+    let (words, styles) = (texts::text("labs/words.txt").await?, texts::text("labs/lab.css").await?);
+    // Both are kept as long as the page.
+    sheets::adopt(styles.leak());
+    WORDS.set(Some(Box::leak(Box::new(Words::new(words.leak())))));
+    Some(())
+}
+
+impl Component for Laboratories {
+    /// Draws it anew; `true` if the words could not be fetched.
+    type Message = bool;
+    type Properties = Props;
+
+    fn create(ctx: &Context<Self>) -> Self {
+        if WORDS.get().is_none() {
+            let link = ctx.link().clone();
+            wasm_bindgen_futures::spawn_local(async move { link.send_message(fetch().await.is_none()) });
+        }
+        let link = ctx.link().clone();
+        let _narrow =
+            browser::media(NARROW).map(|media| browser::listen(&media, "change", move |_| link.send_message(false)));
+        Laboratories { has_failed: false, drag: Rc::default(), _narrow }
+    }
+
+    fn update(&mut self, _: &Context<Self>, has_failed: bool) -> bool {
+        self.has_failed |= has_failed;
+        true
+    }
+
+    fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
+        // What was pressed may be gone, and the keys must go on working.
+        if browser::has_lost_focus() {
+            browser::focus("panel-first");
+        }
+        let Some(session) = &ctx.props().session else { return };
+        let (kept, earned) = (browser::lab_marks(), session.borrow().workspace.labs.marks);
+        if earned & !kept != 0 {
+            browser::keep_lab_marks(kept | earned);
+        }
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let Props { session, act } = ctx.props();
+        match (WORDS.get(), session) {
+            (Some(words), Some(session)) => page::page(&session.borrow(), words, &self.drag, act),
+            (Some(words), None) => list(words, act),
+            (None, _) if self.has_failed => html! {
+                <p role="status">
+                    { "The laboratories could not be loaded. Try again when you are connected. " }
+                    <button type="button" class="boxed" onclick={emit(act, PanelMessage::Show(Panel::None))}>{ "Back to the run" }</button>
+                </p>
+            },
+            (None, _) => html! { <p>{ "Loading …" }</p> },
+        }
+    }
+}
+
+fn understood(words: &Words, kind: LabKind, marks: Marks) -> Html {
+    html! { if kind.is_understood(marks) { <span class="l-yes">{ words.get("understood") }</span> } }
+}
+
+/// Cards that stop at the first question.
+fn list(words: &Words, act: &Callback<SessionMessage>) -> Html {
+    let card = |kind: LabKind| {
+        let text = |place| words.nth(kind.id(), place);
+        html! {
+            <li><button type="button" id={(kind == LabKind::Read).then_some("panel-first")} class="boxed stop" onclick={emit(act, LabMessage::Show(kind))}>
+                { figure::thumbnail(&Lab::new(kind).screen(words, 0, false).figure, act) }
+                <b>{ text(0) }</b><span>{ text(1) }</span><small>{ text(2) }</small>
+                { understood(words, kind, browser::lab_marks()) }
+            </button></li>
+        }
+    };
+    html! {
+        <section class="lab-cards" aria-label="Laboratories">
+            <div class="shelf-head"><h2>{ "Laboratories" }</h2><p>{ words.get("about") }</p></div>
+            <ul>{ for LabKind::ALL.into_iter().map(card) }</ul>
+        </section>
+    }
+}

@@ -1,0 +1,129 @@
+//! Page of a laboratory: its screen as elements, and its keys.
+
+use std::rc::Rc;
+
+use web_sys::{Element, HtmlInputElement};
+use yew::prelude::*;
+
+use super::figure::{Drag, figure};
+use super::{NARROW, understood};
+use crate::lab::{Button, Group, Press, Screen, Slider, Words};
+use crate::session::{HistoryMessage, LabMessage, Panel, PanelMessage, Session, SessionMessage};
+use crate::ui::browser::{address, browser};
+use crate::ui::draw;
+use crate::ui::layout::header::{emit, theme};
+
+/// The open laboratory.
+pub fn page(session: &Session, words: &Words, drag: &Rc<Drag>, act: &Callback<SessionMessage>) -> Html {
+    let Some(lab) = &session.workspace.labs.open else { return html! {} };
+    let marks = browser::lab_marks() | session.workspace.labs.marks;
+    let screen = Rc::new(lab.screen(words, marks, browser::matches(NARROW)));
+    let (title, is_room) = (words.nth(lab.kind.id(), 0), session.view.presenting.is_some());
+    let onkeydown = {
+        let (screen, act) = (screen.clone(), act.clone());
+        Callback::from(move |event: KeyboardEvent| {
+            if let Some(message) = meaning(&screen, &event, is_room) {
+                event.prevent_default();
+                act.emit(message);
+            }
+        })
+    };
+    let groups =
+        |groups: &[Group]| groups.iter().enumerate().map(|(place, one)| group(place, one, act)).collect::<Html>();
+    html! {
+        <div id="panel-first" class={classes!("lab", is_room.then_some("is-room"))} role="dialog" aria-modal="true" aria-label={title} tabindex="-1" {onkeydown}>
+            { draw::places(act, Panel::Lab) }
+            <div class="lab-head">
+                <p><b>{ title }</b>{ understood(words, lab.kind, marks) }{ " " }{ screen.line.clone() }</p>
+                <h1>{ screen.sentence.clone() }</h1>
+                <div>
+                    <button type="button" onclick={copy(lab.link(), words, act)}>{ words.get("copy") }</button>
+                    <button type="button" aria-pressed={is_room.to_string()} onclick={emit(act, LabMessage::Present)}>{ words.get("present") }</button>
+                    { theme(session, act) }
+                </div>
+            </div>
+            <div class="lab-paper">
+                { figure(&screen.figure, screen.heard.clone(), drag, act) }
+                if !screen.order.is_empty() {
+                    <ol class="unseen" aria-label={words.get("order")}>for step in &screen.order { <li>{ step.clone() }</li> }</ol>
+                }
+                <div class="lab-under">{ groups(&screen.under) }</div>
+            </div>
+            <div class="lab-side">{ screen.slider.as_ref().map(|one| slider(one, act)) }{ groups(&screen.side) }</div>
+            <div class="lab-foot"><p>{ screen.task.clone() }</p>{ buttons(&screen.foot, act) }</div>
+            <p class="unseen" role="status">{ format!("{} {} {}", screen.line, screen.sentence, screen.heard) }</p>
+        </div>
+    }
+}
+
+fn copy(link: String, words: &Words, act: &Callback<SessionMessage>) -> Callback<MouseEvent> {
+    let (act, copied, refused) = (act.clone(), words.nth("copy", 1), words.nth("copy", 2));
+    Callback::from(move |_| {
+        let act = act.clone();
+        let tell = move |is_done| act.emit(PanelMessage::Say(if is_done { copied } else { refused }.to_owned()).into());
+        browser::copy(&(browser::address() + &link), tell);
+    })
+}
+
+fn message(press: Press) -> Option<SessionMessage> {
+    Some(match press {
+        Press::Nothing => return None,
+        Press::Move(made) => LabMessage::Play(made).into(),
+        Press::Undo => LabMessage::Undo.into(),
+        Press::Link(link) => address::opened(link),
+        Press::Histories => HistoryMessage::Show.into(),
+    })
+}
+
+/// Message for a key. A button keeps Enter, and a slider its arrows.
+fn meaning(screen: &Screen, event: &KeyboardEvent, is_room: bool) -> Option<SessionMessage> {
+    let (key, tag) = (event.key(), event.target_dyn_into::<Element>()?.tag_name());
+    let name = match key.as_str() {
+        _ if event.alt_key() => return None,
+        _ if event.ctrl_key() || event.meta_key() => format!("Control+{key}"),
+        _ if key.len() == 1 && !browser::single_keys() => return None,
+        "/" => return Some(PanelMessage::Show(Panel::Search).into()),
+        _ if key.len() == 1 => key.to_ascii_lowercase(),
+        "PageUp" if is_room => return message(Press::Undo),
+        "PageDown" if is_room => return message(screen.key("Enter").or_else(|| screen.key("ArrowRight"))?),
+        "Enter" if tag != "DIV" => return None,
+        _ if tag == "INPUT" => return None,
+        _ if event.shift_key() => format!("Shift+{key}"),
+        _ => key,
+    };
+    message(screen.key(&name)?)
+}
+
+fn group(place: usize, group: &Group, act: &Callback<SessionMessage>) -> Html {
+    html! {
+        <div key={place} class={format!("lab-group lab-{}", group.class)}>
+            if !group.title.is_empty() { <p>{ group.title.clone() }</p> }
+            { buttons(&group.buttons, act) }
+        </div>
+    }
+}
+
+/// Buttons, keyed by their text: the focus never stays on one that has become another.
+fn buttons(buttons: &[Button], act: &Callback<SessionMessage>) -> Html {
+    let button = |button: &Button| {
+        let onclick = message(button.press.clone()).map(|message| emit(act, message));
+        html! {
+            <button key={button.text.clone()} type="button" class={classes!("l-button", button.class)} title={button.key} aria-keyshortcuts={button.key}
+                aria-pressed={button.pressed.map(|is| is.to_string())} aria-disabled={(button.press == Press::Nothing).then_some("true")} {onclick}>
+                <kbd aria-hidden="true">{ button.key.unwrap_or_default() }</kbd>
+                <b>{ button.text.clone() }</b>
+                for (class, note) in &button.notes { <small class={*class}>{ note.clone() }</small> }
+            </button>
+        }
+    };
+    buttons.iter().map(button).collect()
+}
+
+fn slider(slider: &Slider, act: &Callback<SessionMessage>) -> Html {
+    let at = slider.at;
+    let oninput = act.reform(move |event: InputEvent| {
+        let number = event.target_dyn_into::<HtmlInputElement>().and_then(|input| input.value().parse().ok());
+        LabMessage::Play(at.verb.with(number.unwrap_or(at.number))).into()
+    });
+    html! { <label>{ slider.label.clone() }<input type="range" max={slider.max.to_string()} step="5" value={at.number.to_string()} {oninput} /></label> }
+}

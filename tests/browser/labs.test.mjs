@@ -1,0 +1,61 @@
+// Laboratories: the ways into them, and one each by pointer, on a phone and by key. What they compute: tests/session/labs.rs.
+
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import { axe, open, overflow, press, start } from "./harness.mjs";
+
+let site;
+before(async () => (site = await start()));
+after(() => site?.close());
+
+const says = (page, words) => page.locator(".lab h1", { hasText: words }).waitFor();
+const tap = (page, name) => page.getByRole("dialog").getByRole("button", { name }).click();
+
+test("a bar is dragged, a puzzle solved by key, and the servers of a room are kept from deciding", async () => {
+  const { page, context, faults } = await open(site, { path: "/#lab=read", view: null });
+  await says(page, "What may he get?");
+  await press(page, "2", "Enter");
+  await says(page, "1 or 2");
+  const bar = await page.getByRole("button", { name: "Ben reads 1, from 60" }).boundingBox();
+  await page.mouse.move(bar.x + 40, bar.y + 20);
+  await page.mouse.down();
+  await page.mouse.move(bar.x + 200, bar.y + 20, { steps: 2 });
+  await page.mouse.up();
+  await says(page, "Not linearizable");
+  assert.deepEqual(await axe(page), []);
+  await press(page, "Control+z");
+  await says(page, "1 or 2");
+  await tap(page, "Puzzles");
+  await press(page, "ArrowDown");
+  await page.getByRole("button", { name: "Ann writes 1, from" }).focus();
+  await press(page, "Shift+ArrowRight", "ArrowRight");
+  await says(page, "Solved.");
+
+  await tap(page, "Explore");
+  await tap(page, "Laboratories");
+  await tap(page, "Impossible to be certain");
+  await tap(page, "Present");
+  await press(page, "PageDown");
+  await page.keyboard.type("1l111l".repeat(3) + "3");
+  await page.locator(".lab.is-room").getByText("understood").waitFor();
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("a partition is understood on a dark phone, and Back returns from a way on", async () => {
+  const { page, context, faults } = await open(site, { path: "/#lab=partition/a0w1w2", width: 390, height: 760, theme: "dark", view: null });
+  for (const name of ["both ask first", "There is no such way"]) await tap(page, name);
+  assert.deepEqual(await axe(page), []);
+  assert.equal(await overflow(page), 0);
+  for (const name of ["three copies", "Ann and Ben"]) await tap(page, name);
+  await page.waitForFunction(() => location.hash.endsWith("a1"));
+  await tap(page, "the ABD register");
+  await page.waitForFunction(() => location.hash.startsWith("#question=abd"));
+  await page.goBack();
+  await says(page, "Only Cleo waits");
+  await tap(page, "Learn");
+  await tap(page, "Laboratories");
+  await page.getByRole("button", { name: /What a partition costs.*understood/ }).waitFor();
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});

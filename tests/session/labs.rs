@@ -1,0 +1,195 @@
+//! Laboratories: what they compute, the way through each, and their addresses.
+
+use orrery::history::{self, SequentialSpec};
+use orrery::lab::certain::{Round, START};
+use orrery::lab::partition::{Fate, Store};
+use orrery::lab::read::{Bar, Model, import};
+use orrery::lab::{Lab, LabKind, Marks, Move, Press, Screen, Shape, Words};
+use orrery::links::process_random_below;
+use orrery::model::ProcessId;
+use orrery::question::Next;
+use orrery::session::{ExploreMessage, LabMessage, Panel, Session};
+
+const WORDS: &str = include_str!("../../src/lab/shipped/words.txt");
+const CUT: Store = Store { copies: 2, way: 0, is_cut: true, distance: 40, ann_writes: true };
+
+fn screen(lab: &Lab) -> Screen {
+    lab.screen(&Words::new(WORDS), 0, false)
+}
+
+fn play(kind: LabKind, moves: &str) -> (Screen, Marks) {
+    let mut lab = Lab::new(kind);
+    let marks = Move::read_all(moves).unwrap().into_iter().fold(0, |marks, made| marks | lab.play(made));
+    (screen(&lab), marks)
+}
+
+/// Values that each model allows the selected read.
+fn allowed(screen: &Screen) -> Vec<String> {
+    let rows = screen.side.iter().filter(|group| group.class == "model");
+    rows.map(|row| row.buttons[1..].iter().filter(|value| value.class != "l-out").map(|value| &*value.text).collect())
+        .collect()
+}
+
+#[test]
+fn a_read_beside_a_write_may_return_either_value_and_after_it_only_the_new_one() {
+    assert!(allowed(&play(LabKind::Read, "a2").0).is_empty(), "nothing is told before the answer");
+    let (beside, _) = play(LabKind::Read, "a2n0");
+    assert_eq!(beside.line, "You said only 2. Not quite:");
+    assert_eq!(allowed(&beside), ["2", "12", "12", "12", "12", "012"]);
+    assert_eq!(beside.order, ["Ann writes 1", "Ben reads 1", "Ben reads 1", "Ann writes 2"]);
+    assert_eq!(allowed(&play(LabKind::Read, "a2n0x76").0), ["2", "2", "12", "12", "12", "012"]);
+}
+
+#[test]
+fn each_puzzle_begins_unsolved_and_has_its_solution() {
+    let mut all = 0;
+    for (place, solution) in ["v1s1x10", "v1", "v1s2v1", "v1", "i0v0", "v0s0e90", "i0v0", "s0u0"].iter().enumerate() {
+        assert_eq!(LabKind::Read.is_understood(all), place >= 5);
+        assert_eq!(play(LabKind::Read, &format!("p{}", place + 1)).1, 0);
+        let (_, marks) = play(LabKind::Read, &format!("p{}{solution}", place + 1));
+        assert_eq!(marks, 1 << place, "puzzle {}", place + 1);
+        all |= marks;
+    }
+    for near in ["p1v1", "p3v1", "p6v0", "p7v0", "p2s2x0"] {
+        assert_eq!(play(LabKind::Read, near).1, 0, "{near}");
+    }
+}
+
+#[test]
+fn a_reason_has_no_operation_to_spare() {
+    let bar = |client, writes, value, call| Bar { client, writes, value, call, answer: Some(call + 5) };
+    let bars = [bar(0, true, 1, 0), bar(1, false, 1, 10), bar(0, true, 2, 20), bar(1, false, 1, 30)];
+    assert_eq!(Model::Linearizable.reason(&bars), [bars[0], bars[2], bars[3]]);
+}
+
+#[test]
+fn a_small_recorded_history_opens_with_its_verdict() {
+    let text = "{:process 0 :type :invoke :f :write :value 7} {:process 0 :type :ok :f :write :value 7}
+                {:process 1 :type :invoke :f :read :value nil} {:process 1 :type :ok :f :read :value nil}\n";
+    let open = |text: &str| import(&history::read(text, None).unwrap(), SequentialSpec::Register);
+    assert_eq!(allowed(&screen(&open(text).unwrap())), ["7", "7", "07", "07", "07", "07"]);
+    assert!(open(&text.repeat(6)).is_some() && open(&text.repeat(7)).is_none());
+}
+
+#[test]
+fn the_register_gives_the_eight_outcomes_and_a_majority_goes_on() {
+    let fates = |store: Store| -> Vec<_> {
+        let outcome = store.run();
+        outcome.bars.iter().map(|bar| (outcome.fate(bar), bar.value, bar.answer.map(|at| at - bar.call))).collect()
+    };
+    let (stored, right) = (|ms| (Fate::Stored, 1, Some(ms)), |value, ms| (Fate::Right, value, Some(ms)));
+    let (old, waits) = ((Fate::Old, 0, Some(6)), |value| (Fate::Waits, value, None));
+    let all = |is_cut| [0, 1, 2, 3].map(|way| fates(Store { way, is_cut, ..CUT }));
+    assert_eq!(all(true), [[stored(6), old], [stored(6), waits(0)], [waits(1), right(0, 6)], [waits(1), waits(0)]]);
+    assert_eq!(
+        all(false),
+        [[stored(6), old], [stored(6), right(1, 86)], [stored(86), right(0, 6)], [stored(86), right(1, 86)]]
+    );
+    assert_eq!(fates(Store { copies: 3, way: 3, ..CUT }), [stored(86), right(1, 86), waits(0)]);
+    assert_eq!(fates(Store { distance: 0, is_cut: false, ..CUT }), [stored(6), right(1, 6)]);
+    for way in 0..4 {
+        let ben = |ann_writes| Store { way, ann_writes, ..CUT }.run().bars.pop();
+        assert_eq!(ben(true), ben(false), "B cannot tell whether Ann has written");
+    }
+}
+
+#[test]
+fn a_partition_is_understood_after_all_four_ways_and_the_last_question() {
+    assert_eq!(play(LabKind::Partition, "a0w1n0").0.sentence, "Two ways are not tried yet.");
+    for (moves, is) in [("a0w1n0n0a1", false), ("a0w1w2w3n0n0a0a2", false), ("a0w1w2w3n0n0a1", true)] {
+        assert_eq!(LabKind::Partition.is_understood(play(LabKind::Partition, moves).1), is, "{moves}");
+    }
+}
+
+#[test]
+fn of_the_97_states_of_the_first_round_56_are_bivalent_and_none_of_those_is_a_trap() {
+    let (mut seen, mut stack) = (Vec::new(), vec![Round::new(START)]);
+    while let Some(round) = stack.pop() {
+        if !seen.contains(&round) {
+            seen.push(round);
+            stack.extend((0..9).filter(|_| round.decided().is_none()).filter_map(|n| round.hear(n / 3, n % 3, false)));
+        }
+    }
+    let with = |open| seen.iter().filter(move |round| round.decidable(false) == open);
+    assert_eq!(seen.len(), 97);
+    assert_eq!([[true, true], [false, true], [true, false]].map(|open| with(open).count()), [56, 23, 18]);
+    assert!(with([true, true]).all(|round| round.survival(false) == 1.0));
+}
+
+#[test]
+fn the_network_wins_without_coins_and_loses_with_them() {
+    let won = format!("n0{}", "l0l1l0l0l0l1".repeat(3));
+    assert_eq!(play(LabKind::Certain, &format!("{won}a0a1")).1, 0);
+    assert!(LabKind::Certain.is_understood(play(LabKind::Certain, &format!("{won}a2")).1));
+    assert_eq!(play(LabKind::Certain, "n0l0l0").0.heard, "0 can no longer be decided.");
+    assert_eq!(play(LabKind::Certain, "n0l1l1").0.heard, "1 can no longer be decided.");
+    assert_eq!(Round::new(START).survival(true), 0.75);
+    for seed in 1..10 {
+        let (end, _) = play(LabKind::Certain, &format!("c{seed}{}", "n0".repeat(40)));
+        assert!(end.sentence.starts_with("All three have decided"), "{seed}");
+    }
+}
+
+#[test]
+fn whatever_is_pressed_has_its_words_and_comes_back_from_its_address() {
+    let won = format!("certain/n0{}", "l0l1l0l0l0l1".repeat(3));
+    let starts = ["read", "read/p0", "read/p3", "partition", "partition/a0w1w2w3n0n0", "certain", "certain/c2", &won];
+    for (seed, start) in (0..24).zip(starts.iter().cycle()) {
+        let mut lab = Lab::from_link(&format!("#lab={start}")).unwrap();
+        for step in 0..25 {
+            let (shown, link) = (screen(&lab), lab.link());
+            assert!(!texts(&shown).contains('{'), "{link}: {}", texts(&shown));
+            assert_eq!(texts(&screen(&Lab::from_link(&link).unwrap())), texts(&shown), "{link}");
+            assert!(
+                allowed(&shown).is_sorted_by(|upper, lower| upper.chars().all(|value| lower.contains(value))),
+                "{link}"
+            );
+            let buttons: Vec<_> = shown.buttons().collect();
+            match buttons[process_random_below(seed, ProcessId(0), step, buttons.len() as u64) as usize].press {
+                Press::Move(made) => _ = lab.play(made),
+                Press::Undo => lab.undo(),
+                _ => {}
+            }
+        }
+    }
+}
+
+fn texts(screen: &Screen) -> String {
+    let mut all = vec![&screen.line, &screen.sentence, &screen.heard, &screen.task];
+    all.extend(screen.side.iter().chain(&screen.under).map(|group| &group.title));
+    all.extend(screen.buttons().flat_map(|button| button.notes.iter().map(|note| &note.1).chain([&button.text])));
+    all.extend(screen.figure.shapes.iter().map(|(Shape::Text { text, .. } | Shape::Path { outline: text, .. })| text));
+    format!("{all:?}")
+}
+
+#[test]
+fn every_way_on_leads_somewhere() {
+    for link in WORDS.lines().filter_map(|line| line.split_once("-on = ")?.1.split('|').next()) {
+        match link.strip_prefix("#question=").and_then(Next::named) {
+            Some(next) => {
+                let file =
+                    format!("{}/src/question/shipped/{}.json", env!("CARGO_MANIFEST_DIR"), next.algorithm.unwrap());
+                assert!(std::fs::read_to_string(file).unwrap().contains(&format!("\"{}\",", next.scenario)), "{link}");
+            }
+            None => assert!(Lab::from_link(link).is_some(), "{link}"),
+        }
+    }
+}
+
+#[test]
+fn the_search_finds_each_and_a_damaged_link_is_refused() {
+    let mut session = Session::landing();
+    for named in
+        ["", "late", "read/7", "read/p9", "read/p1s9", "read/b0", "partition/w1", "certain/c99999999999", "read/é"]
+    {
+        session.update(LabMessage::Open(format!("#lab={named}")));
+        assert!(session.view.panel == Panel::None && session.feedback.notice.take().is_some(), "{named}");
+    }
+    for (query, link) in [("consistency", "#lab=read"), ("CAP", "#lab=partition"), ("FLP", "#lab=certain")] {
+        session.update(ExploreMessage::Search(query.to_owned()));
+        let mut found = session.found_groups().into_iter().flat_map(|group| group.answers);
+        let thing = found.find(|found| found.title.starts_with("Laboratory")).expect(query).thing;
+        session.opening_of(thing).into_iter().for_each(|message| session.update(message));
+        assert_eq!(session.lab_link(), Some(link));
+    }
+}
