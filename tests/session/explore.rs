@@ -227,7 +227,8 @@ fn every_concept_is_a_sentence_with_scenarios() {
 #[test]
 fn the_titles_beside_the_page_are_those_of_the_catalog() {
     let line = |entry: &catalog::CatalogEntry| {
-        let runs: serde_json::Map<_, _> = (entry.scenarios)().iter().map(|run| (run.id.to_owned(), run.title.into())).collect();
+        let runs: serde_json::Map<_, _> =
+            (entry.scenarios)().iter().map(|run| (run.id.to_owned(), run.title.into())).collect();
         format!("\"{}\":{}", entry.card.id, serde_json::json!({ "name": entry.card.name, "runs": runs }))
     };
     let all = catalog::ALL.iter().map(line).collect::<Vec<_>>().join(",\n");

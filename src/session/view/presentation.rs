@@ -242,7 +242,7 @@ mod tests {
             let message = session.presenter_key(key).expect("a remote's key");
             session.update(message);
         }
-        assert_eq!(Some(&session.playback.event), session.story().iter().find(|step| **step > event));
+        assert_eq!(Some(&session.playback.event), session.steps().iter().find(|step| **step > event));
         assert!(!session.caption().headline && !session.caption().text.is_empty());
         for (key, drawn) in [("b", true), (".", false)] {
             let message = session.presenter_key(key).expect("a remote's key");
