@@ -217,9 +217,12 @@ function watch(page, origin) {
 export async function axe(page) {
   const source = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
   // Not as a script element: the page's content security policy rightly refuses that.
-  await page.evaluate(source);
-  const { violations } = await page.evaluate(() =>
-    globalThis.axe.run(document, { runOnly: ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"] }),
+  if (await page.evaluate(() => !globalThis.axe)) await page.evaluate(source);
+  const runOnly = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"];
+  // To describe every element that passes, and to carry that out of the page, takes longer than the scan.
+  const violations = await page.evaluate(
+    async (runOnly) => (await globalThis.axe.run(document, { runOnly, resultTypes: ["violations"] })).violations,
+    runOnly,
   );
   return violations
     .filter(({ impact }) => GRAVE.includes(impact))

@@ -111,7 +111,7 @@ test("the card tells about the algorithm and lights the lines of this step", asy
   await context.close();
 });
 
-test("Explore opens scenarios of every algorithm", async () => {
+test("Explore opens scenarios of every chapter", async () => {
   const { page, context, faults } = await open(site);
   const chapters = page.getByRole("navigation", { name: "Chapters" }).getByRole("button");
   const runs = page.locator(".shelves .run");
@@ -127,14 +127,14 @@ test("Explore opens scenarios of every algorithm", async () => {
     await page.locator(".shelves .is-free").first().waitFor();
     const shelves = await page.locator(".shelves section").evaluateAll((all) => all.map((shelf) => shelf.querySelectorAll(".run").length));
     await press(page, "Escape", "Escape");
-    // Of each algorithm two: that every scenario runs in the browser is shown by the test of the digests.
+    // Two of each chapter, with ORRERY_ALL=1 of each algorithm: that every scenario runs is shown by the test of the digests.
     let first = 0;
     const places = shelves.flatMap((length) => {
       const some = [first, first + length - 1];
       first += length;
       return some;
     });
-    for (const place of places) {
+    for (const place of process.env.ORRERY_ALL === "1" ? places : [places[0], places.at(-1)]) {
       await press(page, "g");
       await chapters.nth(chapter).press("Enter");
       const card = runs.nth(place);
@@ -149,7 +149,7 @@ test("Explore opens scenarios of every algorithm", async () => {
       await press(page, "End", "ArrowDown", "ArrowLeft", "Home");
       assert.equal(await orrery(page, "event"), 0, title);
       // The heavy look only at some.
-      if (place % 12 === 5) assert.deepEqual(await axe(page), [], title);
+      if (place === 0 && chapter % 2 === 1) assert.deepEqual(await axe(page), [], title);
       assert.deepEqual(await faults(), [], title);
       if (!free) {
         // Explore is where it was left, and marks the run that is shown.

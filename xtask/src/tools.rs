@@ -211,6 +211,10 @@ impl CargoTool {
         for package in self.optimized {
             cargo.args(["--config", &format!("profile.release.package.{package}.opt-level=1")]);
         }
+        if *program == "wasm-bindgen" {
+            // Only its test runner, which is left out, speaks TLS.
+            cargo.arg("--no-default-features");
+        }
         if *locked {
             cargo.arg("--locked");
         }
