@@ -1,4 +1,4 @@
-// Title of the shipped run that a link leads to, shown while the program that can open it is still on its way.
+// A link to a run while the program is on its way: its title is shown, and the tools that it needs are fetched at once.
 "use strict";
 
 (async () => {
@@ -15,7 +15,12 @@
     return [link.a, link.s[0]];
   }
 
-  if (!/^#(question|s)=/.test(location.hash) || location.hash.length > LONGEST) return;
+  if (!/^#(question|s)=/.test(location.hash)) return;
+  for (const part of document.querySelectorAll('meta[name="orrery:part"]')) {
+    const preload = { rel: "preload", as: "fetch", crossOrigin: "anonymous", fetchPriority: "low", href: part.getAttribute("content") };
+    document.head.append(Object.assign(document.createElement("link"), preload));
+  }
+  if (location.hash.length > LONGEST) return;
   const [algorithm, scenario] = await named(location.hash);
   const { name, runs } = (await (await fetch("explore/titles.json")).json())[algorithm];
   const [heading, line] = [document.querySelector(".boot h1"), document.querySelector(".boot h1 + p")];

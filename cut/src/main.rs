@@ -82,6 +82,8 @@ fn main() -> Done {
         let named = format!("{}-{digest}.wasm", name.trim_start_matches("split_").trim_end_matches(".wasm"));
         text = text.replace(&format!("\"./{name}\""), &format!("\"./{named}\""));
         fs::copy(&part, staging.join(&named))?;
+        // For `static/title.js`, which asks for it early.
+        name_in_page(&staging, "part", &named)?;
         programs.push(staging.join(named));
     }
     if release {
@@ -100,14 +102,18 @@ fn gather_texts(staging: &Path) -> Done {
     let text = serde_json::to_string(&texts)?;
     let name = format!("texts-{}.json", digest(text.as_bytes()));
     fs::write(staging.join(&name), text)?;
+    name_in_page(staging, "texts", &name)
+}
 
+/// Writes the name of a file into the page, as `<meta name="orrery:WHAT">`.
+fn name_in_page(staging: &Path, what: &str, name: &str) -> Done {
     let page = staging.join("index.html");
     let html = fs::read_to_string(&page)?;
     let before = "<meta name=\"orrery:program\"";
     if !html.contains(before) {
         return Err(format!("{} does not name the program as Trunk.toml says", page.display()).into());
     }
-    let named = format!("<meta name=\"orrery:texts\" content=\"{name}\">\n    {before}");
+    let named = format!("<meta name=\"orrery:{what}\" content=\"{name}\">\n    {before}");
     fs::write(page, html.replacen(before, &named, 1))?;
     Ok(())
 }

@@ -69,8 +69,11 @@ fn first_files(dist: &Path) -> TaskResult<Vec<String>> {
         fs::read_to_string(&path).map_err(|error| format!("{} cannot be read: {error}.", path.display()))
     };
     let mut files = vec!["index.html".to_owned()];
-    // The texts are fetched when the page is idle.
-    let named: Vec<String> = quoted(&read("index.html")?).into_iter().filter(|name| !name.starts_with(TEXTS)).collect();
+    // The texts are fetched when the page is idle, the tools after the first picture.
+    let named: Vec<String> = quoted(&read("index.html")?)
+        .into_iter()
+        .filter(|name| !name.starts_with(TEXTS) && !name.starts_with("tools-"))
+        .collect();
     let styles: Vec<String> = named.iter().filter(|name| name.ends_with(".css")).cloned().collect();
     let mut all = named;
     for style in styles {
