@@ -303,3 +303,13 @@ fn what_a_crash_would_lose_is_crossed_out_before_and_the_crash_stays_in_view_aft
     play(&mut session);
     assert!(session.playback.event > 25 && picture(&session).label(HitTarget::Event(8)).is_some());
 }
+
+#[test]
+fn a_leader_that_the_others_have_yet_to_hear_of_is_no_failed_election() {
+    let mut session = opened("raft", "cold-start");
+    session.update(PlaybackMessage::Seek(1));
+    let message = session.recording().message(2).expect("B asks D").id;
+    session.update(ActMessage::Action(Action::Fault(Fault::Drop { message })));
+    play(&mut session);
+    assert_eq!(session.watch_view().expect("it is watched").sentence, "In the end nothing changed.");
+}

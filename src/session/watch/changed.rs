@@ -7,6 +7,9 @@ use crate::session::shown::Shown;
 use crate::sim::{PropertyStatus, World, flags};
 use crate::trace::Recording;
 
+/// Numbers of events after the end of a story at which its properties are looked at again.
+const LATER: [u32; 3] = [10, 30, 200];
+
 /// The run as it was before somebody changed it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OriginalView {
@@ -131,10 +134,24 @@ impl Shown {
         Ending::of(&recording.world_at(self.end_of_branch(branch)))
     }
 
+    /// The same, in which a property counts as reached also if that only takes some more events: a story ends when the
+    /// outcome is known, and the others may not have heard of it yet.
+    fn settled_ending(&self, branch: usize) -> Ending {
+        let (recording, end) = (&self.run.branches.get(branch).recording, self.end_of_branch(branch));
+        let mut ending = self.ending(branch);
+        for later in LATER {
+            let later = Ending::of(&recording.world_at(end.saturating_add(later).min(recording.last())));
+            for (name, reached, _) in &mut ending.reached {
+                *reached |= later.reached.iter().any(|(other, reached, _)| other == name && *reached);
+            }
+        }
+        ending
+    }
+
     /// What came of the change: what is different at the end, or that nothing is.
     pub(in crate::session) fn outcome_of_change(&self) -> Option<String> {
         let (branch, shared) = self.original()?;
-        let (was, is) = (self.ending(branch), self.ending(self.run.branch));
+        let (was, is) = (self.settled_ending(branch), self.settled_ending(self.run.branch));
         let differs = is.differs_from(&was).or_else(|| self.other_values(branch));
         let Some(differs) = differs else { return Some("In the end nothing changed.".to_owned()) };
         let gap = (is.leaders != was.leaders).then(|| without_leader(self.recording(), shared, &was, &is)).flatten();
