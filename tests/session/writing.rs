@@ -35,6 +35,10 @@ fn change(session: &mut Session, from: &str, to: &str) {
 /// Presses *Find a bug*, and waits for the end.
 fn search(session: &mut Session) {
     session.update(WriteMessage::FindBug(String::new()));
+    await_search(session);
+}
+
+fn await_search(session: &mut Session) {
     assert!(matches!(view(session).search, BugSearch::Running(_)));
     let check = session.workspace.checks.last.clone().unwrap();
     let mut errand = CheckTask::begin(&check.task.to_text()).unwrap();
@@ -242,7 +246,7 @@ fn a_verdict_names_its_bounds_and_ends_with_the_program_that_it_is_about() {
     let mut session = exclusion();
     search(&mut session);
     assert!(matches!(view(&session).search, BugSearch::Nothing { whole: true, .. }));
-    assert_eq!(view(&session).searched, "in any order, with at most 3 timers, 2 requests");
+    assert_eq!(view(&session).searched, "on links that keep order, with at most 3 timers, 2 requests");
     change(&mut session, "phase == held or ", "");
     assert_eq!(view(&session).search, BugSearch::None);
     search(&mut session);
@@ -285,4 +289,15 @@ fn a_text_with_a_mistake_comes_back_after_a_look_at_an_example() {
     session.update(WriteMessage::Example(1));
     session.update(WriteMessage::Undo);
     assert_eq!(text(&session), own.text);
+}
+
+#[test]
+fn lamports_mutual_exclusion_falls_once_messages_may_overtake() {
+    let mut session = exclusion();
+    session.update(WriteMessage::Type(twin("lamport-mutex").unwrap().text.to_owned()));
+    search(&mut session);
+    assert!(view(&session).searched.starts_with("on links that keep order"));
+    session.update(WriteMessage::AllowOvertaking);
+    await_search(&mut session);
+    assert!(view(&session).is_bug);
 }

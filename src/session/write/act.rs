@@ -4,6 +4,8 @@ use std::rc::Rc;
 
 use crate::document::Density;
 use crate::program::{self, Mistake};
+use crate::session::field::{FieldId, LinkField};
+use crate::session::message::SessionMessage;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::session::write::difference::LineShift;
@@ -39,6 +41,8 @@ pub enum WriteMessage {
     Undo,
     /// Searches for a run that breaks a promise. The text allows faults: “crashes=1”.
     FindBug(String),
+    /// Lets messages of one link overtake each other, and searches again.
+    AllowOvertaking,
     /// Leaves the run that the search has found.
     BackToRun,
     /// Explains a violated property, by its place.
@@ -139,6 +143,10 @@ impl Session {
             WriteMessage::Step => self.selection.line = None,
             WriteMessage::Undo => self.undo_writing(),
             WriteMessage::FindBug(faults) => self.find_bug(&faults),
+            WriteMessage::AllowOvertaking => {
+                self.apply(SessionMessage::Field(FieldId::Links(None, LinkField::Order), "0".to_owned()));
+                self.find_bug("");
+            }
             WriteMessage::BackToRun => self.leave_bug(),
             WriteMessage::Explain(property) => {
                 self.causality.explained = None;

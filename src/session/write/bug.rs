@@ -62,7 +62,12 @@ impl Session {
         };
         let bounds: Vec<String> =
             covered.budget.split(',').filter_map(|part| part.split_once('=')).map(bound).collect();
-        format!("{}, with at most {}", if covered.free { "in any order" } else { "by the clock" }, bounds.join(", "))
+        let order = match (covered.free, self.recording().plan().network.fifo) {
+            (true, true) => "on links that keep order",
+            (true, false) => "in any order",
+            (false, _) => "by the clock",
+        };
+        format!("{order}, with at most {}", bounds.join(", "))
     }
 
     /// After news of a search: opens what it has found, if it was begun here.

@@ -28,11 +28,11 @@ pub fn Reference() -> Html {
     }
 }
 
-/// A section with its first example and the rows of its tables that begin with a form.
+/// A section with its first example and the rows of its tables that hold a form.
 fn section(text: &'static str) -> Html {
     let title = text.lines().next().unwrap_or_default().trim_start_matches("# ");
     let example = text.split_once("```orr\n").and_then(|(_, rest)| rest.split("```").next());
-    let rows = text.lines().filter(|line| line.starts_with("| `"));
+    let rows = text.lines().filter(|line| line.starts_with("| ") && line.contains('`'));
     let rows: Vec<_> = rows.filter_map(|row| row.trim_matches(['|', ' ']).split_once(" | ")).collect();
     html! {
         if example.is_some() || !rows.is_empty() {

@@ -86,12 +86,12 @@ fn promises(session: &Session, view: &WriteView, act: &Callback<SessionMessage>)
     html! {
         <div class="promises">
             <ul aria-label="Properties">{ for session.write_promises().into_iter().map(promise) }</ul>
-            { search(view, act) }
+            { search(view, session.recording().plan().network.fifo, act) }
         </div>
     }
 }
 
-fn search(view: &WriteView, act: &Callback<SessionMessage>) -> Html {
+fn search(view: &WriteView, keeps_order: bool, act: &Callback<SessionMessage>) -> Html {
     let button = |message: SessionMessage, name: &'static str| {
         html! { <button type="button" class="boxed" disabled={view.mistake.is_some()} onclick={emit(act, message)}>{ name }</button> }
     };
@@ -110,6 +110,7 @@ fn search(view: &WriteView, act: &Callback<SessionMessage>) -> Html {
                         <>
                             <span>{ format!("Not broken {}: all {} states tried.", view.searched, thousands(states)) }</span>
                             { find("crashes=1,recoveries=1", "Allow a crash") }{ find("drops=1", "Allow a lost message") }
+                            if keeps_order { { button(WriteMessage::AllowOvertaking.into(), "Allow overtaking") } }
                         </>
                     },
                     BugSearch::Nothing { states, .. } => html! {
