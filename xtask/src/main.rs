@@ -78,5 +78,7 @@ fn run(command: &str, arguments: Vec<String>) -> TaskResult {
 /// The top of the project. Asked of Cargo at run time, so that a moved checkout still works.
 fn root() -> PathBuf {
     let package = std::env::var_os("CARGO_MANIFEST_DIR").unwrap_or_else(|| env!("CARGO_MANIFEST_DIR").into());
-    PathBuf::from(package).parent().expect("xtask lies inside the project").to_owned()
+    // As the runner of a test program this is given the folder of that one's package, which may be the top itself.
+    let package = PathBuf::from(package);
+    package.ancestors().find(|folder| folder.join("xtask").is_dir()).expect("xtask lies inside the project").to_owned()
 }
