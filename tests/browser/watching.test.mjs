@@ -10,7 +10,12 @@ before(async () => (site = await start()));
 after(() => site?.close());
 
 /** Opens Raft's first election as somebody who has never been here. */
-const watch = (options = {}) => open(site, { height: 657, view: null, path: "/#question=raft/cold-start/1", ...options });
+async function watch(options = {}) {
+  const opened = await open(site, { height: 657, view: null, path: "/#question=raft/cold-start/1", ...options });
+  // Until the run has come, keys do nothing.
+  await opened.page.locator(".sheet canvas").waitFor();
+  return opened;
+}
 
 /** With the view in its address, scripts leave the page in it. */
 const SCRIPTED = { path: "/?view=watch#question=raft/cold-start/1" };
