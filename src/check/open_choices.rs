@@ -104,16 +104,12 @@ impl WorldSystem {
     }
 
     fn can_arrive(&self, node: &SearchState, letter: &NamedMessage) -> bool {
-        let smooth = !self.fifo && !node.world.has_obstacles();
-        if !smooth && !node.world.has_obstacles() && !node.world.uses_randomness() {
-            // All links keep order, and nothing else is in the way.
-            return node
-                .letters
-                .iter()
-                .find(|first| first.shares_link(letter))
-                .is_some_and(|first| first.serial == letter.serial);
+        if node.world.has_obstacles() || self.fifo && node.world.uses_randomness() {
+            return node.world.refusal(&Action::Deliver { message: letter.id }).is_none();
         }
-        smooth || node.world.refusal(&Action::Deliver { message: letter.id }).is_none()
+        // Only an earlier message of its link can be in the way.
+        let first = || node.letters.iter().find(|first| first.shares_link(letter));
+        !self.fifo || first().is_some_and(|first| first.serial == letter.serial)
     }
 
     /// Adds the faults that the budget allows.
