@@ -7,7 +7,7 @@
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
-use crate::model::{ProcessId, SECOND, Time};
+use crate::model::{ProcessId, SECOND, Time, is_default};
 
 /// Greatest drift of a clock's oscillator, in parts per million: half as fast, or half as fast again.
 pub const MAX_DRIFT: i32 = 500_000;
@@ -27,19 +27,11 @@ const PARTS: i128 = 1_000_000;
 pub struct ClockSetting {
     pub process: ProcessId,
     /// Offset at the start in microseconds: ahead of true time, or behind when negative.
-    #[serde(default, skip_serializing_if = "is_zero")]
+    #[serde(default, skip_serializing_if = "is_default")]
     pub offset: i64,
     /// Drift in parts per million: too fast, or too slow when negative.
-    #[serde(default, skip_serializing_if = "is_even")]
+    #[serde(default, skip_serializing_if = "is_default")]
     pub drift: i32,
-}
-
-fn is_zero(offset: &i64) -> bool {
-    *offset == 0
-}
-
-fn is_even(drift: &i32) -> bool {
-    *drift == 0
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]

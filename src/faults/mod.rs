@@ -6,7 +6,7 @@ pub use crate::former::faults::*;
 use serde::{Deserialize, Serialize};
 
 use crate::links::CutPolicy;
-use crate::model::{FailureModel, IndicationKind, MessageId, ProcessId, Time};
+use crate::model::{FailureModel, IndicationKind, MessageId, ProcessId, Time, is_default};
 
 /// Fault, or the end of one.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -64,9 +64,9 @@ pub enum Fault {
     /// for both it is cured.
     Omit {
         process: ProcessId,
-        #[serde(default, skip_serializing_if = "none_of")]
+        #[serde(default, skip_serializing_if = "is_default")]
         send: u16,
-        #[serde(default, skip_serializing_if = "none_of")]
+        #[serde(default, skip_serializing_if = "is_default")]
         receive: u16,
     },
     /// Makes processes byzantine: they treat messages to these receivers (all, if none is named) by this strategy. Of
@@ -131,7 +131,7 @@ pub enum Fault {
     /// A process that no group names keeps all its links, so that it can be a bridge.
     Partition {
         groups: Vec<Vec<ProcessId>>,
-        #[serde(default, skip_serializing_if = "is_false")]
+        #[serde(default, skip_serializing_if = "is_default")]
         one_way: bool,
         #[serde(default, skip_serializing_if = "CutPolicy::is_lose")]
         in_transit: CutPolicy,
@@ -144,10 +144,6 @@ pub enum Fault {
     NewDisk {
         process: ProcessId,
     },
-}
-
-fn is_false(flag: &bool) -> bool {
-    !*flag
 }
 
 /// Effects of handlers that an armed crash counts.
@@ -177,10 +173,6 @@ pub enum ByzantineStrategy {
     Replay(ProcessId),
     /// Chooses at random between the message, nothing and a forgery. The choice is keyed by the message.
     Arbitrary,
-}
-
-fn none_of(per_mille: &u16) -> bool {
-    *per_mille == 0
 }
 
 impl Fault {
@@ -315,7 +307,7 @@ pub struct EventPattern {
     #[serde(default = "one", skip_serializing_if = "is_one")]
     pub count: u32,
     /// Delay after the occurrence, in microseconds; 0 is right after it, before anything else.
-    #[serde(default, skip_serializing_if = "is_zero")]
+    #[serde(default, skip_serializing_if = "is_default")]
     pub then: u64,
 }
 
@@ -350,8 +342,4 @@ fn one() -> u32 {
 
 fn is_one(count: &u32) -> bool {
     *count == 1
-}
-
-fn is_zero(micros: &u64) -> bool {
-    *micros == 0
 }

@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use super::MAX_DELAY;
 use super::network::NetworkError;
-use crate::model::Time;
+use crate::model::{Time, is_default};
 
 /// Treatment of messages on a link that is cut: those in flight, and those that are sent until it heals.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize, Deserialize)]
@@ -35,14 +35,10 @@ pub struct FlapSchedule {
     /// Share of the period for which the link is down, in thousandths: 1 to 999.
     pub down: u16,
     /// Time into a period at which the run starts, in microseconds. Each period begins with the link up.
-    #[serde(default, skip_serializing_if = "is_zero")]
+    #[serde(default, skip_serializing_if = "is_default")]
     pub phase: u64,
     #[serde(default, skip_serializing_if = "CutPolicy::is_lose")]
     pub in_transit: CutPolicy,
-}
-
-fn is_zero(micros: &u64) -> bool {
-    *micros == 0
 }
 
 impl FlapSchedule {

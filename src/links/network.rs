@@ -5,7 +5,7 @@ use thiserror::Error;
 
 use super::random::scale;
 use super::{DelayDistribution, FlapSchedule, RandomPurpose, keyed_random};
-use crate::model::{MILLISECOND, MessageId, ProcessId, SECOND};
+use crate::model::{MILLISECOND, MessageId, ProcessId, SECOND, is_default};
 
 /// Network: behaviour of a link. A run has one for all links, and may have others for single links.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -19,25 +19,17 @@ pub struct Network {
     /// Whether messages of one link are delivered in the order of sending.
     pub fifo: bool,
     /// Rate of damage: messages in a thousand, 0 to 1000. They arrive, and the receiver's checksum discards them.
-    #[serde(default, skip_serializing_if = "is_zero")]
+    #[serde(default, skip_serializing_if = "is_default")]
     pub corrupt: u16,
     /// Bandwidth at the sender's end of the link, in messages a second; 0 is unlimited. What is sent sooner queues
     /// there. It counts messages, because algorithms do not say how long theirs are.
-    #[serde(default, skip_serializing_if = "is_unlimited")]
+    #[serde(default, skip_serializing_if = "is_default")]
     pub bandwidth: u32,
     /// Whether a message always names its true sender, also if that is byzantine.
     #[serde(default = "yes", skip_serializing_if = "is_true")]
     pub authenticated: bool,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub flap: Option<FlapSchedule>,
-}
-
-fn is_zero(share: &u16) -> bool {
-    *share == 0
-}
-
-fn is_unlimited(bandwidth: &u32) -> bool {
-    *bandwidth == 0
 }
 
 fn yes() -> bool {
@@ -55,15 +47,11 @@ pub struct LinkOverride {
     pub from: ProcessId,
     pub to: ProcessId,
     /// Whether the rule applies also to the link in the other direction.
-    #[serde(default, skip_serializing_if = "is_false")]
+    #[serde(default, skip_serializing_if = "is_default")]
     pub both: bool,
     /// Network of the link; `None` when there is no link.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub network: Option<Network>,
-}
-
-fn is_false(flag: &bool) -> bool {
-    !*flag
 }
 
 /// Greatest bandwidth: one message each microsecond.

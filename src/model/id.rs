@@ -11,6 +11,7 @@ use std::rc::Rc;
 use serde::{Deserialize, Serialize};
 
 use super::digest::PROCESS;
+use super::is_default;
 
 /// Process, by its number. Shown as a letter (A to Z), beyond that as P27, P28 … or by the name that it has in a recorded run
 /// ([`name_processes`]).
@@ -72,12 +73,8 @@ pub struct MessageId {
     pub from: ProcessId,
     pub to: ProcessId,
     pub nth: u32,
-    #[serde(default, skip_serializing_if = "is_zero")]
+    #[serde(default, skip_serializing_if = "is_default")]
     pub copy: u8,
-}
-
-fn is_zero(copy: &u8) -> bool {
-    *copy == 0
 }
 
 impl fmt::Display for MessageId {

@@ -121,3 +121,8 @@ pub enum IndicationKind {
     /// Became leader.
     Elected,
 }
+
+/// Whether a value is its type's default, such as 0 or false. Files and links leave such fields out.
+pub(crate) fn is_default<T: Default + PartialEq>(value: &T) -> bool {
+    *value == T::default()
+}

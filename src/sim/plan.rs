@@ -10,7 +10,7 @@ use super::assumptions::PlanContradiction;
 use crate::clocks::{self, ClockError, ClockSetting};
 use crate::faults::When;
 use crate::links::{LinkOverride, LinkStack, MAX_DELAY, Network, NetworkError, TimingModel};
-use crate::model::{Card, CardOf, Map, ProcessId, SECOND, Set, Time};
+use crate::model::{Card, CardOf, Map, ProcessId, SECOND, Set, Time, is_default};
 use crate::program::{self, ProgramText};
 use crate::recorded::Recorded;
 
@@ -60,7 +60,7 @@ pub struct Plan {
     pub clocks: Vec<ClockSetting>,
     /// Interval in microseconds at which disks are synced: a crash takes what was written since the last time. With 0
     /// every write is safe at once.
-    #[serde(default, skip_serializing_if = "is_zero")]
+    #[serde(default, skip_serializing_if = "is_default")]
     pub sync_every: u64,
     /// Record that the processes follow instead of an algorithm.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -80,10 +80,6 @@ fn current_rules() -> u8 {
 
 fn is_current(rules: &u8) -> bool {
     *rules == CURRENT_RULES
-}
-
-fn is_zero(micros: &u64) -> bool {
-    *micros == 0
 }
 
 /// Entry of a script. Entries with a time or a number of events are taken strictly in order.
