@@ -2,7 +2,7 @@
 
 use super::contract::Algorithm;
 use super::held::{Evidence, Held, Own};
-use super::property::{DynGlobalState, GlobalState};
+use super::property::GlobalState;
 use super::telling::ToldStep;
 use super::world::World;
 use crate::clocks::{ClockKind, Timestamp};
@@ -184,8 +184,7 @@ pub enum TreeLinkKind {
 impl World {
     /// Ring or tree of the algorithm, after a step of this process.
     pub fn shape(&self, acted: Option<ProcessId>) -> Option<Shape> {
-        let (slots, ghost, now) = (self.hosts(), &*self.ghost, self.true_time());
-        self.algorithm().shape(&DynGlobalState { slots, ghost, now, touched: acted, over: false })
+        self.algorithm().shape(&self.global_state(acted))
     }
 
     /// What this process holds, right of now.
@@ -197,9 +196,7 @@ impl World {
 
     /// What a property has read that a step of this process has violated.
     pub fn evidence(&self, property: u8, acted: Option<ProcessId>) -> Evidence {
-        let (slots, ghost, now) = (self.hosts(), &*self.ghost, self.true_time());
-        let moment = DynGlobalState { slots, ghost, now, touched: acted, over: false };
-        self.algorithm().evidence(property, &moment).unwrap_or_default()
+        self.algorithm().evidence(property, &self.global_state(acted)).unwrap_or_default()
     }
 
     /// What a process holds: what its algorithm says, else what its summary does. `None` while it is down.

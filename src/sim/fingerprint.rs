@@ -78,13 +78,7 @@ impl World {
         for indication in indications {
             self.behaviour.observe(make_mut(&mut ghost), process, host.state.as_deref()?, &**indication);
         }
-        let moment = DynGlobalState {
-            slots: &slots,
-            ghost: &*ghost,
-            now: self.true_time(),
-            touched: Some(process),
-            over: false,
-        };
+        let moment = DynGlobalState::new(&slots, &*ghost, self.true_time(), Some(process));
         let watched = self.behaviour.watch_and_check(&moment, self.events(), &mut broken);
         (broken.len() == self.broken.len()).then(|| self.surroundings_with(&*watched.unwrap_or(ghost)))
     }

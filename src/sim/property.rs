@@ -187,6 +187,13 @@ pub struct DynGlobalState<'a> {
     pub over: bool,
 }
 
+impl<'a> DynGlobalState<'a> {
+    /// Global state of a run that goes on, at this true time, after a step of `touched`.
+    pub fn new(hosts: &'a [Rc<Host>], ghost: &'a dyn DynValue, now: Time, touched: Option<ProcessId>) -> Self {
+        DynGlobalState { slots: hosts, ghost, now, touched, over: false }
+    }
+}
+
 /// Global state for a predicate: all processes at one moment, with their types.
 pub struct GlobalState<'a, A: Algorithm> {
     pub(super) moment: DynGlobalState<'a>,

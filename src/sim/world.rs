@@ -292,12 +292,17 @@ impl World {
 
     /// Progress of a liveness property; `None` for a safety property, `Blocked` where the run does not promise it.
     pub fn progress(&self, property: u8) -> Option<LivenessProgress> {
-        self.behaviour.progress(property, &self.moment())
+        self.behaviour.progress(property, &self.liveness_state())
     }
 
-    fn moment(&self) -> DynGlobalState<'_> {
-        let over = self.is_over();
-        DynGlobalState { slots: &self.slots, ghost: &*self.ghost, now: self.true_time(), touched: None, over }
+    /// Processes and observer as they are now, after a step of `touched`.
+    pub(super) fn global_state(&self, touched: Option<ProcessId>) -> DynGlobalState<'_> {
+        DynGlobalState::new(&self.slots, &*self.ghost, self.true_time(), touched)
+    }
+
+    /// Global state for liveness properties, which also ask whether the run is over.
+    fn liveness_state(&self) -> DynGlobalState<'_> {
+        DynGlobalState { over: self.is_over(), ..self.global_state(None) }
     }
 
     /// Declared bound of a liveness property, if it has passed since the last fault or request. While anything is cut,
@@ -308,7 +313,7 @@ impl World {
             return None;
         }
         let (from, delay) = self.plan.bound()?;
-        let bound = self.behaviour.bound(property, &self.moment(), delay)?;
+        let bound = self.behaviour.bound(property, &self.liveness_state(), delay)?;
         (self.now > self.disturbed.max(from).after(bound)).then_some(Time(bound))
     }
 
@@ -451,8 +456,7 @@ impl World {
             }
         }
         let before = self.broken.len();
-        let now = self.true_time();
-        let moment = DynGlobalState { slots: &self.slots, ghost: &*self.ghost, now, touched, over: false };
+        let moment = DynGlobalState::new(&self.slots, &*self.ghost, self.true_time(), touched);
         if let Some(ghost) = self.behaviour.watch_and_check(&moment, self.events, &mut self.broken) {
             self.ghost = ghost;
         }

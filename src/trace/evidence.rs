@@ -143,9 +143,7 @@ impl Case<'_> {
                     behaviour.observe(ghost, process, &**state, &**indication);
                 }
             }
-            let touched = report.process;
-            let now = report.after.true_time();
-            let moment = DynGlobalState { slots: report.after.hosts(), ghost: &*ghost, now, touched, over: false };
+            let moment = DynGlobalState::new(report.after.hosts(), &*ghost, report.after.true_time(), report.process);
             if let Some(watched) = behaviour.watch(&moment) {
                 ghost = watched;
             }
@@ -156,7 +154,7 @@ impl Case<'_> {
         }
         let over = last.after.is_over();
         let moment =
-            DynGlobalState { slots: &slots, ghost: &*ghost, now: last.after.true_time(), touched: last.process, over };
+            DynGlobalState { over, ..DynGlobalState::new(&slots, &*ghost, last.after.true_time(), last.process) };
         let mut broken = Rc::new(Vec::new());
         behaviour.check(&moment, self.event, &mut broken);
         let breach = broken.iter().find(|breach| breach.property == self.property);
