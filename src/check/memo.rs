@@ -8,7 +8,6 @@ use std::rc::Rc;
 
 use super::budget::Budget;
 use super::choice::{HandlerTrigger, SearchChoice};
-use super::open_choices::counts;
 use super::query::SchedulingMode;
 use super::state::{NamedMessage, SearchState};
 use super::world_system::{WorldSystem, fingerprint_of_names, receiver};
@@ -104,7 +103,7 @@ impl WorldSystem {
             print: next.processes[process.index()],
             sent: next.letters.iter().filter(|letter| letter.serial >= node.world.serials()).copied().collect(),
             indications: indications.collect(),
-            effects: effects().filter(|effect| counts(effect)).count(),
+            effects: effects().filter(|effect| effect.outlasts_crash()).count(),
         };
         self.memo.steps.insert(key, Rc::new(step));
     }

@@ -8,7 +8,7 @@ use super::world_system::WorldSystem;
 use crate::faults::{EffectFilter, Fault};
 use crate::links::CutPolicy;
 use crate::model::ProcessId;
-use crate::sim::{Action, Effect, Pending, PendingEvent};
+use crate::sim::{Action, Pending, PendingEvent};
 
 impl WorldSystem {
     /// Steps of a replay that make a choice in this state; `None` if it is not open.
@@ -165,7 +165,7 @@ impl WorldSystem {
         let moves = self.run_moves(node, handler)?;
         let has_run = self.apply_steps(&mut node.world.clone(), &moves) && !self.step.row.kind.is_fault();
         let process = self.step.row.at_process().filter(|_| has_run)?;
-        Some((process, self.step.effects.list.iter().filter(|layered| counts(&layered.effect)).count()))
+        Some((process, self.step.effects.list.iter().filter(|layered| layered.effect.outlasts_crash()).count()))
     }
 
     /// Adds crashes in the middle of the handlers that could run next.
@@ -181,9 +181,4 @@ impl WorldSystem {
             }));
         }
     }
-}
-
-/// Whether an armed crash counts this effect.
-pub(super) fn counts(effect: &Effect) -> bool {
-    matches!(effect, Effect::Send { .. } | Effect::Store(_) | Effect::Amend(_) | Effect::Indicate { .. })
 }

@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use super::choice::{HandlerTrigger, ReplayStep, SearchChoice};
-use super::open_choices::counts;
 use super::state::{NamedMessage, SearchState};
 use super::transition_system::{PropertyInState, TransitionSystem};
 use super::world_system::WorldSystem;
@@ -83,7 +82,7 @@ impl WorldSystem {
             _ => return choices,
         };
         let done = &self.step.effects.list[..self.step.done.min(self.step.effects.list.len())];
-        let after = done.iter().filter(|layered| counts(&layered.effect)).count() as u16;
+        let after = done.iter().filter(|layered| layered.effect.outlasts_crash()).count() as u16;
         choices.push(match after {
             _ if !row.has(flags::CRASHED) => SearchChoice::Run(handler),
             0 => SearchChoice::Crash(process),

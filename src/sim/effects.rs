@@ -47,6 +47,14 @@ pub enum Effect {
     },
 }
 
+impl Effect {
+    /// Whether the effect outlasts a crash of its process: a send, a write or an indication. Only between these does the
+    /// moment of a crash matter.
+    pub(crate) fn outlasts_crash(&self) -> bool {
+        matches!(self, Effect::Send { .. } | Effect::Store(_) | Effect::Amend(_) | Effect::Indicate { .. })
+    }
+}
+
 /// Effect with the layer that asked for it: 0 is the algorithm itself, 1 and higher are the algorithms that it uses.
 #[derive(Clone)]
 pub struct LayeredEffect {

@@ -80,10 +80,7 @@ impl ArmedCrash {
     pub(super) fn counts(&self, effect: &Effect) -> bool {
         match (effect, self.of) {
             (Effect::Send { kind, .. }, EffectFilter::Sends) => self.kind.is_none_or(|only| only == *kind),
-            (
-                Effect::Send { .. } | Effect::Store(_) | Effect::Amend(_) | Effect::Indicate { .. },
-                EffectFilter::All,
-            ) => true,
+            (_, EffectFilter::All) => effect.outlasts_crash(),
             (Effect::Store(_) | Effect::Amend(_), EffectFilter::Stores) => true,
             (Effect::Indicate { .. }, EffectFilter::Indications) => true,
             _ => false,
