@@ -187,7 +187,7 @@ fn is_shown(world: &World, property: u8, goal: SearchGoal) -> bool {
         SearchGoal::Violation => {
             let info = world.algorithm().properties().get(usize::from(property));
             match info.map(|info| info.kind) {
-                Some(PropertyKind::Always) => world.violations().iter().any(|breach| breach.property == property),
+                Some(PropertyKind::Always) => world.has_violated(property),
                 Some(_) => matches!(world.property_status_without_excuse(property), PropertyStatus::Broken { .. }),
                 None => false,
             }

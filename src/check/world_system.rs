@@ -281,7 +281,7 @@ impl TransitionSystem for WorldSystem {
         match (goal, kind) {
             (_, None) => PropertyInState::Holds,
             (SearchGoal::Violation, Some(PropertyKind::Always)) => {
-                let broken = world.violations().iter().any(|breach| breach.property == property);
+                let broken = world.has_violated(property);
                 if broken { PropertyInState::Found } else { PropertyInState::Holds }
             }
             (SearchGoal::Witness, Some(PropertyKind::Always)) => PropertyInState::Holds,

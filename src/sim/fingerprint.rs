@@ -89,8 +89,13 @@ impl World {
         for (from, to, _) in self.cuts() {
             digest.mix(u64::from(from.0) << 16 | u64::from(to.0) | 1 << 32);
         }
-        digest.mix(self.broken.iter().fold(0, |set, breach| set | 1 << (breach.property & 63)));
+        digest.mix(self.violated_bits());
         digest.value()
+    }
+
+    /// Violated safety properties, a bit for each.
+    fn violated_bits(&self) -> u64 {
+        self.broken.iter().fold(0, |bits, first| bits | 1 << (first.property & 63))
     }
 
     /// Fingerprint of the surroundings under other names of the processes.
@@ -100,7 +105,7 @@ impl World {
         let mut digest = Digest::new();
         digest.mix(self.ghost.digest_by(Some(names)));
         digest.mix(self.cuts().map(cut).fold(0, u64::wrapping_add));
-        digest.mix(self.broken.iter().fold(0, |set, breach| set | 1 << (breach.property & 63)));
+        digest.mix(self.violated_bits());
         digest.value()
     }
 

@@ -252,7 +252,7 @@ impl World {
 
     /// Status of the property at this place of the algorithm's list.
     pub fn property_status(&self, property: u8) -> PropertyStatus {
-        let is_safety = || self.broken.iter().any(|breach| breach.property == property);
+        let is_safety = || self.has_violated(property);
         match self.property_status_without_excuse(property) {
             PropertyStatus::Broken { violation, event } if !is_safety() => match self.excuse() {
                 Some(excuse) => PropertyStatus::Blocked(format!("{}; {excuse}", violation.sentence)),
@@ -320,6 +320,11 @@ impl World {
     /// First violation of each broken safety property.
     pub fn violations(&self) -> &[FirstViolation] {
         &self.broken
+    }
+
+    /// Whether the safety property at this index has been violated in this run.
+    pub fn has_violated(&self, property: u8) -> bool {
+        self.broken.iter().any(|first| first.property == property)
     }
 
     /// Whether nothing will ever happen by itself: nothing is pending, and no entry that is left in the script can

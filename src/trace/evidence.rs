@@ -171,7 +171,7 @@ impl Case<'_> {
         let mut heard = vec![true; self.reports.len()];
         let said = self.says(&heard, None);
         let last = self.reports.len().saturating_sub(1);
-        let is_safety = self.recording.head().violations().iter().any(|breach| breach.property == self.property);
+        let is_safety = self.recording.head().has_violated(self.property);
         let mut found = if is_safety { vec![self.event] } else { Vec::new() };
         if said.is_none() {
             return found;

@@ -89,7 +89,7 @@ impl Recording {
         let mut work = 0;
         let mut violates = |cut: &Frontier| {
             work += event - self.beyond(cut).0.min(event);
-            work <= WORK && self.state_of(cut).violations().iter().any(|breach| breach.property == property)
+            work <= WORK && self.state_of(cut).has_violated(property)
         };
         let past = self.causal_order().past(point);
         if violates(&past) {
