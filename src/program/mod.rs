@@ -44,7 +44,9 @@ pub use limits::MAX_TEXT;
 pub use mistake::{Mistake, Place, Problem};
 pub use phrases::ClientsObject;
 pub use suggestion::nearest;
-pub use syntax::{Handler, MessageHandler, ParameterDeclaration, Program, Promise, PromiseKind, RequestHandler};
+pub use syntax::{
+    Handler, MessageHandler, ParameterDeclaration, Program, Promise, PromiseKind, RequestHandler, VariableDeclaration,
+};
 
 use serde::{Deserialize, Serialize};
 

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use super::facts::{Source, label};
 use super::kept::kept;
-use super::process::{Event, Observed, ProcessState};
+use super::process::{Event, Observed, ProcessState, env_at_start};
 use super::settings::parameters;
 use super::words::{Names, Said};
 use crate::history::OperationKind;
@@ -274,7 +274,7 @@ impl DynAlgorithm for ProgramAlgorithm {
         let (state, program) = (ProcessState::of(state)?, self.program());
         let request = program.requests.get(usize::from(offer))?;
         request.handler.condition.as_ref()?;
-        let env = HandlerEnv { me: state.me, count: state.count, now: Default::default(), seed: 0, is_former: false };
+        let env = env_at_start(state.me, state.count);
         let mut around = Event { env: &env, parameters: &self.parameters, draws: 0 };
         let (mut variables, mut observed) = (state.variables.clone(), Vec::new());
         let mut run = Interpreter::new(program, &mut around, &mut variables, &mut observed);

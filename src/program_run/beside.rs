@@ -2,10 +2,10 @@
 
 use super::algorithm::ProgramAlgorithm;
 use super::kept::kept;
-use super::process::{Event, ProcessState};
-use crate::model::{ProcessId, Time};
-use crate::program::{Datum, Interpreter};
-use crate::sim::{DynGlobalState, Evidence, HandlerEnv, Held, HeldCell};
+use super::process::{ProcessState, first_values};
+use crate::model::ProcessId;
+use crate::program::Datum;
+use crate::sim::{DynGlobalState, Evidence, Held, HeldCell};
 
 /// Most variables beside a process.
 const MOST: usize = 3;
@@ -16,11 +16,8 @@ impl ProgramAlgorithm {
     /// The word that a process is, and variables that no longer have their first value.
     pub fn held_by(&self, state: &ProcessState) -> Held {
         let (program, role) = (self.program(), self.names.role_place());
-        let env = HandlerEnv { me: state.me, count: state.count, now: Time::ZERO, seed: 0, is_former: false };
-        let mut around = Event { env: &env, parameters: &self.parameters, draws: 0 };
-        let (mut variables, mut observed) = (Vec::new(), Vec::new());
-        let mut run = Interpreter::new(program, &mut around, &mut variables, &mut observed);
-        let first = run.first_values(&program.variables).unwrap_or_default();
+        let first =
+            first_values(program, &program.variables, &self.parameters, state.me, state.count).unwrap_or_default();
         let known = program.variables.iter().zip(&state.variables).enumerate();
         let changed = known.filter(|(place, (_, value))| Some(*place) != role && first.get(*place) != Some(*value));
         // What properties read comes first.

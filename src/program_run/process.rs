@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use crate::links::process_random_below;
 use crate::model::{ProcessId, Time};
-use crate::program::{Datum, Mistake, Surroundings};
+use crate::program::{Datum, Interpreter, Mistake, Outcome, Program, Surroundings, VariableDeclaration};
 use crate::sim::{DynGlobalState, DynValue, HandlerEnv, Host};
 
 /// State of one process.
@@ -117,4 +117,21 @@ impl Surroundings for Everybody<'_> {
         let state = ProcessState::at(self.moment.slots.get(process.index())?)?;
         Some(&state.variables)
     }
+}
+
+/// Environment at time 0 with seed 0, for first values and conditions that are evaluated outside an event.
+pub fn env_at_start(me: ProcessId, count: u16) -> HandlerEnv {
+    HandlerEnv { me, count, now: Time::ZERO, seed: 0, is_former: false }
+}
+
+/// First values of these variables, for the process `me` of `count`.
+pub fn first_values(
+    program: &Program,
+    declarations: &[VariableDeclaration],
+    parameters: &[i64],
+    me: ProcessId,
+    count: u16,
+) -> Outcome<Vec<Datum>> {
+    let mut around = Event { env: &env_at_start(me, count), parameters, draws: 0 };
+    Interpreter::new(program, &mut around, &mut Vec::new(), &mut Vec::new()).first_values(declarations)
 }

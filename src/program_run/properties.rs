@@ -3,21 +3,17 @@
 use std::rc::Rc;
 
 use super::algorithm::{ProgramAlgorithm, count_steps};
-use super::process::{Event, Everybody, Observed, ProcessState};
-use crate::model::{FailureModel, ProcessId, Time};
+use super::process::{Everybody, Observed, ProcessState, first_values};
+use crate::model::{FailureModel, ProcessId};
 use crate::program::{Interpreter, Mistake, Outcome, Problem, Program, Promise, PromiseKind};
-use crate::sim::{DynGlobalState, FirstViolation, HandlerEnv, LivenessProgress, Violation};
+use crate::sim::{DynGlobalState, FirstViolation, LivenessProgress, Violation};
 
 /// Place of the property that no line fails.
 const NO_MISTAKE: u8 = 0;
 
 /// What the observer of a program knows before anything happens.
 pub fn first_observed(program: &Program, parameters: &[i64]) -> Observed {
-    let env = HandlerEnv { me: ProcessId(0), count: 0, now: Time::ZERO, seed: 0, is_former: false };
-    let mut around = Event { env: &env, parameters, draws: 0 };
-    let (mut variables, mut observed) = (Vec::new(), Vec::new());
-    let mut run = Interpreter::new(program, &mut around, &mut variables, &mut observed);
-    match run.first_values(&program.observed) {
+    match first_values(program, &program.observed, parameters, ProcessId(0), 0) {
         Ok(variables) => Observed { variables, failed: None },
         Err(mistake) => Observed { variables: Vec::new(), failed: Some(Rc::new(*mistake)) },
     }
