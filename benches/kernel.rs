@@ -57,7 +57,7 @@ fn gossip() -> Plan {
 }
 
 fn empty(entry: &CatalogEntry, plan: &Rc<Plan>) -> Recording {
-    Recording::new((entry.behaviour)(plan), plan.clone(), Vec::new())
+    Recording::new(entry.algorithm(plan), plan.clone(), Vec::new())
 }
 
 fn record(c: &mut Criterion) {

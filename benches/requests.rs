@@ -37,7 +37,7 @@ fn measure(entry: &'static CatalogEntry, requests: u32) {
     let card = entry.card;
     let processes = PROCESSES.clamp(card.processes.min, card.processes.max);
     let plan = Plan::new(card).processes(processes);
-    let algorithm = (entry.behaviour)(&plan);
+    let algorithm = entry.algorithm(&plan);
     let Some(offer) = algorithm.offers().first() else { return };
     let plan = (0..requests).fold(plan, |plan, request| {
         let process = ProcessId(request as u16 % processes);
@@ -45,7 +45,7 @@ fn measure(entry: &'static CatalogEntry, requests: u32) {
         plan.then(When::At(Time(u64::from(request) * BETWEEN)), Action::Request { process, offer: 0, argument })
     });
     let end = Time(u64::from(requests) * BETWEEN);
-    let mut recording = Recording::new((entry.behaviour)(&plan), Rc::new(plan), Vec::new());
+    let mut recording = Recording::new(entry.algorithm(&plan), Rc::new(plan), Vec::new());
     let began = Instant::now();
     while recording.head().now() < end && recording.len() < MAX_EVENTS && recording.record() {}
     let (millis, events, bytes) = (passed(began), recording.len(), recording.bytes());

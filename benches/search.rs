@@ -33,7 +33,7 @@ fn main() {
     for id in ["paxos", "raft"] {
         let entry = catalog::find(id).expect("it ships");
         let plan = Plan::new(entry.card);
-        worlds(format!("shipped {id}"), (entry.behaviour)(&plan), plan);
+        worlds(format!("shipped {id}"), entry.algorithm(&plan), plan);
     }
     let program = Rc::new(program::read(include_str!("../examples/programs/paxos.orr")).expect("it is a program"));
     let plan = program_run::first_plan(&program);

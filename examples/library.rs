@@ -25,7 +25,7 @@ type Printed = Result<String, Box<dyn Error>>;
 pub fn crash_the_leader() -> Printed {
     let raft = catalog::find("raft").ok_or("no such algorithm")?;
     let plan = Plan::new(raft.card).processes(3).seed(7);
-    let mut run = Recording::new((raft.behaviour)(&plan), Rc::new(plan), Vec::new());
+    let mut run = Recording::new(raft.algorithm(&plan), Rc::new(plan), Vec::new());
 
     let leader = loop {
         if !run.record() {
@@ -46,7 +46,7 @@ pub fn crash_the_leader() -> Printed {
 pub fn draw() -> Printed {
     let raft = catalog::find("raft").ok_or("no such algorithm")?;
     let plan = raft.scenario("two-crowns").ok_or("no such scenario")?.plan;
-    let mut run = Recording::new((raft.behaviour)(&plan), Rc::new(plan), Vec::new());
+    let mut run = Recording::new(raft.algorithm(&plan), Rc::new(plan), Vec::new());
     run.record_to(47);
     let picture = arena(&SceneInput::between(&run, 46.0, &FontTable), 800.0, 300.0);
     Ok(svg(&picture, Theme::Light, &SvgOptions { title: "Two leaders", ..SvgOptions::default() }))
@@ -57,7 +57,7 @@ pub fn search() -> Printed {
     let raft = catalog::find("raft").ok_or("no such algorithm")?;
     let plan = raft.scenario("half-majority").ok_or("no such scenario")?.plan;
     let plan = Rc::new(plan);
-    let run = Recording::new((raft.behaviour)(&plan), plan.clone(), Vec::new());
+    let run = Recording::new(raft.algorithm(&plan), plan.clone(), Vec::new());
     let mut world = (*run.world_at(0)).clone();
     let from = apply_initial_faults(&mut world);
 
@@ -79,7 +79,7 @@ pub fn search() -> Printed {
             // Its steps as a run, which can be told and drawn.
             let acts = finding.schedule.acts().into_iter();
             let decisions = acts.map(|(after, action)| Decision { after: from + after, action }).collect();
-            let mut run = Recording::new((raft.behaviour)(&plan), plan, decisions);
+            let mut run = Recording::new(raft.algorithm(&plan), plan, decisions);
             let last = from + finding.schedule.moves().count() as u32;
             run.record_to(last + 1);
             (from + 1..=last).map(|event| format!("{}\n", sentence::event(&run, event))).collect()

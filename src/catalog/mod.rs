@@ -20,6 +20,8 @@ pub use atlas::*;
 #[derive(Clone, Copy)]
 pub struct CatalogEntry {
     pub card: &'static Card,
+    /// Constructor of the algorithm: see [`CatalogEntry::algorithm`].
+    #[doc(hidden)]
     pub behaviour: fn(&Plan) -> Rc<dyn DynAlgorithm>,
     pub scenarios: fn() -> Vec<BuiltinScenario>,
     /// See [`CatalogEntry::validate`].
@@ -27,6 +29,11 @@ pub struct CatalogEntry {
 }
 
 impl CatalogEntry {
+    /// Algorithm with the parameters and variants of this plan, on the links that the plan asks for.
+    pub fn algorithm(&self, plan: &Plan) -> Rc<dyn DynAlgorithm> {
+        (self.behaviour)(plan)
+    }
+
     /// Scenario with this id.
     pub fn scenario(&self, id: &str) -> Option<BuiltinScenario> {
         (self.scenarios)().into_iter().find(|scenario| scenario.id == id)

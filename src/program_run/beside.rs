@@ -45,11 +45,11 @@ impl ProgramAlgorithm {
         let [variable] = promise.reads.as_slice() else { return Some(named) };
         let Some(first) = program.variables.get(usize::from(*variable))?.words.first() else { return Some(named) };
         let differs = |process: &ProcessId| {
-            let state = moment.slots.get(process.index()).and_then(|host| ProcessState::at(host));
+            let state = moment.hosts().get(process.index()).and_then(|host| ProcessState::at(host));
             let value = state.and_then(|state| state.variables.get(usize::from(*variable)));
             matches!(value, Some(Datum::Word(word)) if word != first)
         };
-        let mut others = ProcessId::all(moment.slots.len() as u16).filter(differs);
+        let mut others = ProcessId::all(moment.hosts().len() as u16).filter(differs);
         let pair = others.next().zip(others.next()).filter(|_| others.next().is_none());
         Some(Evidence { words: named.words, ..Evidence::between(pair) })
     }

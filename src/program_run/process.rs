@@ -97,7 +97,7 @@ impl Surroundings for Everybody<'_> {
     }
 
     fn count(&self) -> u16 {
-        u16::try_from(self.moment.slots.len()).unwrap_or(u16::MAX)
+        u16::try_from(self.moment.hosts().len()).unwrap_or(u16::MAX)
     }
 
     fn now(&self) -> i64 {
@@ -114,7 +114,7 @@ impl Surroundings for Everybody<'_> {
     }
 
     fn variables(&self, process: ProcessId) -> Option<&[Datum]> {
-        let state = ProcessState::at(self.moment.slots.get(process.index())?)?;
+        let state = ProcessState::at(self.moment.hosts().get(process.index())?)?;
         Some(&state.variables)
     }
 }

@@ -79,13 +79,13 @@ impl ProgramAlgorithm {
     fn failed(&self, moment: &DynGlobalState<'_>) -> Option<(Option<ProcessId>, Rc<Mistake>)> {
         let observed = || moment.ghost.as_any().downcast_ref::<Observed>()?.failed.clone();
         let of = |process: ProcessId| {
-            let state = ProcessState::at(moment.slots.get(process.index())?)?;
+            let state = ProcessState::at(moment.hosts().get(process.index())?)?;
             Some((Some(process), state.failed.clone()?))
         };
         // After an event only the process that moved can have failed anew.
         let found = match moment.touched {
             Some(touched) => of(touched),
-            None => (0..).map(ProcessId).zip(moment.slots).find_map(|(process, _)| of(process)),
+            None => (0..).map(ProcessId).zip(moment.hosts()).find_map(|(process, _)| of(process)),
         };
         found.or_else(|| Some((None, observed()?)))
     }
@@ -111,7 +111,7 @@ impl ProgramAlgorithm {
         if self.source.borrow_dependent().card.failures != FailureModel::None {
             return None;
         }
-        (0..).map(ProcessId).zip(moment.slots).find(|(_, host)| host.state.is_none()).map(|(process, _)| process)
+        (0..).map(ProcessId).zip(moment.hosts()).find(|(_, host)| host.state.is_none()).map(|(process, _)| process)
     }
 
     /// What the processes hold in the variables that a property reads.
@@ -126,7 +126,7 @@ impl ProgramAlgorithm {
             let read: Vec<String> = read.collect();
             (!read.is_empty()).then(|| format!("{}: {}", ProcessId(process), read.join(", ")))
         };
-        let all: Vec<String> = (0..).zip(moment.slots).filter_map(of).collect();
+        let all: Vec<String> = (0..).zip(moment.hosts()).filter_map(of).collect();
         if all.is_empty() { format!("{} is false", promise.written) } else { all.join("; ") }
     }
 }

@@ -81,12 +81,12 @@ impl ByzantineRules {
 impl Host {
     /// Whether the process has been declared byzantine. It stays so for good, also with an honest strategy.
     pub fn is_byzantine(&self) -> bool {
-        self.quirks.as_ref().is_some_and(|quirks| quirks.lies.is_some())
+        self.faults().is_some_and(|faults| faults.byzantine_rules().is_some())
     }
 
     /// Number of messages in a thousand that the process omits to send, and to receive.
     pub fn omission(&self) -> (u16, u16) {
-        self.quirks.as_ref().map_or((0, 0), |quirks| quirks.omission)
+        self.faults().map_or((0, 0), |faults| faults.omission)
     }
 }
 
@@ -109,8 +109,8 @@ impl World {
         }
         let forgeries = self.behaviour.forgeries().len();
         let full = |process: &&ProcessId| {
-            let lies = self.slots[process.index()].quirks.as_ref().and_then(|quirks| quirks.lies.as_ref());
-            lies.is_some_and(|lies| lies.rules.len() >= MAX_RULES)
+            let byzantine = self.slots[process.index()].faults().and_then(|faults| faults.byzantine_rules());
+            byzantine.is_some_and(|byzantine| byzantine.rules.len() >= MAX_RULES)
         };
         if let Some(process) = processes.iter().find(full) {
             return Some(Refusal::ManyRules(*process));
@@ -133,7 +133,7 @@ impl World {
     ) {
         let rule = Rc::new(Rule { to: to.to_vec(), kind, strategy });
         for &process in processes {
-            self.host_mut(process).faults_mut().lies.get_or_insert_default().add(&rule);
+            self.host_mut(process).faults_mut().byzantine_rules_mut().get_or_insert_default().add(&rule);
         }
     }
 
@@ -166,9 +166,9 @@ impl World {
     /// that is recorded as an omission.
     pub(super) fn as_sent(&mut self, mut message: InFlight, step: &mut Step) -> Option<InFlight> {
         let (id, seed) = (message.id, self.plan.seed);
-        let Some(quirks) = &self.slots[id.from.index()].quirks else { return Some(message) };
-        let omitted = happens(seed, RandomPurpose::OmitSend, id, quirks.omission.0);
-        let strategy = quirks.lies.as_ref().map(|lies| lies.strategy(id.to, message.kind));
+        let Some(faults) = self.slots[id.from.index()].faults() else { return Some(message) };
+        let omitted = happens(seed, RandomPurpose::OmitSend, id, faults.omission.0);
+        let strategy = faults.byzantine_rules().map(|byzantine| byzantine.strategy(id.to, message.kind));
         let strategy = match strategy {
             Some(ByzantineStrategy::Arbitrary) => {
                 let forgeries = self.behaviour.forgeries().len() as u64;
@@ -184,7 +184,9 @@ impl World {
             ByzantineStrategy::Forge(forgery) => {
                 self.forged(&message, forgery).map(|ForgedMessage { payload, kind, sign }| Said { payload, kind, sign })
             }
-            ByzantineStrategy::Replay(of) => quirks.lies.as_ref().and_then(|lies| lies.last.get(&of)).cloned(),
+            ByzantineStrategy::Replay(of) => {
+                faults.byzantine_rules().and_then(|byzantine| byzantine.last.get(&of)).cloned()
+            }
             ByzantineStrategy::Honest | ByzantineStrategy::Silent | ByzantineStrategy::Arbitrary => None,
         };
         if let Some(Said { payload, kind, sign }) = said {
@@ -198,9 +200,9 @@ impl World {
             step.sent.push(SentMessage { id, kind, sign, due: self.now, fate: DeliveryStatus::Omitted, forged });
             return None;
         }
-        if let Some(lies) = self.host_mut(id.from).faults_mut().lies.as_mut() {
+        if let Some(byzantine) = self.host_mut(id.from).faults_mut().byzantine_rules_mut().as_mut() {
             let InFlight { payload, kind, sign, .. } = &message;
-            lies.last.insert(id.to, Said { payload: payload.clone(), kind: *kind, sign: *sign });
+            byzantine.last.insert(id.to, Said { payload: payload.clone(), kind: *kind, sign: *sign });
         }
         Some(message)
     }

@@ -92,10 +92,14 @@ impl World {
         match fault {
             Fault::Crash { process } => self.crash(*process),
             Fault::CrashAfterSends { process, sends, kind } => {
-                self.host_mut(*process).doom = Some(ArmedCrash { left: *sends, of: EffectFilter::Sends, kind: *kind });
+                self.host_mut(*process).set_armed_crash(Some(ArmedCrash {
+                    left: *sends,
+                    of: EffectFilter::Sends,
+                    kind: *kind,
+                }));
             }
             Fault::CrashAfterEffects { process, count, of } => {
-                self.host_mut(*process).doom = Some(ArmedCrash { left: *count, of: *of, kind: None });
+                self.host_mut(*process).set_armed_crash(Some(ArmedCrash { left: *count, of: *of, kind: None }));
             }
             Fault::Recover { process } => self.recover(*process, step),
             Fault::NewDisk { process } => {

@@ -33,21 +33,21 @@ impl World {
         if self.behaviour.random_reaches_state() {
             digest.mix(u64::from(host.draws));
         }
-        if let Some(doom) = host.doom {
-            digest.mix(u64::from(doom.left) << 32 | doom.kind.map_or(u64::from(u32::MAX), u64::from));
-            digest.mix(doom.of as u64 + 1);
+        if let Some(armed_crash) = host.armed_crash() {
+            digest.mix(u64::from(armed_crash.left) << 32 | armed_crash.kind.map_or(u64::from(u32::MAX), u64::from));
+            digest.mix(armed_crash.of as u64 + 1);
         }
-        if let Some(quirks) = &host.quirks {
-            digest.mix(u64::from(quirks.omission.0) << 32 | u64::from(quirks.omission.1));
-            if let Some(clock) = &quirks.clock {
+        if let Some(faults) = host.faults() {
+            digest.mix(u64::from(faults.omission.0) << 32 | u64::from(faults.omission.1));
+            if let Some(clock) = &faults.clock {
                 digest.mix(digest_of(clock));
             }
-            if let Some(unsynced) = &quirks.unsynced {
+            if let Some(unsynced) = &faults.unsynced {
                 digest.mix(unsynced.since.0);
                 digest.mix(object(&unsynced.synced));
             }
-            if let Some(lies) = &quirks.lies {
-                digest.mix(lies.fingerprint());
+            if let Some(byzantine) = faults.byzantine_rules() {
+                digest.mix(byzantine.fingerprint());
             }
         }
         // Where chance has a say, it goes by how many messages went over each link before.

@@ -41,9 +41,11 @@ pub struct Host {
     pub percent: u32,
     pub lamport: u32,
     pub timers: Vec<ArmedTimer>,
-    /// Armed crash.
+    /// Armed crash: see [`Host::armed_crash`].
+    #[doc(hidden)]
     pub doom: Option<ArmedCrash>,
-    /// Properties that few processes have; `None` if all have their defaults.
+    /// Faults in force: see [`Host::faults`].
+    #[doc(hidden)]
     pub quirks: Option<Rc<FaultState>>,
     pub(super) draws: u32,
     /// Ends of links, by receiver in ascending order. Links that were never used have no entry.
@@ -105,11 +107,55 @@ pub struct FaultState {
     pub omission: (u16, u16),
     /// Newest write that is not synced yet, where disks are synced only now and then.
     pub unsynced: Option<UnsyncedWrite>,
-    /// Byzantine behaviour; `None` for a process that follows its algorithm.
+    /// Rules of a byzantine process: see [`FaultState::byzantine_rules`].
+    #[doc(hidden)]
     pub lies: Option<ByzantineRules>,
 }
 
+impl FaultState {
+    /// Rules that change what a byzantine process sends; `None` for a process that follows its algorithm.
+    pub fn byzantine_rules(&self) -> Option<&ByzantineRules> {
+        self.lies.as_ref()
+    }
+
+    pub(super) fn byzantine_rules_mut(&mut self) -> &mut Option<ByzantineRules> {
+        &mut self.lies
+    }
+}
+
 impl Host {
+    /// Process before its first handler has run.
+    pub(super) fn unstarted() -> Host {
+        Host {
+            state: None,
+            stable: None,
+            paused: false,
+            percent: 100,
+            lamport: 0,
+            timers: Vec::new(),
+            doom: None,
+            quirks: None,
+            draws: 0,
+            links: Vec::new(),
+            busy: Map::new(),
+            copies: Map::new(),
+        }
+    }
+
+    /// Crash that waits to strike inside a handler of this process.
+    pub fn armed_crash(&self) -> Option<ArmedCrash> {
+        self.doom
+    }
+
+    pub(super) fn set_armed_crash(&mut self, crash: Option<ArmedCrash>) {
+        self.doom = crash;
+    }
+
+    /// Faults in force at this process; `None` if it never had one of these kinds.
+    pub fn faults(&self) -> Option<&FaultState> {
+        self.quirks.as_deref()
+    }
+
     /// Time on the process's clock at this true time.
     pub fn clock(&self, truth: Time) -> Time {
         self.physical().map_or(truth, |clock| clock.at(truth))
@@ -117,7 +163,7 @@ impl Host {
 
     /// Clock of the process, if it ever showed anything but the true time.
     pub fn physical(&self) -> Option<&PhysicalClock> {
-        self.quirks.as_ref()?.clock.as_ref()
+        self.faults()?.clock.as_ref()
     }
 
     pub(super) fn faults_mut(&mut self) -> &mut FaultState {

@@ -177,6 +177,8 @@ pub enum PropertyStatus {
 /// Processes and observer at one moment, without their types.
 #[derive(Clone, Copy)]
 pub struct DynGlobalState<'a> {
+    /// Processes: see [`DynGlobalState::hosts`].
+    #[doc(hidden)]
     pub slots: &'a [Rc<Host>],
     pub ghost: &'a dyn DynValue,
     /// True time.
@@ -191,6 +193,11 @@ impl<'a> DynGlobalState<'a> {
     /// Global state of a run that goes on, at this true time, after a step of `touched`.
     pub fn new(hosts: &'a [Rc<Host>], ghost: &'a dyn DynValue, now: Time, touched: Option<ProcessId>) -> Self {
         DynGlobalState { slots: hosts, ghost, now, touched, over: false }
+    }
+
+    /// All processes, in order.
+    pub fn hosts(&self) -> &'a [Rc<Host>] {
+        self.slots
     }
 }
 
@@ -212,7 +219,7 @@ impl<'a, A: Algorithm> GlobalState<'a, A> {
     }
 
     pub fn count(&self) -> u16 {
-        self.moment.slots.len() as u16
+        self.moment.hosts().len() as u16
     }
 
     pub fn majority(&self) -> u16 {
@@ -239,12 +246,12 @@ impl<'a, A: Algorithm> GlobalState<'a, A> {
 
     /// Time on the process's own clock, also while the process is crashed.
     pub fn clock(&self, id: ProcessId) -> Time {
-        self.moment.slots.get(id.index()).map_or(self.now(), |host| host.clock(self.now()))
+        self.moment.hosts().get(id.index()).map_or(self.now(), |host| host.clock(self.now()))
     }
 
     /// Whether the process is correct: neither crashed nor byzantine.
     pub fn is_correct(&self, id: ProcessId) -> bool {
-        self.moment.slots.get(id.index()).is_some_and(|host| host.state.is_some() && !host.is_byzantine())
+        self.moment.hosts().get(id.index()).is_some_and(|host| host.state.is_some() && !host.is_byzantine())
     }
 
     /// Process whose handler ran in this step, with its state. What another process holds cannot have changed.
@@ -255,7 +262,7 @@ impl<'a, A: Algorithm> GlobalState<'a, A> {
     /// State of a process; `None` while it is crashed.
     #[inline]
     pub fn process(&self, id: ProcessId) -> Option<&'a A> {
-        let state = self.moment.slots.get(id.index())?.state.as_ref()?;
+        let state = self.moment.hosts().get(id.index())?.state.as_ref()?;
         // Few runs have a link layer around the state.
         (**state).as_any().downcast_ref().or_else(|| state.without_links().downcast_ref())
     }
@@ -266,12 +273,12 @@ impl<'a, A: Algorithm> GlobalState<'a, A> {
     }
 
     pub fn is_up(&self, id: ProcessId) -> bool {
-        self.moment.slots.get(id.index()).is_some_and(|host| host.state.is_some())
+        self.moment.hosts().get(id.index()).is_some_and(|host| host.state.is_some())
     }
 
     /// Record on the process's stable storage.
     pub fn stable(&self, id: ProcessId) -> A::Stable {
-        let stored = self.moment.slots.get(id.index()).and_then(|host| host.stable.as_ref());
+        let stored = self.moment.hosts().get(id.index()).and_then(|host| host.stable.as_ref());
         stored.and_then(|stored| stored.as_any().downcast_ref::<A::Stable>()).cloned().unwrap_or_default()
     }
 }

@@ -370,7 +370,7 @@ impl DynAlgorithm for Replay {
     /// Each remark is a violation at its event, so that it is found there, and none hides behind the first.
     fn check(&self, moment: &DynGlobalState<'_>, event: u32, broken: &mut Rc<Vec<FirstViolation>>) {
         let touched = moment.touched.filter(|_| !self.remarks.is_empty());
-        let state = touched.and_then(|process| moment.slots.get(process.index())?.state.as_ref());
+        let state = touched.and_then(|process| moment.hosts().get(process.index())?.state.as_ref());
         let performed = state.and_then(|state| typed::<Progress>(&**state).performed);
         let remarks = performed.and_then(|performed| self.remarks.get(&performed)).into_iter().flatten();
         for remark in remarks.filter_map(|place| self.run().remarks.get(*place as usize)) {

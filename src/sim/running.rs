@@ -102,8 +102,8 @@ impl World {
     fn apply_effects(&mut self, process: ProcessId, step: &mut Step) {
         let HandlerEffects { list, .. } = &mut step.effects;
         let list = std::mem::take(list);
-        let mut doom = self.slots[process.index()].doom;
-        let mut struck = doom.is_some_and(|doom| doom.left == 0);
+        let mut armed_crash = self.slots[process.index()].armed_crash();
+        let mut struck = armed_crash.is_some_and(|armed_crash| armed_crash.left == 0);
         for LayeredEffect { effect, with_write, .. } in &list {
             if struck && !with_write {
                 break;
@@ -143,19 +143,19 @@ impl World {
                     }
                 }
             }
-            if let Some(doom) = doom.as_mut().filter(|_| !struck)
-                && doom.counts(effect)
+            if let Some(armed_crash) = armed_crash.as_mut().filter(|_| !struck)
+                && armed_crash.counts(effect)
             {
-                doom.left -= 1;
-                struck = doom.left == 0;
+                armed_crash.left -= 1;
+                struck = armed_crash.left == 0;
             }
         }
         step.effects.list = list;
         if struck {
             step.row.flags |= flags::CRASHED;
             self.crash(process);
-        } else if doom.is_some() {
-            self.host_mut(process).doom = doom;
+        } else if armed_crash.is_some() {
+            self.host_mut(process).set_armed_crash(armed_crash);
         }
     }
 
@@ -182,7 +182,7 @@ impl World {
 
     /// Whether the process has written something that a crash would take back.
     pub fn is_unsynced(&self, process: ProcessId) -> bool {
-        let unsynced = self.host(process).and_then(|host| host.quirks.as_ref()?.unsynced.as_ref());
+        let unsynced = self.host(process).and_then(|host| host.faults()?.unsynced.as_ref());
         unsynced.is_some_and(|unsynced| self.synced_at().is_some_and(|synced_at| unsynced.since >= synced_at))
     }
 
@@ -194,7 +194,8 @@ impl World {
         if unsynced && let Some(lost) = host.faults_mut().unsynced.take() {
             host.stable = lost.synced;
         }
-        (host.state, host.doom) = (None, None);
+        host.state = None;
+        host.set_armed_crash(None);
         host.timers.clear();
         if host.paused {
             host.paused = false;
@@ -251,8 +252,8 @@ impl World {
         change: impl FnOnce(&mut PhysicalClock, Time),
     ) {
         let (now, truth) = (self.now, self.true_time());
-        let quirks = self.host_mut(process).faults_mut();
-        let clock = quirks.clock.get_or_insert(PhysicalClock::perfect(truth));
+        let faults = self.host_mut(process).faults_mut();
+        let clock = faults.clock.get_or_insert(PhysicalClock::perfect(truth));
         let earlier = *clock;
         change(clock, truth);
         let clock = *clock;

@@ -62,20 +62,7 @@ impl World {
     /// Starts every process. `step` reports the start as event 0.
     pub fn new(behaviour: Rc<dyn DynAlgorithm>, plan: Rc<Plan>, step: &mut Step) -> World {
         let count = plan.processes;
-        let host = Rc::new(Host {
-            state: None,
-            stable: None,
-            paused: false,
-            percent: 100,
-            lamport: 0,
-            timers: Vec::new(),
-            doom: None,
-            quirks: None,
-            draws: 0,
-            links: Vec::new(),
-            busy: Map::new(),
-            copies: Map::new(),
-        });
+        let host = Rc::new(Host::unstarted());
         let (ghost, watch, epoch) = (behaviour.ghost(), ScriptWatch::new(&plan), clocks::epoch(&plan.clocks));
         let rules = Rc::new(super::transit::rules(&plan));
         let unusual = !rules.is_empty() || plan.network.is_unusual() || !plan.timing.is_asynchronous();
@@ -393,7 +380,7 @@ impl World {
                 let receiver = &self.slots[id.to.index()];
                 let (kind, end) = match receiver.state.is_none() {
                     true => (EventKind::LostAtCrashed, Some(DeliveryStatus::ReceiverDown)),
-                    false if receiver.quirks.is_some() && self.omits_to_receive(id) => {
+                    false if receiver.faults().is_some() && self.omits_to_receive(id) => {
                         (EventKind::Omitted, Some(DeliveryStatus::Omitted))
                     }
                     false if message.corrupt => (EventKind::Corrupted, Some(DeliveryStatus::Corrupted)),

@@ -56,7 +56,7 @@ impl SweepPlan {
     pub fn start(&self, seed: u64) -> SeedRun {
         let plan = Rc::new(self.plan.clone().seed(seed));
         let mut step = Step::default();
-        let world = World::new((self.entry.behaviour)(&plan), plan, &mut step);
+        let world = World::new(self.entry.algorithm(&plan), plan, &mut step);
         let verdicts =
             vec![PropertyOutcome { standing: FinalStatus::Holds, since: None }; world.algorithm().properties().len()];
         let (events, until) = (self.events, self.until);

@@ -71,6 +71,8 @@ impl Viewpoint {
 /// Run as one process can know it at some moment.
 #[derive(Clone)]
 pub struct KnownRun {
+    /// Viewpoint of the process: see [`KnownRun::viewpoint`].
+    #[doc(hidden)]
     pub eyes: Rc<Viewpoint>,
     /// Run in which the causal past has happened, and nothing else. Its last event is the process's own.
     pub recording: Recording,
@@ -88,6 +90,11 @@ impl MessageRow {
 }
 
 impl KnownRun {
+    /// Process that knows this run, with what it has last heard of each other one.
+    pub fn viewpoint(&self) -> &Rc<Viewpoint> {
+        &self.eyes
+    }
+
     /// Number in this run of an event of the whole run, if it is known.
     pub fn place(&self, event: u32) -> Option<u32> {
         self.events.binary_search(&event).ok().map(|place| place as u32)
@@ -143,11 +150,17 @@ impl Recording {
         events.truncate(recording.len() as usize);
         let counts = history.vector(&past);
         drop(history);
-        let eyes = Rc::new(recording.eyes_of(process, &past.0, &counts));
-        Some(KnownRun { eyes, recording, events })
+        let viewpoint = Rc::new(recording.eyes_of(process, &past.0, &counts));
+        Some(KnownRun { eyes: viewpoint, recording, events })
     }
 
-    fn tale_of(&self, history: &CausalOrder, events: &[u32], ends: &[Option<u32>], eyes: ProcessId) -> Vec<GivenEvent> {
+    fn tale_of(
+        &self,
+        history: &CausalOrder,
+        events: &[u32],
+        ends: &[Option<u32>],
+        viewer: ProcessId,
+    ) -> Vec<GivenEvent> {
         let last = events.last().copied().unwrap_or(0);
         let acts = self.acts(1, last);
         let mut quiet = acts.iter().filter(|(event, _)| history.point(*event).is_none()).peekable();
@@ -172,7 +185,7 @@ impl Recording {
             // A process that crashes in the middle of a handler tells nobody, until it is back.
             Action::Fault(Fault::CrashAfterSends { process, .. } | Fault::CrashAfterEffects { process, .. }) => {
                 let struck = self.crash_after(history, *process, event);
-                struck.is_some_and(|struck| *process == eyes || later(*process, struck))
+                struck.is_some_and(|struck| *process == viewer || later(*process, struck))
             }
             Action::Fault(Fault::Forge { .. } | Fault::Impersonate { .. }) => arrives(event),
             Action::Fault(Fault::Duplicate { .. }) => copied(event),

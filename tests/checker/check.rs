@@ -17,7 +17,7 @@ use orrery::sim::{
 
 pub(super) fn world(entry: &catalog::CatalogEntry, plan: Plan) -> World {
     let plan = Rc::new(plan);
-    let mut world = World::new((entry.behaviour)(&plan), plan, &mut Step::default());
+    let mut world = World::new(entry.algorithm(&plan), plan, &mut Step::default());
     apply_initial_faults(&mut world);
     world
 }

@@ -20,7 +20,7 @@ fn asked(algorithm: &str, property: &str, budget: &str) -> (World, u8, PropertyR
     let mut plan = Plan::new(entry.card).processes(2);
     plan.network.fifo = false;
     let plan = Rc::new(plan);
-    let mut world = World::new((entry.behaviour)(&plan), plan, &mut Step::default());
+    let mut world = World::new(entry.algorithm(&plan), plan, &mut Step::default());
     apply_initial_faults(&mut world);
     let place = world.algorithm().properties().iter().position(|info| info.name == property).unwrap() as u8;
     let wish = CheckRequest {

@@ -45,7 +45,7 @@ fn both(algorithm: &str, shipped: &BuiltinScenario, program: &Program, seed: u64
     let twin = document.validate().map_err(|error| error.to_string())?;
     let record = |entry: &catalog::CatalogEntry, plan: &Plan| {
         let plan = plan.clone().seed(seed);
-        let mut recording = Recording::new((entry.behaviour)(&plan), Rc::new(plan), Vec::new());
+        let mut recording = Recording::new(entry.algorithm(&plan), Rc::new(plan), Vec::new());
         recording.record_to(shipped.events);
         recording
     };
@@ -129,7 +129,7 @@ fn decisions_mean_the_same_in_a_twin() {
         for seed in 0..12 {
             let taken = decisions(entry, &plan, seed);
             let [original, twin] = [(entry, &plan), (twin, &document.plan)].map(|(entry, plan)| {
-                let mut recording = Recording::new((entry.behaviour)(plan), Rc::new(plan.clone()), taken.clone());
+                let mut recording = Recording::new(entry.algorithm(plan), Rc::new(plan.clone()), taken.clone());
                 recording.record_to(60);
                 recording
             });

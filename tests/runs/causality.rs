@@ -206,7 +206,7 @@ fn the_first_thing_that_a_process_does_is_its_event_1() {
 fn the_clocks_of_a_run_through_the_eyes_of_one_process_are_right() {
     let entry = orrery::catalog::find("heartbeat-fd").expect("in the catalogue");
     let plan = entry.scenario("crash").expect("shipped").plan;
-    let mut whole = Recording::new((entry.behaviour)(&plan), Rc::new(plan), Vec::new());
+    let mut whole = Recording::new(entry.algorithm(&plan), Rc::new(plan), Vec::new());
     whole.record_to(60);
     for process in ProcessId::all(whole.plan().processes) {
         let known = whole.knowledge_of(process, whole.last(), None).expect("nothing was forgotten");

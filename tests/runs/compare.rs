@@ -51,7 +51,7 @@ fn random_plan(entry: &CatalogEntry, dice: &mut Dice) -> Plan {
 fn forked(entry: &CatalogEntry, dice: &mut Dice) -> Option<(Recording, Recording, u32)> {
     let plan = random_plan(entry, dice);
     let processes = plan.processes;
-    let mut whole = Recording::new((entry.behaviour)(&plan), Rc::new(plan), Vec::new());
+    let mut whole = Recording::new(entry.algorithm(&plan), Rc::new(plan), Vec::new());
     whole.record_to(EVENTS);
     let (event, fault) = if dice.below(4) == 0 {
         let process = ProcessId(dice.below(usize::from(processes)) as u16);

@@ -12,7 +12,7 @@ fn recorded(algorithm: &str, processes: u16, events: u32) -> Recording {
     let entry = catalog::find(algorithm).expect("in the catalogue");
     let shipped = (entry.scenarios)().into_iter().next().expect("a scenario");
     let plan = Rc::new(Plan { processes, ..shipped.plan });
-    let mut recording = Recording::new((entry.behaviour)(&plan), plan, Vec::new());
+    let mut recording = Recording::new(entry.algorithm(&plan), plan, Vec::new());
     recording.record_to(events);
     recording
 }

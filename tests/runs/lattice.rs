@@ -278,8 +278,7 @@ fn a_violation_is_explained_by_the_least_that_brings_it_about() {
     let (mut explained, mut smaller) = (0, 0);
     every_scenario(|entry, scenario| {
         let ExpectedOutcome::Violates(promise) = scenario.expected else { return };
-        let mut recording =
-            Recording::new((entry.behaviour)(&scenario.plan), Rc::new(scenario.plan.clone()), Vec::new());
+        let mut recording = Recording::new(entry.algorithm(&scenario.plan), Rc::new(scenario.plan.clone()), Vec::new());
         recording.record_to(scenario.events);
         let world = recording.head().clone();
         let broken = |breach: &&orrery::sim::FirstViolation| {

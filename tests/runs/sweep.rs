@@ -21,7 +21,7 @@ fn job(entry: &'static CatalogEntry, shipped: &BuiltinScenario) -> SweepPlan {
 }
 
 fn recording(entry: &CatalogEntry, plan: Plan, events: u32) -> Recording {
-    let mut recording = Recording::new((entry.behaviour)(&plan), Rc::new(plan), Vec::new());
+    let mut recording = Recording::new(entry.algorithm(&plan), Rc::new(plan), Vec::new());
     recording.record_to(events);
     recording
 }
@@ -157,7 +157,7 @@ fn push_reaches_everyone_within_the_published_bounds() {
         let rounds = |seed: u64| {
             let plan = Rc::new(plan.clone().seed(seed));
             let mut step = orrery::sim::Step::default();
-            let mut world = orrery::sim::World::new((entry.behaviour)(&plan), plan, &mut step);
+            let mut world = orrery::sim::World::new(entry.algorithm(&plan), plan, &mut step);
             let mut knowing = 1;
             while knowing < count {
                 assert!(world.advance(&mut step), "seed {seed}: the rumour died out");

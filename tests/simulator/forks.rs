@@ -119,7 +119,7 @@ fn dropping_one_message_changes_only_what_it_could_have_influenced() {
                 break;
             }
             let plan = random_plan(entry, &scenarios, &mut dice);
-            let mut whole = Recording::new((entry.behaviour)(&plan), Rc::new(plan), Vec::new());
+            let mut whole = Recording::new(entry.algorithm(&plan), Rc::new(plan), Vec::new());
             whole.record_to(EVENTS);
             let Some((serial, event)) = victim(&whole, &mut dice) else { continue };
             let message = *whole.message(serial).expect("chosen among them");
@@ -157,7 +157,7 @@ fn stopping_a_process_changes_only_what_that_could_have_influenced() {
         for number in 0..SCENARIOS / 2 {
             let plan = random_plan(entry, &scenarios, &mut dice);
             let processes = usize::from(plan.processes);
-            let mut whole = Recording::new((entry.behaviour)(&plan), Rc::new(plan), Vec::new());
+            let mut whole = Recording::new(entry.algorithm(&plan), Rc::new(plan), Vec::new());
             whole.record_to(EVENTS);
             let event = dice.below(whole.last() as usize) as u32;
             let process = ProcessId(dice.below(processes) as u16);

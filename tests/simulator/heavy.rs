@@ -23,7 +23,7 @@ fn uniform(requests: u32) -> Plan {
 
 fn recorded(requests: u32) -> Recording {
     let (plan, entry) = (uniform(requests), catalog::find("uniform-reliable-broadcast").expect("in the catalogue"));
-    let mut recording = Recording::new((entry.behaviour)(&plan), Rc::new(plan), Vec::new());
+    let mut recording = Recording::new(entry.algorithm(&plan), Rc::new(plan), Vec::new());
     assert!(!recording.record_to(u32::MAX), "it ends by itself");
     recording
 }

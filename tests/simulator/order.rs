@@ -47,7 +47,7 @@ fn what_was_sent_first_arrives_first() {
         let mut chance = seed;
         let plan = Plan::new(raft.card).network(network).seed(seed);
         let mut step = Step::default();
-        let mut world = World::new((raft.behaviour)(&plan), Rc::new(plan), &mut step);
+        let mut world = World::new(raft.algorithm(&plan), Rc::new(plan), &mut step);
         // The serial of the last message that arrived on each link.
         let mut last: BTreeMap<(ProcessId, ProcessId), u32> = BTreeMap::new();
         for event in 0..400 {

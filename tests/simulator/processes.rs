@@ -93,7 +93,7 @@ fn a_plan_without_clocks_has_perfect_ones() {
     lab.ask(A, ALARM, 30);
     assert!(lab.advance());
     assert_eq!((lab.at(A).set, lab.at(A).rang, lab.clock(A)), (Time(0), Time(30_000), Time(30_000)));
-    assert!(lab.world.hosts().iter().all(|slot| slot.quirks.is_none()));
+    assert!(lab.world.hosts().iter().all(|slot| slot.faults().is_none()));
     assert!(!serde_json::to_string(&Plan::new(&CARD)).expect("plain data").contains("clocks"));
 }
 

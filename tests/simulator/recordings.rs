@@ -15,7 +15,7 @@ fn scenarios() -> impl Iterator<Item = (&'static CatalogEntry, BuiltinScenario)>
 }
 
 fn recorded(entry: &CatalogEntry, scenario: &BuiltinScenario, events: u32) -> Recording {
-    let behaviour = (entry.behaviour)(&scenario.plan);
+    let behaviour = entry.algorithm(&scenario.plan);
     let mut recording = Recording::new(behaviour, Rc::new(scenario.plan.clone()), Vec::new());
     recording.record_to(events);
     recording
@@ -24,7 +24,7 @@ fn recorded(entry: &CatalogEntry, scenario: &BuiltinScenario, events: u32) -> Re
 /// The digest of the world after every event, on the way forward.
 fn digests(entry: &CatalogEntry, scenario: &BuiltinScenario, events: u32) -> Vec<u64> {
     let mut step = Step::default();
-    let mut world = World::new((entry.behaviour)(&scenario.plan), Rc::new(scenario.plan.clone()), &mut step);
+    let mut world = World::new(entry.algorithm(&scenario.plan), Rc::new(scenario.plan.clone()), &mut step);
     let mut digests = vec![world.digest()];
     while digests.len() < events as usize && world.advance(&mut step) {
         digests.push(world.digest());
@@ -122,7 +122,7 @@ fn acting_in_the_past_forks_and_leaves_the_old_future_as_it_was() {
                 assert_eq!(main.world_at(old).digest(), forward[old as usize], "{} at {old}", scenario.id);
             }
             // The fork, made again from its decisions alone, is the same run.
-            let behaviour = (entry.behaviour)(&scenario.plan);
+            let behaviour = entry.algorithm(&scenario.plan);
             let mut again = Recording::new(behaviour, main.plan().clone(), fork.decisions().to_vec());
             again.record_to(300);
             assert_eq!(again.head().digest(), fork.head().digest(), "{} from {event}", scenario.id);

@@ -33,7 +33,7 @@ fn crash(process: ProcessId) -> Action {
 }
 
 fn record(plan: Plan, events: u32) -> Recording {
-    let mut recording = Recording::new((raft().behaviour)(&plan), Rc::new(plan), Vec::new());
+    let mut recording = Recording::new(raft().algorithm(&plan), Rc::new(plan), Vec::new());
     recording.record_to(events);
     recording
 }
@@ -84,7 +84,7 @@ trait KindOf {
 
 impl KindOf for CatalogEntry {
     fn behaviour_kind(&self, name: &str) -> u16 {
-        let behaviour = (self.behaviour)(&Plan::new(self.card));
+        let behaviour = self.algorithm(&Plan::new(self.card));
         behaviour.kinds().iter().position(|kind| kind.name == name).expect("a kind of message") as u16
     }
 }

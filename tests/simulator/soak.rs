@@ -25,7 +25,7 @@ fn random_faults(events: u32) -> (Rc<Plan>, u64) {
     let network = Network::preset("bad-wifi").expect("a preset");
     let mut plan = Plan::new(entry.card).processes(SERVERS).seed(2_026).network(network);
     let mut step = Step::default();
-    let mut world = World::new((entry.behaviour)(&plan), Rc::new(plan.clone()), &mut step);
+    let mut world = World::new(entry.algorithm(&plan), Rc::new(plan.clone()), &mut step);
     let mut mend = None;
     while world.events() < events {
         let after = world.events() - 1;
@@ -92,7 +92,7 @@ fn soak(events: u32) {
     let (plan, digest) = random_faults(events);
     let entry = catalog::find("raft").expect("in the catalogue");
     let began = Instant::now();
-    let mut recording = Recording::new((entry.behaviour)(&plan), plan.clone(), Vec::new());
+    let mut recording = Recording::new(entry.algorithm(&plan), plan.clone(), Vec::new());
     recording.keep_last(WINDOW);
     let mut samples = Vec::new();
     for part in 1..=5 {
@@ -143,7 +143,7 @@ fn ten_million_events() {
 fn the_window_of_a_recording_can_be_forked() {
     let (plan, _) = random_faults(30_000);
     let entry = catalog::find("raft").expect("in the catalogue");
-    let mut whole = Recording::new((entry.behaviour)(&plan), plan.clone(), Vec::new());
+    let mut whole = Recording::new(entry.algorithm(&plan), plan.clone(), Vec::new());
     let mut bounded = whole.clone();
     bounded.keep_last(4_000);
     assert!(whole.record_to(30_000) && bounded.record_to(30_000));
