@@ -181,9 +181,9 @@ fn draw(c: &mut Criterion) {
     group.bench_function("100,000 events of 20: a cone and the diagram", |b| {
         b.iter(|| {
             event = RUN / 2 - 40 + (event + 1) % 60;
-            let look = session.scene_input((RUN / 2) as f32, Some(HitTarget::Event(event)), 1.0);
-            let view = session.viewport(&look, 1046.0, 384.0);
-            space_time(&look, view, 1046.0, 384.0).items.len()
+            let input = session.scene_input((RUN / 2) as f32, Some(HitTarget::Event(event)), 1.0);
+            let view = session.viewport(&input, 1046.0, 384.0);
+            space_time(&input, view, 1046.0, 384.0).items.len()
         });
     });
     // From far away: what a frame costs while a long run is shifted.

@@ -37,7 +37,7 @@ fn main() {
     }
     let program = Rc::new(program::read(include_str!("../examples/programs/paxos.orr")).expect("it is a program"));
     let plan = program_run::first_plan(&program);
-    worlds("program paxos".to_owned(), program_run::behaviour(&program, &plan), plan);
+    worlds("program paxos".to_owned(), program_run::algorithm(&program, &plan), plan);
 }
 
 struct Measured {

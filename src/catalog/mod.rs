@@ -61,7 +61,7 @@ fn fits<A: Appearance>(plan: &Plan) -> Result<(), PlanError> {
 /// Entry for runs that somebody recorded. It is no algorithm, so no list has it.
 const RECORDED: CatalogEntry = CatalogEntry {
     card: &recorded::CARD,
-    behaviour: recorded::behaviour,
+    behaviour: recorded::algorithm,
     scenarios: Vec::new,
     fits: |plan| plan.validate(&recorded::CARD),
 };
@@ -69,7 +69,7 @@ const RECORDED: CatalogEntry = CatalogEntry {
 /// Entry for algorithms that people write as a text, which the plan carries. Each has a card of its own: that of its behaviour.
 const PROGRAM: CatalogEntry = CatalogEntry {
     card: &program_run::CARD,
-    behaviour: program_run::behaviour_of,
+    behaviour: program_run::algorithm_of,
     scenarios: Vec::new,
     fits: program_run::validate_plan,
 };

@@ -98,8 +98,8 @@ impl CausalOrder {
 
     /// Adds events without a process up to this one, if they are not known yet.
     pub fn skip_to(&mut self, event: u32) {
-        let nobodys = Node { process: NO_PROCESS, sender: NO_PROCESS, cause: NONE };
-        self.nodes.resize((event as usize).max(self.nodes.len()), nobodys);
+        let without_process = Node { process: NO_PROCESS, sender: NO_PROCESS, cause: NONE };
+        self.nodes.resize((event as usize).max(self.nodes.len()), without_process);
     }
 
     /// Number of events that were added.

@@ -110,8 +110,9 @@ impl CutLattice {
     }
 
     /// Indices of the cuts that the run itself went through.
-    pub fn path(&self, history: &CausalOrder) -> Vec<usize> {
-        let mut path: Vec<usize> = (0..history.len()).filter_map(|event| self.find(&history.at(event))).collect();
+    pub fn path(&self, causal_order: &CausalOrder) -> Vec<usize> {
+        let mut path: Vec<usize> =
+            (0..causal_order.len()).filter_map(|event| self.find(&causal_order.at(event))).collect();
         path.dedup();
         path
     }
@@ -172,7 +173,7 @@ impl CutLattice {
 
     /// Orders in which the events from the first cut to the last could have happened, at most `limit`. Each is
     /// equivalent to the run: no process can tell them apart.
-    pub fn reorderings(&self, history: &CausalOrder, limit: usize) -> Vec<Vec<ProcessEvent>> {
+    pub fn reorderings(&self, causal_order: &CausalOrder, limit: usize) -> Vec<Vec<ProcessEvent>> {
         let mut found = Vec::new();
         let mut ways: Vec<(usize, Vec<ProcessEvent>)> = vec![(0, Vec::new())];
         while let Some((place, way)) = ways.pop().filter(|_| found.len() < limit) {
@@ -184,7 +185,7 @@ impl CutLattice {
             for (process, above) in next.iter().rev() {
                 let nth = self.cuts[*above].of(*process);
                 let mut longer = way.clone();
-                longer.extend(history.nth_of(*process, nth));
+                longer.extend(causal_order.nth_of(*process, nth));
                 ways.push((*above, longer));
             }
         }

@@ -21,8 +21,8 @@ const ANOTHER: u64 = 1 << 33;
 
 impl Symmetry {
     /// Canonical fingerprint of a state: the least one under all renamings that the colours allow.
-    pub(super) fn fingerprint(&self, node: &SearchState, question: &SearchQuery, fifo: bool) -> u64 {
-        let letters = Letters::of(node, question, fifo);
+    pub(super) fn fingerprint(&self, state: &SearchState, query: &SearchQuery, fifo: bool) -> u64 {
+        let messages = QueuedMessages::of(state, query, fifo);
         let mut names: Vec<u64> = (0..).zip(self.kinds()).map(|(_, kind)| ANOTHER + u64::from(*kind)).collect();
         for (place, name) in names.iter_mut().enumerate().filter(|(place, _)| !self.is_alike(*place)) {
             *name = place as u64;
@@ -31,21 +31,21 @@ impl Symmetry {
         for process in self.alike() {
             let place = process.index();
             let called = std::mem::replace(&mut names[place], MYSELF);
-            let own = node.world.process_print(process, Some(&names));
-            let about = letters.sum(&names, |message| message.id.from == process || message.id.to == process);
-            colours[place] = digest_of(&(called, own, about, node.world.surroundings_print(&names)));
+            let own = state.world.process_print(process, Some(&names));
+            let about = messages.sum(&names, |message| message.id.from == process || message.id.to == process);
+            colours[place] = digest_of(&(called, own, about, state.world.surroundings_print(&names)));
             names[place] = called;
         }
         let mut least = u64::MAX;
         each_order(&colours, &mut Vec::with_capacity(colours.len()), &mut |names| {
             let mut digest = Digest::new();
             let whole = |process: ProcessId| {
-                digest_of(&(names[process.index()], node.world.process_print(process, Some(names))))
+                digest_of(&(names[process.index()], state.world.process_print(process, Some(names))))
             };
             digest.mix(ProcessId::all(names.len() as u16).map(whole).fold(0, u64::wrapping_add));
-            digest.mix(letters.sum(names, |_| true));
-            digest.mix(node.world.surroundings_print(names));
-            digest.mix(digest_of(&node.budget));
+            digest.mix(messages.sum(names, |_| true));
+            digest.mix(state.world.surroundings_print(names));
+            digest.mix(digest_of(&state.budget));
             least = least.min(digest.value());
         });
         least
@@ -67,27 +67,27 @@ fn each_order(colours: &[u64], names: &mut Vec<u64>, then: &mut dyn FnMut(&[u64]
 
 /// Messages in flight, each with the number of messages ahead of it where links keep order. Where messages can arrive
 /// again, equal ones count once.
-struct Letters<'a>(Vec<(&'a InFlight, u64)>);
+struct QueuedMessages<'a>(Vec<(&'a InFlight, u64)>);
 
-impl Letters<'_> {
-    fn of<'a>(node: &'a SearchState, question: &SearchQuery, fifo: bool) -> Letters<'a> {
-        let mut letters = Vec::new();
-        for pending in node.world.pending() {
+impl QueuedMessages<'_> {
+    fn of<'a>(state: &'a SearchState, query: &SearchQuery, fifo: bool) -> QueuedMessages<'a> {
+        let mut messages = Vec::new();
+        for pending in state.world.pending() {
             let PendingEvent::Message(message) = &pending.what else { continue };
             let mut ahead = 0;
-            if fifo || question.repeats {
-                let place = node.letters.iter().position(|letter| letter.serial == message.serial).unwrap_or(0);
-                let earlier = &node.letters[..place];
-                if question.repeats && earlier.iter().any(|letter| letter.name == node.letters[place].name) {
+            if fifo || query.repeats {
+                let place = state.messages.iter().position(|named| named.serial == message.serial).unwrap_or(0);
+                let earlier = &state.messages[..place];
+                if query.repeats && earlier.iter().any(|named| named.name == state.messages[place].name) {
                     continue;
                 }
                 let same_link =
-                    |letter: &&NamedMessage| (letter.id.from, letter.id.to) == (message.id.from, message.id.to);
+                    |named: &&NamedMessage| (named.id.from, named.id.to) == (message.id.from, message.id.to);
                 ahead = if fifo { earlier.iter().filter(same_link).count() as u64 } else { 0 };
             }
-            letters.push((message, ahead));
+            messages.push((message, ahead));
         }
-        Letters(letters)
+        QueuedMessages(messages)
     }
 
     fn sum(&self, names: &[u64], about: impl Fn(&InFlight) -> bool) -> u64 {

@@ -49,7 +49,7 @@ impl TransitionGraph {
     }
 
     /// States of a fair cycle in which this property is open all the time; the last is the first again.
-    pub fn fair_round(&self, property: usize) -> Option<Vec<u32>> {
+    pub fn fair_cycle(&self, property: usize) -> Option<Vec<u32>> {
         if property >= 32 {
             return None;
         }
@@ -58,7 +58,7 @@ impl TransitionGraph {
         let mut seen = vec![false; component.len()];
         (0..).zip(&component).find_map(|(number, &own)| {
             let known = own == NOWHERE || std::mem::replace(&mut seen[own as usize], true);
-            if known { None } else { self.round_through(number, own, &component) }
+            if known { None } else { self.cycle_through(number, own, &component) }
         })
     }
 
@@ -68,41 +68,41 @@ impl TransitionGraph {
     }
 
     /// Fair cycle from this state within its component, if there is one.
-    fn round_through(&self, from: u32, own: u32, component: &[u32]) -> Option<Vec<u32>> {
+    fn cycle_through(&self, from: u32, own: u32, component: &[u32]) -> Option<Vec<u32>> {
         let inside = |number: u32| component[number as usize] == own;
         let states = || (from..).take(component.len() - from as usize).filter(|&number| inside(number));
         // A state that is a component by itself must lead to itself.
         if !self.edges_of(from).iter().any(|edge| inside(edge.to)) {
             return None;
         }
-        let mut round = vec![from];
+        let mut cycle = vec![from];
         let labels: Set<u64> = self.edges_of(from).iter().map(|edge| edge.label).collect();
         for &label in labels.iter().filter(|label| **label != OPTIONAL) {
             let taken = |state: u32| self.edges_of(state).iter().find(|edge| edge.label == label && inside(edge.to));
-            let here = *round.last()?;
+            let here = *cycle.last()?;
             if let Some((state, edge)) = states().find_map(|state| Some((state, taken(state)?))) {
-                self.walk(here, state, own, component, &mut round)?;
-                round.push(edge.to);
+                self.walk(here, state, own, component, &mut cycle)?;
+                cycle.push(edge.to);
             } else {
                 // Not taken: then it must be closed somewhere on the round.
                 let closed = states().find(|&state| self.edges_of(state).iter().all(|edge| edge.label != label))?;
-                self.walk(here, closed, own, component, &mut round)?;
+                self.walk(here, closed, own, component, &mut cycle)?;
             }
         }
-        let here = *round.last()?;
-        if round.len() == 1 {
+        let here = *cycle.last()?;
+        if cycle.len() == 1 {
             // Nothing is open in the first state but what goes round: one edge, then back.
             let edge = self.edges_of(from).iter().find(|edge| inside(edge.to))?;
-            round.push(edge.to);
-            self.walk(edge.to, from, own, component, &mut round)?;
+            cycle.push(edge.to);
+            self.walk(edge.to, from, own, component, &mut cycle)?;
         } else {
-            self.walk(here, from, own, component, &mut round)?;
+            self.walk(here, from, own, component, &mut cycle)?;
         }
-        Some(round)
+        Some(cycle)
     }
 
     /// Appends a shortest path between two states of a component, without the first of them.
-    fn walk(&self, from: u32, to: u32, own: u32, component: &[u32], round: &mut Vec<u32>) -> Option<()> {
+    fn walk(&self, from: u32, to: u32, own: u32, component: &[u32], cycle: &mut Vec<u32>) -> Option<()> {
         if from == to {
             return Some(());
         }
@@ -117,12 +117,12 @@ impl TransitionGraph {
                 }
             }
         }
-        let (mut way, mut at) = (vec![to], to);
+        let (mut path, mut at) = (vec![to], to);
         while before[at as usize] != from {
             at = before.get(at as usize).copied().filter(|&at| at != NOWHERE)?;
-            way.push(at);
+            path.push(at);
         }
-        round.extend(way.iter().rev());
+        cycle.extend(path.iter().rev());
         Some(())
     }
 
@@ -191,38 +191,38 @@ mod tests {
     #[test]
     fn a_round_is_found_where_the_promise_is_never_kept() {
         let edges = [(0, 1, 1), (1, 2, 2), (2, 1, 3)];
-        let round = graph(&edges, 3, &[]).fair_round(0).unwrap();
-        assert_eq!((round.first(), round.last()), (Some(&1), Some(&1)));
-        assert_eq!(graph(&edges, 3, &[2]).fair_round(0), None, "the round comes by a state in which it is kept");
-        assert_eq!(graph(&edges[..2], 3, &[]).fair_round(0), None, "nothing goes round");
+        let cycle = graph(&edges, 3, &[]).fair_cycle(0).unwrap();
+        assert_eq!((cycle.first(), cycle.last()), (Some(&1), Some(&1)));
+        assert_eq!(graph(&edges, 3, &[2]).fair_cycle(0), None, "the round comes by a state in which it is kept");
+        assert_eq!(graph(&edges[..2], 3, &[]).fair_cycle(0), None, "nothing goes round");
     }
 
     #[test]
     fn a_round_that_puts_somebody_off_for_ever_is_no_run() {
         // 7 is open all the way round and would lead out.
         let unfair = [(0, 1, 1), (0, 2, 7), (1, 0, 3), (1, 2, 7)];
-        assert_eq!(graph(&unfair, 3, &[2]).fair_round(0), None);
+        assert_eq!(graph(&unfair, 3, &[2]).fair_cycle(0), None);
         // In one state of the round it is not open.
         let fair = [(0, 1, 1), (0, 2, 7), (1, 0, 3)];
-        assert!(graph(&fair, 3, &[2]).fair_round(0).is_some());
+        assert!(graph(&fair, 3, &[2]).fair_cycle(0).is_some());
         // It is taken on the way round.
         let taken = [(0, 1, 1), (0, 2, 7), (1, 0, 7), (1, 2, 8)];
-        assert_eq!(graph(&taken, 3, &[2]).fair_round(0).map(|round| round.len()), Some(3));
+        assert_eq!(graph(&taken, 3, &[2]).fair_cycle(0).map(|cycle| cycle.len()), Some(3));
     }
 
     #[test]
     fn a_round_of_one_state_and_one_that_needs_several_turns() {
-        assert_eq!(graph(&[(0, 0, 1)], 1, &[]).fair_round(0), Some(vec![0, 0]));
+        assert_eq!(graph(&[(0, 0, 1)], 1, &[]).fair_cycle(0), Some(vec![0, 0]));
         // 1 and 2 are open in the middle state, and each must be made.
-        let round = graph(&[(0, 1, 1), (0, 2, 2), (1, 0, 3), (2, 0, 3)], 3, &[]).fair_round(0).unwrap();
-        assert!([1, 2].iter().all(|state| round.contains(state)), "{round:?}");
+        let cycle = graph(&[(0, 1, 1), (0, 2, 2), (1, 0, 3), (2, 0, 3)], 3, &[]).fair_cycle(0).unwrap();
+        assert!([1, 2].iter().all(|state| cycle.contains(state)), "{cycle:?}");
     }
 
     /// Faults need not happen, however often they could.
     #[test]
     fn what_may_be_put_off_for_ever_is_no_way_out() {
         let edges = [(0, 1, 1), (0, 2, OPTIONAL), (1, 0, 3), (1, 2, OPTIONAL)];
-        assert_eq!(graph(&edges, 3, &[2]).fair_round(0), Some(vec![0, 1, 0]));
+        assert_eq!(graph(&edges, 3, &[2]).fair_cycle(0), Some(vec![0, 1, 0]));
     }
 
     /// Choice 9 is open in the first state only. The cycle must pass a state in which it is not open, though that is
@@ -230,8 +230,8 @@ mod tests {
     #[test]
     fn a_way_round_comes_by_where_what_is_not_made_cannot_be_made() {
         let edges = [(0, 0, 1), (0, 1, OPTIONAL), (0, 3, 9), (1, 0, 4)];
-        let round = graph(&edges, 4, &[3]).fair_round(0).unwrap();
-        assert!(round.contains(&1), "{round:?}");
+        let cycle = graph(&edges, 4, &[3]).fair_cycle(0).unwrap();
+        assert!(cycle.contains(&1), "{cycle:?}");
     }
 
     #[test]
@@ -240,25 +240,25 @@ mod tests {
         // Property 1 is open in the last two states, property 0 everywhere but there; the second state leads nowhere.
         [1, 1, 2, 2].iter().enumerate().for_each(|(state, open)| graph.enter(state as u32, *open));
         [(0, 1, 1), (0, 2, 2), (2, 3, 3), (3, 2, 4)].iter().for_each(|&(from, to, label)| graph.link(from, to, label));
-        assert_eq!(graph.fair_round(0), None);
-        assert_eq!(graph.fair_round(1), Some(vec![2, 3, 2]));
-        assert_eq!(graph.fair_round(40), None);
+        assert_eq!(graph.fair_cycle(0), None);
+        assert_eq!(graph.fair_cycle(1), Some(vec![2, 3, 2]));
+        assert_eq!(graph.fair_cycle(40), None);
     }
 
     #[test]
     fn a_round_is_found_however_long_it_is_and_never_by_a_state_in_which_the_promise_is_kept() {
-        assert_eq!(graph(&[(0, 1, 1), (1, 2, 2), (2, 0, 3)], 3, &[]).fair_round(0), Some(vec![0, 1, 2, 0]));
+        assert_eq!(graph(&[(0, 1, 1), (1, 2, 2), (2, 0, 3)], 3, &[]).fair_cycle(0), Some(vec![0, 1, 2, 0]));
         // All that goes round may be put off for ever, but need not be.
-        assert_eq!(graph(&[(0, 1, OPTIONAL), (1, 0, OPTIONAL)], 2, &[]).fair_round(0), Some(vec![0, 1, 0]));
+        assert_eq!(graph(&[(0, 1, OPTIONAL), (1, 0, OPTIONAL)], 2, &[]).fair_cycle(0), Some(vec![0, 1, 0]));
         // The short cut from 1 by 3 leads through a kept promise.
         let edges = [(0, 1, 1), (1, 2, 2), (1, 3, 3), (2, 4, 4), (3, 0, 5), (4, 0, 6)];
-        assert_eq!(graph(&edges, 5, &[3]).fair_round(0), Some(vec![0, 1, 2, 4, 0]));
+        assert_eq!(graph(&edges, 5, &[3]).fair_cycle(0), Some(vec![0, 1, 2, 4, 0]));
     }
 
     /// Choice 9 leads out of the first cycle all the time. The second cycle leads to the first, but not back.
     #[test]
     fn rounds_that_lead_to_one_another_are_two() {
         let edges = [(0, 1, 1), (0, 4, 9), (1, 0, 2), (1, 4, 9), (2, 3, 5), (3, 2, 6), (3, 0, 7)];
-        assert_eq!(graph(&edges, 5, &[4]).fair_round(0), Some(vec![2, 3, 2]));
+        assert_eq!(graph(&edges, 5, &[4]).fair_cycle(0), Some(vec![2, 3, 2]));
     }
 }

@@ -15,7 +15,7 @@ enum Successor<S: TransitionSystem> {
 impl<S: TransitionSystem> Search<S> {
     // Nearest first.
 
-    pub(super) fn add_state(&mut self) {
+    pub(super) fn add_initial_states(&mut self) {
         for start in 0..self.starts.len() {
             let state = self.starts[start].clone();
             self.generated += 1;
@@ -37,7 +37,7 @@ impl<S: TransitionSystem> Search<S> {
     /// earlier, and from there c was made or, again by induction, leads to what had been found.
     pub(super) fn expand_breadth_first(&mut self) -> bool {
         let Some(QueuedState { number, depth, kept, sleep }) = self.queue.pop_front() else { return false };
-        if depth >= self.limits.depth && self.beyond && !self.open {
+        if depth >= self.limits.depth && self.has_deeper_states && !self.open {
             return true;
         }
         let state = self.system.wake(&kept);
@@ -49,7 +49,7 @@ impl<S: TransitionSystem> Search<S> {
             let mut moved = false;
             for &choice in &choices {
                 let leads_on = self.system.after(&state, choice).is_some();
-                self.beyond |= leads_on;
+                self.has_deeper_states |= leads_on;
                 moved |= leads_on && self.system.must(choice);
             }
             if !moved {
@@ -64,7 +64,7 @@ impl<S: TransitionSystem> Search<S> {
                 moved |= self.system.must(choice);
                 continue;
             }
-            let (print, next): (u64, Successor<S>) = match self.system.predict(&state, choice) {
+            let (fingerprint, next): (u64, Successor<S>) = match self.system.predict(&state, choice) {
                 Some(prediction) => (prediction.fingerprint, Successor::Predicted(prediction.kept)),
                 None => {
                     let Some(next) = self.system.after(&state, choice) else { continue };
@@ -80,7 +80,7 @@ impl<S: TransitionSystem> Search<S> {
                 self.judge_outside(number, choice, next);
                 continue;
             }
-            let reached = self.visited.insert(print, number);
+            let reached = self.visited.insert(fingerprint, number);
             if let Some(graph) = &mut self.graph {
                 let (Ok(to) | Err(to)) = reached;
                 graph.link(number, to, if must { digest_of(&choice) | 1 } else { OPTIONAL });
@@ -122,16 +122,16 @@ impl<S: TransitionSystem> Search<S> {
             }
             if self.round > 0 {
                 let found = self.visited.len();
-                if found == self.nearer {
-                    self.beyond = false;
+                if found == self.states_of_last_round {
+                    self.has_deeper_states = false;
                     return false;
                 }
-                (self.nearer, self.depth) = (found, self.round);
+                (self.states_of_last_round, self.depth) = (found, self.round);
                 if self.round > self.limits.depth {
                     return false;
                 }
             }
-            (self.round, self.start, self.beyond, self.generated) = (self.round + 1, 0, false, 0);
+            (self.round, self.start, self.has_deeper_states, self.generated) = (self.round + 1, 0, false, 0);
             self.visited = VisitedStates::default();
             return true;
         };
@@ -156,7 +156,7 @@ impl<S: TransitionSystem> Search<S> {
         }
         let depth = self.stack.len() as u32;
         if depth >= self.round {
-            self.beyond = true;
+            self.has_deeper_states = true;
             return true;
         }
         self.way.push(choice);

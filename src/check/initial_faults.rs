@@ -8,20 +8,20 @@ use crate::sim::{Action, ScriptEntry, Step, World};
 /// who is slow, what the clocks show. Returns the number of events that it took.
 pub fn apply_initial_faults(world: &mut World) -> u32 {
     let (mut step, mut events) = (Step::default(), 0);
-    while world.next_entry().is_some_and(|cue| is_opening(cue, world.events())) && world.advance(&mut step) {
+    while world.next_entry().is_some_and(|entry| is_initial_fault(entry, world.events())) && world.advance(&mut step) {
         events += 1;
     }
     events
 }
 
-fn is_opening(cue: &ScriptEntry, events: u32) -> bool {
-    let due = match cue.when {
+fn is_initial_fault(entry: &ScriptEntry, events: u32) -> bool {
+    let due = match entry.when {
         When::At(at) => at == Time::ZERO,
         When::After(event) => event < events,
         When::Once(_) => false,
     };
-    let says = matches!(
-        cue.act,
+    let configures = matches!(
+        entry.act,
         Action::Fault(
             Fault::Byzantine { .. }
                 | Fault::Omit { .. }
@@ -30,5 +30,5 @@ fn is_opening(cue: &ScriptEntry, events: u32) -> bool {
                 | Fault::SlewClock { .. }
         )
     );
-    due && says
+    due && configures
 }

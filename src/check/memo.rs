@@ -22,7 +22,7 @@ pub struct LocalStep {
     pub process: ProcessId,
     /// The process afterwards, and its fingerprint.
     host: Rc<Host>,
-    print: u64,
+    fingerprint: u64,
     sent: Vec<NamedMessage>,
     indications: Vec<Rc<dyn DynValue>>,
     /// Number of effects between which the process may crash.
@@ -60,34 +60,34 @@ pub struct Memo {
 
 impl WorldSystem {
     /// Key of a handler in the state of its process; `None` where time, chance or a cut link have a say in what it does.
-    fn memo_key(&self, node: &SearchState, choice: SearchChoice) -> Option<u64> {
-        let (question, world) = (&self.question, &node.world);
-        let is_plain = question.pace == SchedulingMode::Free && !question.repeats && question.symmetry.is_none();
+    fn memo_key(&self, state: &SearchState, choice: SearchChoice) -> Option<u64> {
+        let (query, world) = (&self.query, &state.world);
+        let is_plain = query.pace == SchedulingMode::Free && !query.repeats && query.symmetry.is_none();
         let SearchChoice::Run(trigger) = choice else { return None };
         if !is_plain || world.has_obstacles() || world.cuts().next().is_some() || world.uses_randomness() {
             return None;
         }
         let (process, kind, which) = match trigger {
             HandlerTrigger::Clock => return None,
-            HandlerTrigger::Deliver(name) => (receiver(node, choice)?, 0, name),
+            HandlerTrigger::Deliver(name) => (receiver(state, choice)?, 0, name),
             HandlerTrigger::Fire { process, timer } => (process, 1, u64::from(timer)),
-            HandlerTrigger::Request(place) => (question.requests.get(usize::from(place))?.0, 2, u64::from(place)),
+            HandlerTrigger::Request(place) => (query.requests.get(usize::from(place))?.0, 2, u64::from(place)),
         };
         let mut key = Digest::new();
-        [node.processes[process.index()], u64::from(process.0) << 2 | kind, which]
+        [state.processes[process.index()], u64::from(process.0) << 2 | kind, which]
             .into_iter()
             .for_each(|part| key.mix(part));
         Some(key.value())
     }
 
     /// What this choice did when it was last made in the same state of its process.
-    pub(super) fn memoized(&self, node: &SearchState, choice: SearchChoice) -> Option<Rc<LocalStep>> {
-        self.memo.steps.get(self.memo_key(node, choice)?)
+    pub(super) fn memoized(&self, state: &SearchState, choice: SearchChoice) -> Option<Rc<LocalStep>> {
+        self.memo.steps.get(self.memo_key(state, choice)?)
     }
 
-    /// Keeps the step that has just led from `node` to `next`, if it was that of a handler which ran to its end.
-    pub(super) fn memoize(&mut self, node: &SearchState, choice: SearchChoice, next: &SearchState) {
-        let Some(key) = self.memo_key(node, choice).filter(|key| self.memo.steps.get(*key).is_none()) else { return };
+    /// Keeps the step that has just led from `state` to `next`, if it was that of a handler which ran to its end.
+    pub(super) fn memoize(&mut self, state: &SearchState, choice: SearchChoice, next: &SearchState) {
+        let Some(key) = self.memo_key(state, choice).filter(|key| self.memo.steps.get(*key).is_none()) else { return };
         let (row, process) = (&self.step.row, self.step.row.process);
         if !matches!(row.kind, EventKind::Deliver | EventKind::Fire | EventKind::Request) || row.has(flags::CRASHED) {
             return;
@@ -100,8 +100,8 @@ impl WorldSystem {
         let step = LocalStep {
             process,
             host: next.world.hosts()[process.index()].clone(),
-            print: next.processes[process.index()],
-            sent: next.letters.iter().filter(|letter| letter.serial >= node.world.serials()).copied().collect(),
+            fingerprint: next.processes[process.index()],
+            sent: next.messages.iter().filter(|named| named.serial >= state.world.serials()).copied().collect(),
             indications: indications.collect(),
             effects: effects().filter(|effect| effect.outlasts_crash()).count(),
         };
@@ -109,40 +109,45 @@ impl WorldSystem {
     }
 
     /// Fingerprint of the state after a choice whose step is memoized, changes something, and violates nothing.
-    pub(super) fn memoized_fingerprint(&mut self, node: &SearchState, choice: SearchChoice) -> Option<u64> {
-        let key = self.memo_key(node, choice)?;
+    pub(super) fn memoized_fingerprint(&mut self, state: &SearchState, choice: SearchChoice) -> Option<u64> {
+        let key = self.memo_key(state, choice)?;
         let step = self.memo.steps.get(key)?;
-        if step.sent.is_empty() && step.print == node.processes[step.process.index()] {
+        if step.sent.is_empty() && step.fingerprint == state.processes[step.process.index()] {
             return None;
         }
         let mut processes = Digest::new();
-        for (place, print) in node.processes.iter().enumerate() {
-            processes.mix(if place == step.process.index() { step.print } else { *print });
+        for (place, fingerprint) in state.processes.iter().enumerate() {
+            processes.mix(if place == step.process.index() { step.fingerprint } else { *fingerprint });
         }
         let mut observed = processes;
-        observed.mix(node.surroundings);
+        observed.mix(state.surroundings);
         observed.mix(if step.indications.is_empty() { u64::from(step.process.0) } else { key });
         let surroundings = self.memo.surroundings.get(observed.value()).unwrap_or_else(|| {
-            let surroundings = node.world.surroundings_after(step.process, &step.host, &step.indications);
+            let surroundings = state.world.surroundings_after(step.process, &step.host, &step.indications);
             self.memo.surroundings.insert(observed.value(), surroundings);
             surroundings
         })?;
-        let budget = choice.costs(SchedulingMode::Free).fold(node.budget, Budget::spent);
-        Some(Self::joined(processes, surroundings, budget, self.letters_fingerprint_after(node, choice, &step.sent)))
+        let budget = choice.costs(SchedulingMode::Free).fold(state.budget, Budget::spent);
+        Some(Self::combined_fingerprint(
+            processes,
+            surroundings,
+            budget,
+            self.messages_fingerprint_after(state, choice, &step.sent),
+        ))
     }
 
     /// Fingerprint of the messages in flight after a choice that sends these. Only those on the links concerned get other names.
-    fn letters_fingerprint_after(&self, node: &SearchState, choice: SearchChoice, sent: &[NamedMessage]) -> u64 {
+    fn messages_fingerprint_after(&self, state: &SearchState, choice: SearchChoice, sent: &[NamedMessage]) -> u64 {
         let delivered =
-            node.letters.iter().find(|letter| choice == SearchChoice::Run(HandlerTrigger::Deliver(letter.name)));
-        let staying = || node.letters.iter().filter(|letter| delivered.is_none_or(|gone| gone.serial != letter.serial));
+            state.messages.iter().find(|named| choice == SearchChoice::Run(HandlerTrigger::Deliver(named.name)));
+        let staying = || state.messages.iter().filter(|named| delivered.is_none_or(|gone| gone.serial != named.serial));
         let mut places = 0..;
-        let old = staying().map(|letter| match delivered.is_some_and(|gone| gone.shares_link(letter)) {
-            true => self.name(letter, || places.next().unwrap_or_default()),
-            false => letter.name,
+        let old = staying().map(|named| match delivered.is_some_and(|gone| gone.shares_link(named)) {
+            true => self.name(named, || places.next().unwrap_or_default()),
+            false => named.name,
         });
-        let new = sent.iter().enumerate().map(|(place, letter)| {
-            self.name(letter, || staying().chain(&sent[..place]).filter(|other| other.shares_link(letter)).count())
+        let new = sent.iter().enumerate().map(|(place, named)| {
+            self.name(named, || staying().chain(&sent[..place]).filter(|other| other.shares_link(named)).count())
         });
         fingerprint_of_names(old.chain(new))
     }

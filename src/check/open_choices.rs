@@ -12,12 +12,12 @@ use crate::sim::{Action, Pending, PendingEvent};
 
 impl WorldSystem {
     /// Steps of a replay that make a choice in this state; `None` if it is not open.
-    pub fn moves(&self, node: &SearchState, choice: SearchChoice) -> Option<Vec<ReplayStep>> {
-        let message = |name: u64| node.letters.iter().find(|letter| letter.name == name).map(|letter| letter.id);
+    pub fn moves(&self, state: &SearchState, choice: SearchChoice) -> Option<Vec<ReplayStep>> {
+        let message = |name: u64| state.messages.iter().find(|named| named.name == name).map(|named| named.id);
         let fault = match choice {
-            SearchChoice::Run(handler) => return self.run_moves(node, handler),
+            SearchChoice::Run(handler) => return self.run_moves(state, handler),
             SearchChoice::CrashAmid { process, after, handler } => {
-                let mut moves = self.run_moves(node, handler)?;
+                let mut moves = self.run_moves(state, handler)?;
                 let armed = Fault::CrashAfterEffects { process, count: u32::from(after), of: EffectFilter::All };
                 moves.insert(0, ReplayStep::Act(Action::Fault(armed)));
                 return Some(moves);
@@ -27,7 +27,7 @@ impl WorldSystem {
             SearchChoice::Drop(name) => Fault::Drop { message: message(name)? },
             SearchChoice::Duplicate(name) => Fault::Duplicate { message: message(name)? },
             SearchChoice::Part(second) => {
-                let all = ProcessId::all(node.world.plan().processes);
+                let all = ProcessId::all(state.world.plan().processes);
                 let (two, one) = all.partition(|process| second >> process.0.min(63) & 1 == 1);
                 Fault::Partition { groups: vec![one, two], one_way: false, in_transit: CutPolicy::Lose }
             }
@@ -37,18 +37,18 @@ impl WorldSystem {
         Some(vec![ReplayStep::Act(Action::Fault(fault))])
     }
 
-    fn run_moves(&self, node: &SearchState, handler: HandlerTrigger) -> Option<Vec<ReplayStep>> {
+    fn run_moves(&self, state: &SearchState, handler: HandlerTrigger) -> Option<Vec<ReplayStep>> {
         let act = match handler {
             HandlerTrigger::Clock => return Some(vec![ReplayStep::Clock]),
             HandlerTrigger::Deliver(name) => {
-                let message = node.letters.iter().find(|letter| letter.name == name)?.id;
+                let message = state.messages.iter().find(|named| named.name == name)?.id;
                 let deliver = ReplayStep::Act(Action::Deliver { message });
                 let copy = || ReplayStep::Act(Action::Fault(Fault::Duplicate { message }));
-                return Some(if self.question.repeats { vec![copy(), deliver] } else { vec![deliver] });
+                return Some(if self.query.repeats { vec![copy(), deliver] } else { vec![deliver] });
             }
             HandlerTrigger::Fire { process, timer } => Action::Fire { process, timer },
             HandlerTrigger::Request(place) => {
-                let &(process, offer, argument) = self.question.requests.get(usize::from(place))?;
+                let &(process, offer, argument) = self.query.requests.get(usize::from(place))?;
                 Action::Request { process, offer, argument }
             }
         };
@@ -56,17 +56,17 @@ impl WorldSystem {
     }
 
     /// Adds the handlers that could run next.
-    pub(super) fn handlers(&self, node: &SearchState, choices: &mut Vec<SearchChoice>) {
-        let (world, budget) = (&node.world, node.budget);
-        let free = self.question.pace == SchedulingMode::Free;
+    pub(super) fn handlers(&self, state: &SearchState, choices: &mut Vec<SearchChoice>) {
+        let (world, budget) = (&state.world, state.budget);
+        let free = self.query.pace == SchedulingMode::Free;
         if !free {
             choices.push(SearchChoice::Run(HandlerTrigger::Clock));
         }
         if free || budget.allows(BudgetItem::Early) {
-            for (place, letter) in node.letters.iter().enumerate() {
-                let seen = node.letters[..place].iter().any(|other| other.name == letter.name);
-                if !seen && (free || self.could_be_here(node, letter)) && self.can_arrive(node, letter) {
-                    choices.push(SearchChoice::Run(HandlerTrigger::Deliver(letter.name)));
+            for (place, named) in state.messages.iter().enumerate() {
+                let seen = state.messages[..place].iter().any(|other| other.name == named.name);
+                if !seen && (free || self.can_arrive_early(state, named)) && self.can_arrive(state, named) {
+                    choices.push(SearchChoice::Run(HandlerTrigger::Deliver(named.name)));
                 }
             }
         }
@@ -82,11 +82,12 @@ impl WorldSystem {
                 }
             }
         }
-        if free && !self.unfired.get() && !self.question.budget.allows(BudgetItem::Timers) {
-            self.unfired.set(world.hosts().iter().any(|host| host.state.is_some() && !host.timers.is_empty()));
+        if free && !self.has_unfired_timer.get() && !self.query.budget.allows(BudgetItem::Timers) {
+            self.has_unfired_timer
+                .set(world.hosts().iter().any(|host| host.state.is_some() && !host.timers.is_empty()));
         }
         if budget.allows(BudgetItem::Requests) {
-            for (place, &(process, offer, argument)) in (0..).zip(&self.question.requests) {
+            for (place, &(process, offer, argument)) in (0..).zip(&self.query.requests) {
                 if world.refusal(&Action::Request { process, offer, argument }).is_none() {
                     choices.push(SearchChoice::Run(HandlerTrigger::Request(place)));
                 }
@@ -96,37 +97,37 @@ impl WorldSystem {
 
     /// Whether a message can arrive early, where time matters: its link's shortest delay has passed, and the clock
     /// would not deliver it next anyway.
-    fn could_be_here(&self, node: &SearchState, letter: &NamedMessage) -> bool {
-        let next = node.world.pending().back();
-        let is_next = matches!(next, Some(Pending { what: PendingEvent::Message(next), .. }) if next.id == letter.id);
-        let sent_at = node.world.message(letter.id).map(|message| message.sent_at);
-        !is_next && sent_at.is_some_and(|sent_at| sent_at.after(self.least) <= node.world.now())
+    fn can_arrive_early(&self, state: &SearchState, named: &NamedMessage) -> bool {
+        let next = state.world.pending().back();
+        let is_next = matches!(next, Some(Pending { what: PendingEvent::Message(next), .. }) if next.id == named.id);
+        let sent_at = state.world.message(named.id).map(|message| message.sent_at);
+        !is_next && sent_at.is_some_and(|sent_at| sent_at.after(self.shortest_delay) <= state.world.now())
     }
 
-    fn can_arrive(&self, node: &SearchState, letter: &NamedMessage) -> bool {
-        if node.world.has_obstacles() || self.fifo && node.world.uses_randomness() {
-            return node.world.refusal(&Action::Deliver { message: letter.id }).is_none();
+    fn can_arrive(&self, state: &SearchState, named: &NamedMessage) -> bool {
+        if state.world.has_obstacles() || self.fifo && state.world.uses_randomness() {
+            return state.world.refusal(&Action::Deliver { message: named.id }).is_none();
         }
         // Only an earlier message of its link can be in the way.
-        let first = || node.letters.iter().find(|first| first.shares_link(letter));
-        !self.fifo || first().is_some_and(|first| first.serial == letter.serial)
+        let first = || state.messages.iter().find(|first| first.shares_link(named));
+        !self.fifo || first().is_some_and(|first| first.serial == named.serial)
     }
 
     /// Adds the faults that the budget allows.
-    pub(super) fn faults(&mut self, node: &SearchState, choices: &mut Vec<SearchChoice>) {
-        let (world, budget) = (&node.world, node.budget);
+    pub(super) fn faults(&mut self, state: &SearchState, choices: &mut Vec<SearchChoice>) {
+        let (world, budget) = (&state.world, state.budget);
         let all = || ProcessId::all(world.plan().processes);
         let is_up = |process: &ProcessId| world.host(*process).is_some_and(|host| host.state.is_some());
         if budget.allows(BudgetItem::Crashes) {
-            self.crashes_amid(node, choices);
+            self.crashes_amid(state, choices);
             choices.extend(all().filter(is_up).map(SearchChoice::Crash));
         }
         if budget.allows(BudgetItem::Recoveries) {
             choices.extend(all().filter(|process| !is_up(process)).map(SearchChoice::Recover));
         }
         let mut each = |allowed: bool, choose: fn(u64) -> SearchChoice| {
-            for letter in node.letters.iter().filter(|_| allowed) {
-                let choice = choose(letter.name);
+            for named in state.messages.iter().filter(|_| allowed) {
+                let choice = choose(named.name);
                 if !choices.contains(&choice) {
                     choices.push(choice);
                 }
@@ -145,10 +146,10 @@ impl WorldSystem {
             }
         }
         if budget.allows(BudgetItem::Forgeries) {
-            for letter in &node.letters {
+            for named in &state.messages {
                 for forgery in 0..world.algorithm().forgeries().len() as u8 {
-                    let choice = SearchChoice::Forge { message: letter.name, forgery };
-                    let act = Action::Fault(Fault::Forge { message: letter.id, forgery });
+                    let choice = SearchChoice::Forge { message: named.name, forgery };
+                    let act = Action::Fault(Fault::Forge { message: named.id, forgery });
                     if !choices.contains(&choice) && world.refusal(&act).is_none() {
                         choices.push(choice);
                     }
@@ -158,21 +159,21 @@ impl WorldSystem {
     }
 
     /// Process of a handler and the number of its effects, which is known only after it has run.
-    fn effects_of(&mut self, node: &SearchState, handler: HandlerTrigger) -> Option<(ProcessId, usize)> {
-        if let Some(step) = self.memoized(node, SearchChoice::Run(handler)) {
+    fn effects_of(&mut self, state: &SearchState, handler: HandlerTrigger) -> Option<(ProcessId, usize)> {
+        if let Some(step) = self.memoized(state, SearchChoice::Run(handler)) {
             return Some((step.process, step.effects));
         }
-        let moves = self.run_moves(node, handler)?;
-        let has_run = self.apply_steps(&mut node.world.clone(), &moves) && !self.step.row.kind.is_fault();
+        let moves = self.run_moves(state, handler)?;
+        let has_run = self.apply_steps(&mut state.world.clone(), &moves) && !self.step.row.kind.is_fault();
         let process = self.step.row.at_process().filter(|_| has_run)?;
         Some((process, self.step.effects.list.iter().filter(|layered| layered.effect.outlasts_crash()).count()))
     }
 
     /// Adds crashes in the middle of the handlers that could run next.
-    fn crashes_amid(&mut self, node: &SearchState, choices: &mut Vec<SearchChoice>) {
+    fn crashes_amid(&mut self, state: &SearchState, choices: &mut Vec<SearchChoice>) {
         for at in 0..choices.len() {
             let SearchChoice::Run(handler) = choices[at] else { continue };
-            let Some((process, effects)) = self.effects_of(node, handler) else { continue };
+            let Some((process, effects)) = self.effects_of(state, handler) else { continue };
             // After all of them is a crash after the event.
             choices.extend((1..effects.min(64) as u16).map(|after| SearchChoice::CrashAmid {
                 process,

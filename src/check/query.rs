@@ -58,8 +58,8 @@ impl SearchQuery {
         let pace = if timed { SchedulingMode::Clock } else { SchedulingMode::Free };
         let goals = vec![(property, SearchGoal::Violation)];
         let (budget, requests) = (Budget::default(), requests(world));
-        let question = SearchQuery { pace, repeats: false, elide: true, budget, requests, goals, symmetry: None };
-        question.at_pace(world, pace)
+        let query = SearchQuery { pace, repeats: false, elide: true, budget, requests, goals, symmetry: None };
+        query.at_pace(world, pace)
     }
 
     /// The same query in another scheduling mode, with a budget for as many faults and requests as the plan's script
@@ -67,10 +67,10 @@ impl SearchQuery {
     pub fn at_pace(self, world: &World, pace: SchedulingMode) -> SearchQuery {
         let script = &world.plan().script;
         let acts = |is: fn(&Fault) -> bool| {
-            let those = script.iter().filter(|cue| matches!(&cue.act, Action::Fault(fault) if is(fault)));
+            let those = script.iter().filter(|entry| matches!(&entry.act, Action::Fault(fault) if is(fault)));
             those.count().min(3) as u8
         };
-        let asked = script.iter().filter(|cue| matches!(cue.act, Action::Request { .. })).count().min(3) as u8;
+        let asked = script.iter().filter(|entry| matches!(entry.act, Action::Request { .. })).count().min(3) as u8;
         let budget = match pace {
             // The script goes on by itself.
             SchedulingMode::Clock => {
@@ -93,8 +93,8 @@ impl SearchQuery {
 /// Requests of the script, each once. If it has none, all requests that any process offers.
 fn requests(world: &World) -> Vec<(ProcessId, u8, u32)> {
     let mut requests = Vec::new();
-    for cue in &world.plan().script {
-        if let Action::Request { process, offer, argument } = cue.act
+    for entry in &world.plan().script {
+        if let Action::Request { process, offer, argument } = entry.act
             && !requests.contains(&(process, offer, argument))
         {
             requests.push((process, offer, argument));

@@ -112,11 +112,11 @@ pub struct Search<S: TransitionSystem> {
     /// Greatest number of states on a path in this round of iterative deepening, or the number of random walks so far.
     pub(super) round: u32,
     /// Number of states that the earlier rounds of iterative deepening have found.
-    pub(super) nearer: u32,
+    pub(super) states_of_last_round: u32,
     pub(super) generated: u64,
     pub(super) depth: u32,
     /// Whether there are states beyond the limit of depth.
-    pub(super) beyond: bool,
+    pub(super) has_deeper_states: bool,
     /// Whether a liveness property is not reached in some state.
     pub(super) open: bool,
     stop: Option<StopReason>,
@@ -143,10 +143,10 @@ impl<S: TransitionSystem> Search<S> {
             way: Vec::new(),
             start: 0,
             round: 0,
-            nearer: 0,
+            states_of_last_round: 0,
             generated: 0,
             depth: 1,
-            beyond: false,
+            has_deeper_states: false,
             open: false,
             stop: None,
             over: false,
@@ -154,7 +154,7 @@ impl<S: TransitionSystem> Search<S> {
             choices: Vec::new(),
         };
         if order == SearchOrder::Breadth {
-            search.add_state();
+            search.add_initial_states();
         }
         search
     }
@@ -188,7 +188,7 @@ impl<S: TransitionSystem> Search<S> {
 
     /// Whether every reachable state has been seen. Random walks never know.
     pub fn is_exhausted(&self) -> bool {
-        self.is_finished() && !self.beyond
+        self.is_finished() && !self.has_deeper_states
     }
 
     /// Whether every state within the limit of depth has been seen.
@@ -198,12 +198,12 @@ impl<S: TransitionSystem> Search<S> {
 
     /// Limit that ended the search.
     pub fn stop(&self) -> Option<StopReason> {
-        if self.is_finished() { self.beyond.then_some(StopReason::Depth) } else { self.stop }
+        if self.is_finished() { self.has_deeper_states.then_some(StopReason::Depth) } else { self.stop }
     }
 
     /// Fingerprints of all states, in the order of finding.
     pub fn fingerprints(&self) -> impl Iterator<Item = u64> + '_ {
-        (0..self.visited.len()).map(|number| self.visited.print(number))
+        (0..self.visited.len()).map(|number| self.visited.fingerprint(number))
     }
 
     /// Whether this property has been found violated, or witnessed.
@@ -215,12 +215,12 @@ impl<S: TransitionSystem> Search<S> {
     pub fn found(&mut self, property: usize) -> Option<FoundPath<S::Choice>> {
         match self.found.get(property)?.as_ref()? {
             Place::State(number) => {
-                let (start, way) = self.way_to(*number)?;
+                let (start, way) = self.path_to(*number)?;
                 Some(FoundPath { start, way, round: None })
             }
             Place::After(number, choice) => {
                 let (number, choice) = (*number, *choice);
-                let (start, mut way) = self.way_to(number)?;
+                let (start, mut way) = self.path_to(number)?;
                 way.push(choice);
                 Some(FoundPath { start, way, round: None })
             }
@@ -291,8 +291,8 @@ impl<S: TransitionSystem> Search<S> {
         let Some(graph) = self.graph.take() else { return };
         for property in 0..self.found.len() {
             if self.found[property].is_none()
-                && let Some(round) = graph.fair_round(property)
-                && let Some(found) = self.go_round(&round)
+                && let Some(round) = graph.fair_cycle(property)
+                && let Some(found) = self.path_around(&round)
             {
                 self.found[property] = Some(Place::Way(found));
             }
@@ -300,8 +300,8 @@ impl<S: TransitionSystem> Search<S> {
     }
 
     /// Choices that lead through these states one after another. The first is reached on its shortest path.
-    fn go_round(&mut self, round: &[u32]) -> Option<FoundPath<S::Choice>> {
-        let (start, mut way) = self.way_to(*round.first()?)?;
+    fn path_around(&mut self, round: &[u32]) -> Option<FoundPath<S::Choice>> {
+        let (start, mut way) = self.path_to(*round.first()?)?;
         let stem = way.len();
         let mut state = self.starts[start].clone();
         for &choice in &way {
@@ -316,10 +316,10 @@ impl<S: TransitionSystem> Search<S> {
     }
 
     /// Initial state and choices that first led to a state.
-    fn way_to(&mut self, number: u32) -> Option<(usize, Vec<S::Choice>)> {
+    fn path_to(&mut self, number: u32) -> Option<(usize, Vec<S::Choice>)> {
         let numbers = self.visited.way(number);
-        let print = self.visited.print(numbers[0]);
-        let start = (0..self.starts.len()).find(|&at| self.system.fingerprint(&self.starts[at]) == print)?;
+        let fingerprint = self.visited.fingerprint(numbers[0]);
+        let start = (0..self.starts.len()).find(|&at| self.system.fingerprint(&self.starts[at]) == fingerprint)?;
         let (mut state, mut way) = (self.starts[start].clone(), Vec::new());
         for &number in &numbers[1..] {
             let (choice, next) = self.step_to(&state, number)?;
@@ -330,11 +330,11 @@ impl<S: TransitionSystem> Search<S> {
     }
 
     fn step_to(&mut self, state: &S::State, number: u32) -> Option<(S::Choice, S::State)> {
-        let (mut choices, print) = (Vec::new(), self.visited.print(number));
+        let (mut choices, fingerprint) = (Vec::new(), self.visited.fingerprint(number));
         self.system.choices(state, &mut choices);
         choices.into_iter().find_map(|choice| {
             let next = self.system.after(state, choice)?;
-            (self.system.fingerprint(&next) == print).then_some((choice, next))
+            (self.system.fingerprint(&next) == fingerprint).then_some((choice, next))
         })
     }
 

@@ -16,40 +16,40 @@ pub(super) struct PlacedChoice {
     link: Option<(ProcessId, ProcessId)>,
 }
 
-fn link_of(letter: &NamedMessage) -> (ProcessId, ProcessId) {
-    (letter.id.from, letter.id.to)
+fn link_of(named: &NamedMessage) -> (ProcessId, ProcessId) {
+    (named.id.from, named.id.to)
 }
 
-fn is_about(choice: SearchChoice, letter: &NamedMessage) -> bool {
-    matches!(choice, SearchChoice::Run(HandlerTrigger::Deliver(name)) | SearchChoice::Drop(name) if name == letter.name)
+fn is_about(choice: SearchChoice, named: &NamedMessage) -> bool {
+    matches!(choice, SearchChoice::Run(HandlerTrigger::Deliver(name)) | SearchChoice::Drop(name) if name == named.name)
 }
 
 impl WorldSystem {
     /// Translates a replay into choices of this search, as far as there are such. Where every message may be late,
     /// pauses and cuts are not needed; but where links keep order, losses are, because they make way for later
     /// messages.
-    pub(super) fn followed(&mut self, start: &World, moves: &[ReplayStep]) -> Vec<PlacedChoice> {
-        let (mut world, mut node, mut way) = (start.clone(), self.start(), Vec::new());
+    pub(super) fn choices_of_replay(&mut self, start: &World, moves: &[ReplayStep]) -> Vec<PlacedChoice> {
+        let (mut world, mut state, mut path) = (start.clone(), self.start(), Vec::new());
         for next in moves {
             let before = world.clone();
             if !next.apply(&mut world, &mut self.step) {
                 break;
             }
-            for choice in self.alike(&before, &node) {
-                if let Some(next) = self.after(&node, choice) {
-                    way.push(PlacedChoice {
+            for choice in self.matching_choices(&before, &state) {
+                if let Some(next) = self.after(&state, choice) {
+                    path.push(PlacedChoice {
                         choice,
-                        link: node.letters.iter().find(|letter| is_about(choice, letter)).map(link_of),
+                        link: state.messages.iter().find(|named| is_about(choice, named)).map(link_of),
                     });
-                    node = next;
+                    state = next;
                 }
             }
         }
-        way
+        path
     }
 
     /// Choices in this state that do the same as the last step in another world.
-    fn alike(&self, before: &World, node: &SearchState) -> Vec<SearchChoice> {
+    fn matching_choices(&self, before: &World, state: &SearchState) -> Vec<SearchChoice> {
         let (row, mut choices) = (&self.step.row, Vec::new());
         let Some(process) = row.at_process() else { return choices };
         let handler = match row.kind {
@@ -61,21 +61,21 @@ impl WorldSystem {
                 else {
                     return choices;
                 };
-                let print = message.fingerprint();
-                let first = |print: u64| if self.fifo { digest_of(&(print, 0u64)) } else { print };
-                let ahead = node
-                    .letters
+                let fingerprint = message.fingerprint();
+                let first = |fingerprint: u64| if self.fifo { digest_of(&(fingerprint, 0u64)) } else { fingerprint };
+                let ahead = state
+                    .messages
                     .iter()
-                    .filter(|letter| self.fifo && link_of(letter) == (message.id.from, message.id.to));
-                choices.extend(
-                    ahead.map_while(|letter| (letter.print != print).then(|| SearchChoice::Drop(first(letter.print)))),
-                );
-                HandlerTrigger::Deliver(first(print))
+                    .filter(|named| self.fifo && link_of(named) == (message.id.from, message.id.to));
+                choices.extend(ahead.map_while(|named| {
+                    (named.fingerprint != fingerprint).then(|| SearchChoice::Drop(first(named.fingerprint)))
+                }));
+                HandlerTrigger::Deliver(first(fingerprint))
             }
             EventKind::Fire => HandlerTrigger::Fire { process, timer: row.timer },
             EventKind::Request => {
                 let Some(Action::Request { process, offer, argument }) = self.step.act else { return choices };
-                let known = self.question.requests.iter().position(|known| *known == (process, offer, argument));
+                let known = self.query.requests.iter().position(|known| *known == (process, offer, argument));
                 let Some(place) = known else { return choices };
                 HandlerTrigger::Request(place as u16)
             }
@@ -93,55 +93,55 @@ impl WorldSystem {
 
     /// Choices among these that can be made one after the other, up to where the goal is reached. Where links keep
     /// order, a message may have another content than before.
-    fn played(&mut self, way: &[PlacedChoice]) -> Option<Vec<PlacedChoice>> {
-        let (mut node, mut made) = (self.start(), Vec::new());
-        for &PlacedChoice { choice, link } in way {
-            if self.judge(0, &node) == PropertyInState::Found {
+    fn playable(&mut self, path: &[PlacedChoice]) -> Option<Vec<PlacedChoice>> {
+        let (mut state, mut made) = (self.start(), Vec::new());
+        for &PlacedChoice { choice, link } in path {
+            if self.judge(0, &state) == PropertyInState::Found {
                 break;
             }
-            let first = node.letters.iter().find(|letter| self.fifo && Some(link_of(letter)) == link);
+            let first = state.messages.iter().find(|named| self.fifo && Some(link_of(named)) == link);
             let choice = match (choice, first) {
-                (SearchChoice::Run(HandlerTrigger::Deliver(_)), Some(letter)) => {
-                    SearchChoice::Run(HandlerTrigger::Deliver(letter.name))
+                (SearchChoice::Run(HandlerTrigger::Deliver(_)), Some(named)) => {
+                    SearchChoice::Run(HandlerTrigger::Deliver(named.name))
                 }
-                (SearchChoice::Drop(_), Some(letter)) => SearchChoice::Drop(letter.name),
+                (SearchChoice::Drop(_), Some(named)) => SearchChoice::Drop(named.name),
                 _ => choice,
             };
-            if let Some(next) = self.open_after(&node, choice) {
+            if let Some(next) = self.open_after(&state, choice) {
                 made.push(PlacedChoice { choice, link });
-                node = next;
+                state = next;
             }
         }
-        (self.judge(0, &node) == PropertyInState::Found).then_some(made)
+        (self.judge(0, &state) == PropertyInState::Found).then_some(made)
     }
 
-    fn open_after(&mut self, node: &Rc<SearchState>, choice: SearchChoice) -> Option<Rc<SearchState>> {
+    fn open_after(&mut self, state: &Rc<SearchState>, choice: SearchChoice) -> Option<Rc<SearchState>> {
         let mut choices = Vec::new();
         match choice {
-            SearchChoice::Run(_) => self.handlers(node, &mut choices),
-            _ => self.choices(node, &mut choices),
+            SearchChoice::Run(_) => self.handlers(state, &mut choices),
+            _ => self.choices(state, &mut choices),
         }
-        if choices.contains(&choice) { self.after(node, choice) } else { None }
+        if choices.contains(&choice) { self.after(state, choice) } else { None }
     }
 
     /// Removes all choices that are not needed: first long stretches, then shorter ones, at last single choices.
-    pub(super) fn cut_down(&mut self, way: &[PlacedChoice]) -> Option<Vec<PlacedChoice>> {
-        let mut way = self.played(way)?;
-        let mut stretch = way.len().div_ceil(2);
+    pub(super) fn minimised(&mut self, path: &[PlacedChoice]) -> Option<Vec<PlacedChoice>> {
+        let mut path = self.playable(path)?;
+        let mut stretch = path.len().div_ceil(2);
         while stretch > 0 {
-            let (mut end, before) = (way.len(), way.len());
+            let (mut end, before) = (path.len(), path.len());
             while end > 0 {
                 let from = end.saturating_sub(stretch);
-                let rest: Vec<PlacedChoice> = way[..from].iter().chain(&way[end..]).copied().collect();
-                if let Some(made) = self.played(&rest) {
-                    way = made;
+                let rest: Vec<PlacedChoice> = path[..from].iter().chain(&path[end..]).copied().collect();
+                if let Some(made) = self.playable(&rest) {
+                    path = made;
                 }
-                end = from.min(way.len());
+                end = from.min(path.len());
             }
-            if stretch > 1 || way.len() == before {
+            if stretch > 1 || path.len() == before {
                 stretch /= 2;
             }
         }
-        Some(way)
+        Some(path)
     }
 }

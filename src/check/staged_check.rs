@@ -52,9 +52,9 @@ pub struct NothingPromised {
 /// Search in rounds, in progress.
 pub struct StagedCheck {
     world: World,
-    wish: CheckRequest,
+    request: CheckRequest,
     /// Least depth of a search by the clock.
-    planned: u32,
+    clock_depth: u32,
     rounds: Vec<Round>,
     round: usize,
     search: Search<WorldSystem>,
@@ -65,7 +65,7 @@ pub struct StagedCheck {
     searched: Vec<Option<SearchCoverage>>,
     waits: Vec<Option<String>>,
     /// Number of states that may still be searched for each goal.
-    left: Vec<u32>,
+    states_left: Vec<u32>,
     stop: Option<StopReason>,
     states: u64,
     transitions: u64,
@@ -75,19 +75,19 @@ pub struct StagedCheck {
 
 #[derive(Clone)]
 struct Round {
-    question: SearchQuery,
+    query: SearchQuery,
     /// Goals of the round, as indices into those of the request.
     goals: Vec<usize>,
-    part: Part,
+    purpose: RoundPurpose,
 }
 
 /// Purpose of a round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Part {
+enum RoundPurpose {
     /// Follows the plan alone.
     Plan,
     /// Looks for a shorter counterexample that needs no more than the known one.
-    Own,
+    Shorten,
     Search,
 }
 
@@ -117,9 +117,9 @@ pub struct SearchCoverage {
     /// Limit that ended the round.
     pub stop: Option<StopReason>,
     /// Whether a timer was set that could not fire.
-    unfired: bool,
+    has_unfired_timer: bool,
     /// Whether there are requests, but none could be made.
-    unasked: bool,
+    has_unmade_request: bool,
     /// Whether no later round remains that would allow more.
     last: bool,
 }
@@ -127,7 +127,7 @@ pub struct SearchCoverage {
 impl SearchCoverage {
     /// Parts of the algorithm that the budget left no room for, in words.
     pub fn silences(&self) -> Vec<&'static str> {
-        let words = [(self.unfired, "no timer fires"), (self.unasked, "nothing is requested")];
+        let words = [(self.has_unfired_timer, "no timer fires"), (self.has_unmade_request, "nothing is requested")];
         words.into_iter().filter_map(|(is_so, words)| is_so.then_some(words)).collect()
     }
 }
@@ -151,28 +151,28 @@ pub enum PropertyResult {
 
 impl StagedCheck {
     /// Begins a search. By the clock, where there are few choices and many steps, it goes deeper than the request says.
-    pub fn new(world: World, wish: CheckRequest) -> StagedCheck {
-        StagedCheck::to_depth(world, wish, PLANNED)
+    pub fn new(world: World, request: CheckRequest) -> StagedCheck {
+        StagedCheck::to_depth(world, request, CLOCK_DEPTH)
     }
 
     /// Begins a search in which no path has more steps than the request says.
-    pub fn no_deeper(world: World, wish: CheckRequest) -> StagedCheck {
-        StagedCheck::to_depth(world, wish, 0)
+    pub fn no_deeper(world: World, request: CheckRequest) -> StagedCheck {
+        StagedCheck::to_depth(world, request, 0)
     }
 
-    fn to_depth(world: World, wish: CheckRequest, planned: u32) -> StagedCheck {
-        let mut rounds = rounds(&world, &wish);
+    fn to_depth(world: World, request: CheckRequest, clock_depth: u32) -> StagedCheck {
+        let mut rounds = rounds(&world, &request);
         // Where nothing is to be found, the first state is enough.
-        let states = if wish.goals.is_empty() { 1 } else { wish.limits.states };
-        let search = begin(&world, &mut rounds[0], &wish, planned, states, None);
-        let count = wish.goals.len();
+        let states = if request.goals.is_empty() { 1 } else { request.limits.states };
+        let search = begin(&world, &mut rounds[0], &request, clock_depth, states, None);
+        let count = request.goals.len();
         let (found, settled, searched) = (vec![None; count], vec![false; count], vec![None; count]);
         let (states, transitions, depth, bytes) = (0, 0, 0, 0);
-        let (left, stop) = (vec![wish.limits.states; count], None);
+        let (states_left, stop) = (vec![request.limits.states; count], None);
         StagedCheck {
             world,
-            wish,
-            planned,
+            request,
+            clock_depth,
             rounds,
             round: 0,
             search,
@@ -180,7 +180,7 @@ impl StagedCheck {
             settled,
             searched,
             waits: vec![None; count],
-            left,
+            states_left,
             stop,
             states,
             transitions,
@@ -195,39 +195,41 @@ impl StagedCheck {
             return false;
         }
         self.conclude();
-        self.plan_on();
-        let tally = self.search.tally();
+        self.add_shortening_rounds();
+        let progress = self.search.tally();
         for &goal in &self.rounds[self.round].goals {
-            self.left[goal] = self.left[goal].saturating_sub(tally.states);
+            self.states_left[goal] = self.states_left[goal].saturating_sub(progress.states);
         }
         let next = (self.round + 1..self.rounds.len())
             .find(|&round| self.rounds[round].goals.iter().any(|&goal| self.is_open(goal, round)));
         let Some(next) = next else { return true };
         self.stop = self.stop();
-        self.states += u64::from(tally.states);
-        self.transitions += tally.generated;
-        self.depth = self.depth.max(tally.depth);
-        self.bytes = self.bytes.max(tally.bytes);
+        self.states += u64::from(progress.states);
+        self.transitions += progress.generated;
+        self.depth = self.depth.max(progress.depth);
+        self.bytes = self.bytes.max(progress.bytes);
         let mut goals = std::mem::take(&mut self.rounds[next].goals);
         goals.retain(|&goal| self.is_open(goal, next));
         let bound = goals
             .iter()
             .map(|&goal| self.found[goal].as_ref().map(|it| (it.schedule.choices.len() as u32).saturating_sub(1)));
         let bound = bound.collect::<Option<Vec<u32>>>().and_then(|all| all.into_iter().max());
-        let states = goals.iter().map(|&goal| self.left[goal]).max().unwrap_or(0);
+        let states = goals.iter().map(|&goal| self.states_left[goal]).max().unwrap_or(0);
         let round = &mut self.rounds[next];
-        round.question.goals = goals.iter().map(|&goal| self.wish.goals[goal]).collect();
+        round.query.goals = goals.iter().map(|&goal| self.request.goals[goal]).collect();
         round.goals = goals;
         self.round = next;
-        self.search = begin(&self.world, &mut self.rounds[next], &self.wish, self.planned, states, bound);
+        self.search = begin(&self.world, &mut self.rounds[next], &self.request, self.clock_depth, states, bound);
         false
     }
 
     /// Whether this round is to search for a goal. Once a counterexample is known, only the rounds that may find a
     /// shorter one remain.
     fn is_open(&self, goal: usize, round: usize) -> bool {
-        let open = !self.settled[goal] && self.left[goal] > 0;
-        open && (self.is_last(goal, round) || self.found[goal].is_none() || self.rounds[round].part == Part::Own)
+        let open = !self.settled[goal] && self.states_left[goal] > 0;
+        open && (self.is_last(goal, round)
+            || self.found[goal].is_none()
+            || self.rounds[round].purpose == RoundPurpose::Shorten)
     }
 
     /// Whether no later round searches for this goal.
@@ -237,59 +239,66 @@ impl StagedCheck {
 
     /// Shortens the counterexamples that the plan alone has shown, and adds rounds that look for shorter ones within
     /// the same budget.
-    fn plan_on(&mut self) {
-        let Round { goals, part, .. } = self.rounds[self.round].clone();
-        if part != Part::Plan || self.wish.budget.is_some() {
+    fn add_shortening_rounds(&mut self) {
+        let Round { goals, purpose, .. } = self.rounds[self.round].clone();
+        if purpose != RoundPurpose::Plan || self.request.budget.is_some() {
             return;
         }
         for goal in goals {
-            let Some(finding) = self.found[goal].as_ref().filter(|finding| !finding.is_at_start()) else { continue };
+            let Some(counterexample) = self.found[goal].as_ref().filter(|counterexample| !counterexample.is_at_start())
+            else {
+                continue;
+            };
             let Some(usual) = self.rounds.iter().rfind(|round| round.goals.contains(&goal)).cloned() else { continue };
-            if usual.question.pace != SchedulingMode::Free {
+            if usual.query.pace != SchedulingMode::Free {
                 continue;
             }
-            let (property, wanted) = self.wish.goals[goal];
-            let question = SearchQuery {
+            let (property, wanted) = self.request.goals[goal];
+            let query = SearchQuery {
                 budget: Budget::any(),
                 goals: vec![(property, wanted)],
                 symmetry: None,
-                ..usual.question.clone()
+                ..usual.query.clone()
             };
-            let moves: Vec<ReplayStep> = finding.schedule.moves().cloned().collect();
-            let mut worlds = WorldSystem::new(self.world.clone(), question.clone());
-            let way = worlds.followed(&self.world, &moves);
-            let Some(way) = worlds.cut_down(&way) else { continue };
+            let moves: Vec<ReplayStep> = counterexample.schedule.moves().cloned().collect();
+            let mut system = WorldSystem::new(self.world.clone(), query.clone());
+            let way = system.choices_of_replay(&self.world, &moves);
+            let Some(way) = system.minimised(&way) else { continue };
             let way: Vec<SearchChoice> = way.iter().map(|placed| placed.choice).collect();
-            let Some(schedule) = self.rebuilt(&question, &way, None) else { continue };
+            let Some(schedule) = self.rebuilt(&query, &way, None) else { continue };
             let schedule = schedule.with_fewest_faults(&self.world, SchedulingMode::Free, property, wanted);
-            if self.planned == 0 && schedule.choices.len() as u64 > u64::from(self.wish.limits.depth) {
+            if self.clock_depth == 0 && schedule.choices.len() as u64 > u64::from(self.request.limits.depth) {
                 continue;
             }
             let used = used(&way, SchedulingMode::Free);
             // A fault that nobody has asked for is not asked for here either.
             let own = BUDGET_FAULTS
                 .iter()
-                .fold(used, |own, &kind| own.set(kind, own.of(kind).min(usual.question.budget.of(kind))));
+                .fold(used, |own, &kind| own.set(kind, own.of(kind).min(usual.query.budget.of(kind))));
             self.found[goal] =
                 Some(Counterexample { schedule, pace: SchedulingMode::Free, used, shortest: None, minimal: true });
-            let own = Round { question: SearchQuery { budget: own, ..question }, goals: vec![goal], part: Part::Own };
+            let own = Round {
+                query: SearchQuery { budget: own, ..query },
+                goals: vec![goal],
+                purpose: RoundPurpose::Shorten,
+            };
             self.rounds.insert(self.round + 1, own);
         }
     }
 
     /// Reason why this request has nothing to search for; `None` if it has.
-    pub fn pointless(world: &World, wish: &CheckRequest) -> Option<NothingPromised> {
+    pub fn pointless(world: &World, request: &CheckRequest) -> Option<NothingPromised> {
         let algorithm = interned(world.algorithm().card().name);
-        wish.goals.is_empty().then_some(NothingPromised { algorithm })
+        request.goals.is_empty().then_some(NothingPromised { algorithm })
     }
 
     /// Reason why no round of this search can use symmetry reduction; `None` if one can.
-    pub fn unalike(world: &World, wish: &CheckRequest) -> Option<SymmetryError> {
-        let rounds = rounds(world, wish);
+    pub fn unalike(world: &World, request: &CheckRequest) -> Option<SymmetryError> {
+        let rounds = rounds(world, request);
         let mut timeless = rounds
             .iter()
-            .filter(|round| round.question.pace == SchedulingMode::Free && !goes_round(world, round, wish));
-        timeless.next().map_or(Some(SymmetryError::Time), |round| Symmetry::of(world, &round.question.requests).err())
+            .filter(|round| round.query.pace == SchedulingMode::Free && !seeks_cycles(world, round, request));
+        timeless.next().map_or(Some(SymmetryError::Time), |round| Symmetry::of(world, &round.query.requests).err())
     }
 
     /// Number of the current round, from 1, and number of all rounds.
@@ -298,7 +307,7 @@ impl StagedCheck {
     }
 
     pub fn question(&self) -> &SearchQuery {
-        &self.rounds[self.round].question
+        &self.rounds[self.round].query
     }
 
     /// Progress of the current round.
@@ -335,7 +344,7 @@ impl StagedCheck {
         self.conclude();
         let searched = self.searched.get(goal).copied().flatten();
         match (self.found.get(goal).cloned().flatten(), searched) {
-            (Some(finding), _) => PropertyResult::Found(finding),
+            (Some(counterexample), _) => PropertyResult::Found(counterexample),
             (None, Some(searched)) if searched.whole && searched.last => PropertyResult::Nothing(searched),
             (None, searched) => PropertyResult::Unknown(searched),
         }
@@ -349,66 +358,75 @@ impl StagedCheck {
 
     /// Records the results of the current round.
     fn conclude(&mut self) {
-        let Round { question, goals, part } = self.rounds[self.round].clone();
+        let Round { query, goals, purpose } = self.rounds[self.round].clone();
         let SearchProgress { states, depth, .. } = self.search.tally();
         let whole = self.search.is_exhausted();
-        let unfired = self.search.system.unfired.get();
-        let scripted = |world: &World| world.plan().script.iter().any(|cue| matches!(cue.act, Action::Request { .. }));
-        let asks = question.budget.allows(Budgeted::Requests)
-            || question.requests.is_empty()
-            || (question.pace == SchedulingMode::Clock && scripted(&self.world));
-        let in_order = part != Part::Plan && !matches!(self.wish.order, SearchOrder::Random { .. });
+        let has_unfired_timer = self.search.system.has_unfired_timer.get();
+        let scripted =
+            |world: &World| world.plan().script.iter().any(|entry| matches!(entry.act, Action::Request { .. }));
+        let asks = query.budget.allows(Budgeted::Requests)
+            || query.requests.is_empty()
+            || (query.pace == SchedulingMode::Clock && scripted(&self.world));
+        let in_order = purpose != RoundPurpose::Plan && !matches!(self.request.order, SearchOrder::Random { .. });
         for (place, &goal) in goals.iter().enumerate() {
             let waits = self.search.system.waits.borrow().get(place).cloned().flatten();
             self.waits[goal] = self.waits[goal].take().or(waits);
             let last = self.is_last(goal, self.round);
-            let SearchQuery { pace, budget, .. } = question;
+            let SearchQuery { pace, budget, .. } = query;
             let stop = self.search.stop();
-            self.searched[goal] =
-                Some(SearchCoverage { pace, budget, states, depth, whole, stop, unfired, unasked: !asks, last });
+            self.searched[goal] = Some(SearchCoverage {
+                pace,
+                budget,
+                states,
+                depth,
+                whole,
+                stop,
+                has_unfired_timer,
+                has_unmade_request: !asks,
+                last,
+            });
             if self.settled[goal] {
                 continue;
             }
             // Of runs that never end, the first that is found need not be the one with the fewest steps.
-            let endless = question.pace == SchedulingMode::Free && is_eventual(&self.world, self.wish.goals[goal]);
-            let within = (in_order && !endless).then_some(question.budget);
-            if let Some((schedule, used)) = self.schedule(&question, place) {
+            let endless = query.pace == SchedulingMode::Free && is_eventual(&self.world, self.request.goals[goal]);
+            let within = (in_order && !endless).then_some(query.budget);
+            if let Some((schedule, used)) = self.schedule(&query, place) {
                 let at_start = schedule.choices.is_empty();
-                let shortest = if at_start { Some(question.budget) } else { within };
-                self.found[goal] =
-                    Some(Counterexample { schedule, pace: question.pace, used, shortest, minimal: false });
-                self.settled[goal] = at_start || (in_order && part == Part::Search);
+                let shortest = if at_start { Some(query.budget) } else { within };
+                self.found[goal] = Some(Counterexample { schedule, pace: query.pace, used, shortest, minimal: false });
+                self.settled[goal] = at_start || (in_order && purpose == RoundPurpose::Search);
             } else if self.search.is_finished()
-                && let Some(finding) = &mut self.found[goal]
+                && let Some(counterexample) = &mut self.found[goal]
             {
                 // Nothing is nearer.
-                if finding.used.fits(question.budget) {
-                    finding.shortest = within;
+                if counterexample.used.fits(query.budget) {
+                    counterexample.shortest = within;
                 }
-                self.settled[goal] = part == Part::Search;
+                self.settled[goal] = purpose == RoundPurpose::Search;
             }
         }
     }
 
-    fn schedule(&mut self, question: &SearchQuery, place: usize) -> Option<(Schedule, Budget)> {
+    fn schedule(&mut self, query: &SearchQuery, place: usize) -> Option<(Schedule, Budget)> {
         let found = self.search.found(place)?;
-        let mut schedule = self.rebuilt(question, &found.way, found.round)?;
-        let (property, wanted) = question.goals[place];
-        if matches!(self.wish.order, SearchOrder::Random { .. }) || question.pace == SchedulingMode::Clock {
+        let mut schedule = self.rebuilt(query, &found.way, found.round)?;
+        let (property, wanted) = query.goals[place];
+        if matches!(self.request.order, SearchOrder::Random { .. }) || query.pace == SchedulingMode::Clock {
             schedule = schedule.minimised(&self.world, property, wanted);
         }
-        schedule = schedule.with_fewest_faults(&self.world, question.pace, property, wanted);
-        let schedule = schedule.in_causal_order(&self.world, question.pace, property, wanted);
-        Some((schedule, used(&found.way, question.pace)))
+        schedule = schedule.with_fewest_faults(&self.world, query.pace, property, wanted);
+        let schedule = schedule.in_causal_order(&self.world, query.pace, property, wanted);
+        Some((schedule, used(&found.way, query.pace)))
     }
 
     /// Schedule for the choices of a path from the start.
-    fn rebuilt(&self, question: &SearchQuery, way: &[SearchChoice], round: Option<usize>) -> Option<Schedule> {
-        let mut worlds = WorldSystem::new(self.world.clone(), question.clone());
-        let (mut choices, mut node) = (Vec::new(), worlds.start());
+    fn rebuilt(&self, query: &SearchQuery, way: &[SearchChoice], round: Option<usize>) -> Option<Schedule> {
+        let mut system = WorldSystem::new(self.world.clone(), query.clone());
+        let (mut choices, mut state) = (Vec::new(), system.start());
         for &choice in way {
-            choices.push(worlds.moves(&node, choice)?);
-            node = worlds.after(&node, choice)?;
+            choices.push(system.moves(&state, choice)?);
+            state = system.after(&state, choice)?;
         }
         Some(Schedule { choices, round })
     }
@@ -420,83 +438,85 @@ fn used(way: &[SearchChoice], pace: SchedulingMode) -> Budget {
 }
 
 /// Rounds of a search, in order. There is at least one, also if there is no goal.
-fn rounds(world: &World, wish: &CheckRequest) -> Vec<Round> {
+fn rounds(world: &World, request: &CheckRequest) -> Vec<Round> {
     let mut rounds: Vec<Round> = Vec::new();
-    if wish.goals.is_empty() {
-        let question = SearchQuery { goals: Vec::new(), ..SearchQuery::usual(world, 0) };
-        rounds.push(Round { question, goals: Vec::new(), part: Part::Search });
+    if request.goals.is_empty() {
+        let query = SearchQuery { goals: Vec::new(), ..SearchQuery::usual(world, 0) };
+        rounds.push(Round { query, goals: Vec::new(), purpose: RoundPurpose::Search });
     }
-    for (goal, &(property, _)) in wish.goals.iter().enumerate() {
+    for (goal, &(property, _)) in request.goals.iter().enumerate() {
         let mut full = SearchQuery::usual(world, property);
-        full.repeats = wish.repeats;
-        if let Some(pace) = wish.pace.filter(|pace| *pace != full.pace) {
+        full.repeats = request.repeats;
+        if let Some(pace) = request.pace.filter(|pace| *pace != full.pace) {
             full = full.at_pace(world, pace);
         }
         let mut questions = Vec::new();
-        match wish.budget {
-            Some(budget) => questions.push((SearchQuery { budget, ..full }, Part::Search)),
+        match request.budget {
+            Some(budget) => questions.push((SearchQuery { budget, ..full }, RoundPurpose::Search)),
             None => {
                 // The plan is not followed where somebody asks for another way to search.
                 let follows =
-                    wish.pace != Some(SchedulingMode::Free) && !matches!(wish.order, SearchOrder::Random { .. });
+                    request.pace != Some(SchedulingMode::Free) && !matches!(request.order, SearchOrder::Random { .. });
                 let plan = SearchQuery { pace: SchedulingMode::Clock, budget: Budget::default(), ..full.clone() };
-                questions.extend(follows.then_some((plan, Part::Plan)));
-                let quiet = BUDGET_FAULTS.iter().fold(full.budget, |budget, kind| budget.set(*kind, 0));
+                questions.extend(follows.then_some((plan, RoundPurpose::Plan)));
+                let without_faults = BUDGET_FAULTS.iter().fold(full.budget, |budget, kind| budget.set(*kind, 0));
                 questions.extend(
-                    (quiet != full.budget).then(|| (SearchQuery { budget: quiet, ..full.clone() }, Part::Search)),
+                    (without_faults != full.budget)
+                        .then(|| (SearchQuery { budget: without_faults, ..full.clone() }, RoundPurpose::Search)),
                 );
-                questions.push((full, Part::Search));
+                questions.push((full, RoundPurpose::Search));
             }
         }
-        for (question, part) in questions {
+        for (query, purpose) in questions {
             let same = |round: &&mut Round| {
-                round.part == part && (round.question.pace, round.question.budget) == (question.pace, question.budget)
+                round.purpose == purpose && (round.query.pace, round.query.budget) == (query.pace, query.budget)
             };
             match rounds.iter_mut().find(same) {
                 Some(round) => round.goals.push(goal),
-                None => rounds.push(Round { question, goals: vec![goal], part }),
+                None => rounds.push(Round { query, goals: vec![goal], purpose }),
             }
         }
     }
     for round in &mut rounds {
-        round.question.goals = round.goals.iter().map(|&goal| wish.goals[goal]).collect();
+        round.query.goals = round.goals.iter().map(|&goal| request.goals[goal]).collect();
     }
     // What only follows the plan costs nothing and comes first; the others keep their order.
-    let (planned, mut others): (Vec<_>, Vec<_>) = rounds.into_iter().partition(|round| round.part == Part::Plan);
-    let trouble = |round: &Round| BUDGET_FAULTS.iter().any(|kind| round.question.budget.allows(*kind));
-    let (troubled, quiet): (Vec<_>, Vec<_>) = others.drain(..).partition(trouble);
-    planned.into_iter().chain(quiet).chain(troubled).collect()
+    let (following, mut others): (Vec<_>, Vec<_>) =
+        rounds.into_iter().partition(|round| round.purpose == RoundPurpose::Plan);
+    let allows_faults = |round: &Round| BUDGET_FAULTS.iter().any(|kind| round.query.budget.allows(*kind));
+    let (with_faults, without_faults): (Vec<_>, Vec<_>) = others.drain(..).partition(allows_faults);
+    following.into_iter().chain(without_faults).chain(with_faults).collect()
 }
 
 /// Whether a round looks for cycles: only liveness properties can be violated by one, and only where time stands still
 /// can a run repeat itself.
-fn goes_round(world: &World, round: &Round, wish: &CheckRequest) -> bool {
-    let eventual = round.question.goals.iter().any(|goal| is_eventual(world, *goal));
-    wish.limits.cycles && round.question.pace == SchedulingMode::Free && eventual
+fn seeks_cycles(world: &World, round: &Round, request: &CheckRequest) -> bool {
+    let eventual = round.query.goals.iter().any(|goal| is_eventual(world, *goal));
+    request.limits.cycles && round.query.pace == SchedulingMode::Free && eventual
 }
 
 /// Begins a round. `bound` is the length of a known counterexample: nothing longer is searched.
 fn begin(
     world: &World,
     round: &mut Round,
-    wish: &CheckRequest,
-    planned: u32,
+    request: &CheckRequest,
+    clock_depth: u32,
     states: u32,
     bound: Option<u32>,
 ) -> Search<WorldSystem> {
-    let mut limits = SearchLimits { states, ..wish.limits };
+    let mut limits = SearchLimits { states, ..request.limits };
     // Where the clock decides there are few choices and many steps.
-    if round.question.pace == SchedulingMode::Clock {
-        limits.depth = limits.depth.max(planned);
+    if round.query.pace == SchedulingMode::Clock {
+        limits.depth = limits.depth.max(clock_depth);
         limits.sleep = false;
     }
     limits.depth = bound.map_or(limits.depth, |bound| limits.depth.min(bound));
-    limits.cycles = goes_round(world, round, wish);
+    limits.cycles = seeks_cycles(world, round, request);
     // Who is put off on a way round is not told by states that stand for others.
-    if wish.symmetry && round.question.pace == SchedulingMode::Free && !limits.cycles {
-        round.question.symmetry = Symmetry::of(world, &round.question.requests).ok();
+    if request.symmetry && round.query.pace == SchedulingMode::Free && !limits.cycles {
+        round.query.symmetry = Symmetry::of(world, &round.query.requests).ok();
     }
-    Search::new(WorldSystem::new(world.clone(), round.question.clone()), wish.order, limits)
+    Search::new(WorldSystem::new(world.clone(), round.query.clone()), request.order, limits)
 }
 
 /// Whether the goal is a run that violates a liveness property.
@@ -506,4 +526,4 @@ fn is_eventual(world: &World, (property, goal): (u8, SearchGoal)) -> bool {
 }
 
 /// Least depth of a search by the clock, in events.
-const PLANNED: u32 = 5_000;
+const CLOCK_DEPTH: u32 = 5_000;

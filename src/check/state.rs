@@ -13,14 +13,14 @@ pub struct SearchState {
     pub world: World,
     pub budget: Budget,
     pub(super) processes: Vec<u64>,
-    pub(super) letters: Vec<NamedMessage>,
+    pub(super) messages: Vec<NamedMessage>,
     pub(super) surroundings: u64,
 }
 
 /// Message in flight, with its name in the search. Messages stand in the order of sending.
 #[derive(Clone, Copy)]
 pub(super) struct NamedMessage {
-    pub print: u64,
+    pub fingerprint: u64,
     /// Name by content. Where links keep order, the place on the link is part of it.
     pub name: u64,
     pub serial: u32,

@@ -44,7 +44,7 @@ pub enum SymmetryError {
 impl Symmetry {
     /// Finds the processes of this world that are interchangeable under these requests.
     pub fn of(world: &World, requests: &[(ProcessId, u8, u32)]) -> Result<Symmetry, SymmetryError> {
-        let behaviour = world.algorithm();
+        let algorithm = world.algorithm();
         let asked = |process: ProcessId| {
             let of = requests.iter().filter(move |request| request.0 == process);
             of.map(|(_, offer, number)| (*offer, *number))
@@ -53,7 +53,7 @@ impl Symmetry {
             let within = |one, other| asked(one).all(|request| asked(other).any(|known| known == request));
             within(one, other) && within(other, one)
         };
-        let takes_part = |process| behaviour.is_interchangeable(process, asked(process).next().is_some());
+        let takes_part = |process| algorithm.is_interchangeable(process, asked(process).next().is_some());
         let all = || ProcessId::all(world.plan().processes);
         let kind = |process: ProcessId| {
             let mut earlier = all().take(process.index()).filter(|_| takes_part(process));
@@ -65,11 +65,11 @@ impl Symmetry {
             let nth = symmetry.kinds[..=place].iter().filter(|other| *other == kind).count();
             orders = orders.saturating_mul(nth as u64);
         }
-        let mut fresh = World::new(behaviour.clone(), world.plan().clone(), &mut Step::default());
+        let mut fresh = World::new(algorithm.clone(), world.plan().clone(), &mut Step::default());
         apply_initial_faults(&mut fresh);
         match orders {
-            1 => Err(SymmetryError::Names(interned(behaviour.card().name))),
-            _ if world.uses_randomness() || behaviour.random_reaches_state() => Err(SymmetryError::Chance),
+            1 => Err(SymmetryError::Names(interned(algorithm.card().name))),
+            _ if world.uses_randomness() || algorithm.random_reaches_state() => Err(SymmetryError::Chance),
             _ if fresh.digest() != world.digest() => Err(SymmetryError::Later),
             2..=MOST_ORDERS => Ok(symmetry),
             _ => Err(SymmetryError::Many { orders, count }),

@@ -8,7 +8,7 @@ const CHUNK: usize = 1 << 16;
 pub struct VisitedStates {
     /// Hash table. An entry has the lower half of the fingerprint above the state's number plus one; 0 is free.
     table: Vec<u64>,
-    prints: Vec<Box<[u64]>>,
+    fingerprints: Vec<Box<[u64]>>,
     parents: Vec<Box<[u32]>>,
     len: u32,
 }
@@ -18,27 +18,27 @@ pub const NONE: u32 = u32::MAX;
 
 impl Default for VisitedStates {
     fn default() -> Self {
-        VisitedStates { table: vec![0; 1 << 10], prints: Vec::new(), parents: Vec::new(), len: 0 }
+        VisitedStates { table: vec![0; 1 << 10], fingerprints: Vec::new(), parents: Vec::new(), len: 0 }
     }
 }
 
 impl VisitedStates {
     /// Adds a state that was reached from `parent`. Returns its number, or as an error that of the state with the same
     /// fingerprint.
-    pub fn insert(&mut self, print: u64, parent: u32) -> Result<u32, u32> {
-        let free = match self.find(print) {
+    pub fn insert(&mut self, fingerprint: u64, parent: u32) -> Result<u32, u32> {
+        let free = match self.find(fingerprint) {
             Ok(number) => return Err(number),
             Err(free) => free,
         };
         let number = self.len;
         if number.is_multiple_of(CHUNK as u32) {
-            self.prints.push(vec![0; CHUNK].into_boxed_slice());
+            self.fingerprints.push(vec![0; CHUNK].into_boxed_slice());
             self.parents.push(vec![0; CHUNK].into_boxed_slice());
         }
-        self.prints[number as usize / CHUNK][number as usize % CHUNK] = print;
+        self.fingerprints[number as usize / CHUNK][number as usize % CHUNK] = fingerprint;
         self.set_parent(number, parent);
         self.len += 1;
-        self.table[free] = entry(print, number);
+        self.table[free] = entry(fingerprint, number);
         if self.len as usize * 4 > self.table.len() * 3 {
             self.grow();
         }
@@ -49,8 +49,8 @@ impl VisitedStates {
         self.len
     }
 
-    pub fn print(&self, number: u32) -> u64 {
-        self.prints[number as usize / CHUNK][number as usize % CHUNK]
+    pub fn fingerprint(&self, number: u32) -> u64 {
+        self.fingerprints[number as usize / CHUNK][number as usize % CHUNK]
     }
 
     /// State from which this one was first reached; [`NONE`] for an initial state.
@@ -75,18 +75,18 @@ impl VisitedStates {
 
     /// Memory in use, in bytes.
     pub fn bytes(&self) -> usize {
-        self.table.len() * 8 + self.prints.len() * CHUNK * 12
+        self.table.len() * 8 + self.fingerprints.len() * CHUNK * 12
     }
 
     /// Number of the state with this fingerprint, or as an error the place in the table where it belongs.
-    fn find(&self, print: u64) -> Result<u32, usize> {
-        let mut place = self.place(print);
+    fn find(&self, fingerprint: u64) -> Result<u32, usize> {
+        let mut place = self.place(fingerprint);
         loop {
             match self.table[place] {
                 0 => return Err(place),
-                found if found >> 32 == print & 0xFFFF_FFFF => {
+                found if found >> 32 == fingerprint & 0xFFFF_FFFF => {
                     let number = found as u32 - 1;
-                    if self.print(number) == print {
+                    if self.fingerprint(number) == fingerprint {
                         return Ok(number);
                     }
                 }
@@ -101,8 +101,8 @@ impl VisitedStates {
 
     /// Place in the table where the search for a fingerprint begins. It depends on the upper half, so the table may
     /// have any length.
-    fn place(&self, print: u64) -> usize {
-        (((print >> 32) * self.table.len() as u64) >> 32) as usize
+    fn place(&self, fingerprint: u64) -> usize {
+        (((fingerprint >> 32) * self.table.len() as u64) >> 32) as usize
     }
 
     /// Makes the table half as long again. A table that doubles would be half empty for long.
@@ -111,18 +111,18 @@ impl VisitedStates {
         self.table = Vec::new();
         self.table = vec![0; longer];
         for number in 0..self.len {
-            let print = self.print(number);
-            let mut place = self.place(print);
+            let fingerprint = self.fingerprint(number);
+            let mut place = self.place(fingerprint);
             while self.table[place] != 0 {
                 place = if place + 1 == self.table.len() { 0 } else { place + 1 };
             }
-            self.table[place] = entry(print, number);
+            self.table[place] = entry(fingerprint, number);
         }
     }
 }
 
-fn entry(print: u64, number: u32) -> u64 {
-    print << 32 | u64::from(number + 1)
+fn entry(fingerprint: u64, number: u32) -> u64 {
+    fingerprint << 32 | u64::from(number + 1)
 }
 
 #[cfg(test)]
@@ -147,10 +147,10 @@ mod tests {
     #[test]
     fn fingerprints_that_share_a_half_are_told_apart() {
         let mut visited = VisitedStates::default();
-        let prints = [5, 1 << 32 | 5, 5 << 32, 5 << 32 | 5, u64::MAX, u64::MAX << 32];
-        for (number, print) in (0..).zip(prints) {
-            assert_eq!(visited.insert(print, NONE), Ok(number));
+        let fingerprints = [5, 1 << 32 | 5, 5 << 32, 5 << 32 | 5, u64::MAX, u64::MAX << 32];
+        for (number, fingerprint) in (0..).zip(fingerprints) {
+            assert_eq!(visited.insert(fingerprint, NONE), Ok(number));
         }
-        assert!((0..).zip(prints).all(|(number, print)| visited.insert(print, NONE) == Err(number)));
+        assert!((0..).zip(fingerprints).all(|(number, fingerprint)| visited.insert(fingerprint, NONE) == Err(number)));
     }
 }

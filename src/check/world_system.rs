@@ -20,36 +20,45 @@ use crate::sim::{
 /// Transition system that begins with one world.
 pub struct WorldSystem {
     start: Rc<SearchState>,
-    pub(super) question: SearchQuery,
+    pub(super) query: SearchQuery,
     /// Shortest delay of a message in microseconds, where time matters.
-    pub(super) least: u64,
+    pub(super) shortest_delay: u64,
     pub(super) fifo: bool,
     pub(super) step: Step,
     /// Whether a timer was set and the budget allows none to fire.
-    pub(super) unfired: Cell<bool>,
+    pub(super) has_unfired_timer: Cell<bool>,
     /// Reason, for each goal, why the property may wait for ever as the assumptions allow, where that was seen.
     pub(super) waits: RefCell<Vec<Option<String>>>,
     /// Cache for the current state: whether each choice leaves the observers alone.
-    quiet: (Option<Rc<SearchState>>, Vec<(SearchChoice, bool)>),
+    unobserved: (Option<Rc<SearchState>>, Vec<(SearchChoice, bool)>),
     pub(super) memo: Memo,
 }
 
 impl WorldSystem {
-    pub fn new(world: World, question: SearchQuery) -> WorldSystem {
+    pub fn new(world: World, query: SearchQuery) -> WorldSystem {
         let network = &world.plan().network;
-        let (fifo, least) = (network.fifo, network.delay.bounds().0);
+        let (fifo, shortest_delay) = (network.fifo, network.delay.bounds().0);
         let all = ProcessId::all(world.plan().processes);
         let processes = all.map(|process| world.process_fingerprint(process)).collect();
         let surroundings = world.surroundings_fingerprint();
-        let (budget, letters) = (question.budget, Vec::new());
-        let start = Rc::new(SearchState { world, budget, processes, letters, surroundings });
-        let (step, unfired, quiet) = (Step::default(), Cell::new(false), (None, Vec::new()));
-        let waits = RefCell::new(vec![None; question.goals.len()]);
-        let mut worlds =
-            WorldSystem { start, question, least, fifo, step, unfired, waits, quiet, memo: Memo::default() };
-        let letters = worlds.named(letters_of(&worlds.start.world, 0).collect());
+        let (budget, messages) = (query.budget, Vec::new());
+        let start = Rc::new(SearchState { world, budget, processes, messages, surroundings });
+        let (step, has_unfired_timer, unobserved) = (Step::default(), Cell::new(false), (None, Vec::new()));
+        let waits = RefCell::new(vec![None; query.goals.len()]);
+        let mut worlds = WorldSystem {
+            start,
+            query,
+            shortest_delay,
+            fifo,
+            step,
+            has_unfired_timer,
+            waits,
+            unobserved,
+            memo: Memo::default(),
+        };
+        let messages = worlds.with_names(messages_of(&worlds.start.world, 0).collect());
         if let Some(start) = Rc::get_mut(&mut worlds.start) {
-            start.letters = letters;
+            start.messages = messages;
         }
         worlds
     }
@@ -64,8 +73,8 @@ impl WorldSystem {
     }
 
     /// Notes why a liveness property waits, if no message in flight could end the wait.
-    fn note_wait(&self, goal: usize, node: &SearchState, why: String) {
-        if node.letters.is_empty()
+    fn note_wait(&self, goal: usize, state: &SearchState, why: String) {
+        if state.messages.is_empty()
             && let Some(known) = self.waits.borrow_mut().get_mut(goal)
         {
             known.get_or_insert(why);
@@ -73,72 +82,72 @@ impl WorldSystem {
     }
 
     /// Whether this choice leaves the observers alone.
-    fn is_quiet(&mut self, node: &Rc<SearchState>, choice: SearchChoice) -> bool {
-        if !self.quiet.0.as_ref().is_some_and(|known| Rc::ptr_eq(known, node)) {
-            self.quiet = (Some(node.clone()), Vec::new());
+    fn is_unobserved(&mut self, state: &Rc<SearchState>, choice: SearchChoice) -> bool {
+        if !self.unobserved.0.as_ref().is_some_and(|known| Rc::ptr_eq(known, state)) {
+            self.unobserved = (Some(state.clone()), Vec::new());
         }
-        if let Some((_, quiet)) = self.quiet.1.iter().find(|(known, _)| *known == choice) {
-            return *quiet;
+        if let Some((_, unobserved)) = self.unobserved.1.iter().find(|(known, _)| *known == choice) {
+            return *unobserved;
         }
         // To tell them again what they know already changes nothing here, but would after something else.
-        let unseen = self.after(node, choice).is_some_and(|next| next.surroundings == node.surroundings);
+        let unseen = self.after(state, choice).is_some_and(|next| next.surroundings == state.surroundings);
         let tells = |layered: &LayeredEffect| matches!(layered.effect, Effect::Indicate { .. });
-        let quiet = unseen && !self.step.effects.list.iter().any(tells);
-        self.quiet.1.push((choice, quiet));
-        quiet
+        let unobserved = unseen && !self.step.effects.list.iter().any(tells);
+        self.unobserved.1.push((choice, unobserved));
+        unobserved
     }
 
     /// Messages in flight after the last step. Those whose fate it decided are left out.
-    fn letters_after(&self, from: &SearchState, world: &World) -> Vec<NamedMessage> {
+    fn messages_after(&self, from: &SearchState, world: &World) -> Vec<NamedMessage> {
         let Step { fates, forged, .. } = &self.step;
-        let mut letters: Vec<NamedMessage> = Vec::with_capacity(from.letters.len() + 4);
+        let mut messages: Vec<NamedMessage> = Vec::with_capacity(from.messages.len() + 4);
         if fates.is_empty() {
-            letters.extend(&from.letters);
+            messages.extend(&from.messages);
         } else {
-            let sealed = |letter: &NamedMessage| {
-                fates.iter().any(|(serial, fate)| *serial == letter.serial && *fate != DeliveryStatus::InFlight)
+            let has_ended = |named: &NamedMessage| {
+                fates.iter().any(|(serial, fate)| *serial == named.serial && *fate != DeliveryStatus::InFlight)
             };
-            letters.extend(from.letters.iter().filter(|letter| !sealed(letter)));
+            messages.extend(from.messages.iter().filter(|named| !has_ended(named)));
         }
         for (serial, ..) in forged {
-            if let Some(letter) = letters.iter_mut().find(|letter| letter.serial == *serial)
-                && let Some(message) = world.message(letter.id)
+            if let Some(named) = messages.iter_mut().find(|named| named.serial == *serial)
+                && let Some(message) = world.message(named.id)
             {
-                letter.print = message.fingerprint();
+                named.fingerprint = message.fingerprint();
             }
         }
         if world.serials() > from.world.serials() {
-            letters.extend(letters_of(world, from.world.serials()));
+            messages.extend(messages_of(world, from.world.serials()));
         }
-        letters
+        messages
     }
 
     /// Names the messages by their content. Equal messages are one choice, except at different places of a link that
     /// keeps order.
-    fn named(&self, mut letters: Vec<NamedMessage>) -> Vec<NamedMessage> {
-        for place in 0..letters.len() {
-            let letter = letters[place];
-            letters[place].name =
-                self.name(&letter, || letters[..place].iter().filter(|other| other.shares_link(&letter)).count());
+    fn with_names(&self, mut messages: Vec<NamedMessage>) -> Vec<NamedMessage> {
+        for place in 0..messages.len() {
+            let named = messages[place];
+            messages[place].name =
+                self.name(&named, || messages[..place].iter().filter(|other| other.shares_link(&named)).count());
         }
-        letters
+        messages
     }
 
     /// Name of a message. `ahead` counts those before it on its link.
-    pub(super) fn name(&self, letter: &NamedMessage, ahead: impl FnOnce() -> usize) -> u64 {
-        if self.fifo { digest_of(&(letter.print, ahead() as u64)) } else { letter.print }
+    pub(super) fn name(&self, named: &NamedMessage, ahead: impl FnOnce() -> usize) -> u64 {
+        if self.fifo { digest_of(&(named.fingerprint, ahead() as u64)) } else { named.fingerprint }
     }
 
     /// Fingerprint of the messages in flight. Equal ones count once each, or once in all where they can arrive again.
-    fn letters_fingerprint(&self, letters: &[NamedMessage]) -> u64 {
+    fn messages_fingerprint(&self, messages: &[NamedMessage]) -> u64 {
         let is_repeated = |place: usize| {
-            self.question.repeats && letters[..place].iter().any(|other| other.name == letters[place].name)
+            self.query.repeats && messages[..place].iter().any(|other| other.name == messages[place].name)
         };
-        fingerprint_of_names((0..letters.len()).filter(|place| !is_repeated(*place)).map(|place| letters[place].name))
+        fingerprint_of_names((0..messages.len()).filter(|place| !is_repeated(*place)).map(|place| messages[place].name))
     }
 
     /// Fingerprint of a state from its parts.
-    pub(super) fn joined(mut processes: Digest, surroundings: u64, budget: Budget, pending: u64) -> u64 {
+    pub(super) fn combined_fingerprint(mut processes: Digest, surroundings: u64, budget: Budget, pending: u64) -> u64 {
         [surroundings, digest_of(&budget), pending].into_iter().for_each(|part| processes.mix(part));
         processes.value()
     }
@@ -151,10 +160,10 @@ pub(super) fn fingerprint_of_names(names: impl Iterator<Item = u64>) -> u64 {
 }
 
 /// Process at which a message arrives or a timer fires.
-pub(super) fn receiver(node: &SearchState, choice: SearchChoice) -> Option<ProcessId> {
+pub(super) fn receiver(state: &SearchState, choice: SearchChoice) -> Option<ProcessId> {
     match choice {
         SearchChoice::Run(HandlerTrigger::Deliver(name)) => {
-            node.letters.iter().find(|letter| letter.name == name).map(|letter| letter.id.to)
+            state.messages.iter().find(|named| named.name == name).map(|named| named.id.to)
         }
         SearchChoice::Run(HandlerTrigger::Fire { process, .. }) => Some(process),
         _ => None,
@@ -162,19 +171,19 @@ pub(super) fn receiver(node: &SearchState, choice: SearchChoice) -> Option<Proce
 }
 
 /// Messages in flight from this serial on, in the order of sending.
-fn letters_of(world: &World, from: u32) -> impl Iterator<Item = NamedMessage> {
-    let mut letters: Vec<NamedMessage> = Vec::new();
+fn messages_of(world: &World, from: u32) -> impl Iterator<Item = NamedMessage> {
+    let mut messages: Vec<NamedMessage> = Vec::new();
     for pending in world.pending() {
         if let PendingEvent::Message(message) = &pending.what
             && message.serial >= from
         {
-            let print = message.fingerprint();
-            let letter = NamedMessage { print, name: print, serial: message.serial, id: message.id };
-            let place = letters.partition_point(|other| other.serial < letter.serial);
-            letters.insert(place, letter);
+            let fingerprint = message.fingerprint();
+            let named = NamedMessage { fingerprint, name: fingerprint, serial: message.serial, id: message.id };
+            let place = messages.partition_point(|other| other.serial < named.serial);
+            messages.insert(place, named);
         }
     }
-    letters.into_iter()
+    messages.into_iter()
 }
 
 impl TransitionSystem for WorldSystem {
@@ -188,95 +197,95 @@ impl TransitionSystem for WorldSystem {
 
     /// Fingerprint of a state. Symmetry reduction applies only when no crash is left in the budget: a process that
     /// crashes in the middle of a handler has sent only to processes with lower names.
-    fn fingerprint(&self, node: &Rc<SearchState>) -> u64 {
-        if let Some(symmetry) = &self.question.symmetry
-            && !node.budget.allows(BudgetItem::Crashes)
+    fn fingerprint(&self, state: &Rc<SearchState>) -> u64 {
+        if let Some(symmetry) = &self.query.symmetry
+            && !state.budget.allows(BudgetItem::Crashes)
         {
-            return symmetry.fingerprint(node, &self.question, self.fifo);
+            return symmetry.fingerprint(state, &self.query, self.fifo);
         }
         let mut digest = Digest::new();
-        node.processes.iter().for_each(|&process| digest.mix(process));
-        let pending = match self.question.pace {
-            SchedulingMode::Free => self.letters_fingerprint(&node.letters),
-            SchedulingMode::Clock => node.world.time_fingerprint(),
+        state.processes.iter().for_each(|&process| digest.mix(process));
+        let pending = match self.query.pace {
+            SchedulingMode::Free => self.messages_fingerprint(&state.messages),
+            SchedulingMode::Clock => state.world.time_fingerprint(),
         };
-        Self::joined(digest, node.surroundings, node.budget, pending)
+        Self::combined_fingerprint(digest, state.surroundings, state.budget, pending)
     }
 
     /// Only where all goals are about safety: the others are judged by the whole world.
-    fn predict(&mut self, node: &Rc<SearchState>, choice: SearchChoice) -> Option<Prediction<StoredState>> {
-        let properties = node.world.algorithm().properties();
-        let mut goals = self.question.goals.iter().filter_map(|(property, _)| properties.get(usize::from(*property)));
+    fn predict(&mut self, state: &Rc<SearchState>, choice: SearchChoice) -> Option<Prediction<StoredState>> {
+        let properties = state.world.algorithm().properties();
+        let mut goals = self.query.goals.iter().filter_map(|(property, _)| properties.get(usize::from(*property)));
         if goals.any(|property| property.kind != PropertyKind::Always) {
             return None;
         }
-        let fingerprint = self.memoized_fingerprint(node, choice)?;
-        Some(Prediction { fingerprint, kept: StoredState::After(node.clone(), choice) })
+        let fingerprint = self.memoized_fingerprint(state, choice)?;
+        Some(Prediction { fingerprint, kept: StoredState::After(state.clone(), choice) })
     }
 
-    fn choices(&mut self, node: &Rc<SearchState>, choices: &mut Vec<SearchChoice>) {
-        self.handlers(node, choices);
-        self.faults(node, choices);
+    fn choices(&mut self, state: &Rc<SearchState>, choices: &mut Vec<SearchChoice>) {
+        self.handlers(state, choices);
+        self.faults(state, choices);
     }
 
-    fn after(&mut self, node: &Rc<SearchState>, choice: SearchChoice) -> Option<Rc<SearchState>> {
-        let moves = self.moves(node, choice)?;
-        let mut world = node.world.clone();
+    fn after(&mut self, state: &Rc<SearchState>, choice: SearchChoice) -> Option<Rc<SearchState>> {
+        let moves = self.moves(state, choice)?;
+        let mut world = state.world.clone();
         if !self.apply_steps(&mut world, &moves) {
             return None;
         }
-        let mut processes = node.processes.clone();
-        let everywhere = world.uses_randomness() != node.world.uses_randomness();
-        for (place, (now, before)) in world.hosts().iter().zip(node.world.hosts()).enumerate() {
+        let mut processes = state.processes.clone();
+        let everywhere = world.uses_randomness() != state.world.uses_randomness();
+        for (place, (now, before)) in world.hosts().iter().zip(state.world.hosts()).enumerate() {
             if everywhere || !Rc::ptr_eq(now, before) {
                 processes[place] = world.process_fingerprint(ProcessId(place as u16));
             }
         }
         let surroundings = world.surroundings_fingerprint();
-        let changes = processes != node.processes || surroundings != node.surroundings;
-        let sends = world.serials() > node.world.serials();
-        if self.question.elide
+        let changes = processes != state.processes || surroundings != state.surroundings;
+        let sends = world.serials() > state.world.serials();
+        if self.query.elide
             && !changes
             && !sends
             && !self.fifo
-            && self.question.pace == SchedulingMode::Free
+            && self.query.pace == SchedulingMode::Free
             && matches!(choice, SearchChoice::Run(_))
         {
             return None;
         }
         // Of several moves only the last step is at hand.
-        let letters = match moves.len() {
-            1 => self.letters_after(node, &world),
-            _ => letters_of(&world, 0).collect(),
+        let messages = match moves.len() {
+            1 => self.messages_after(state, &world),
+            _ => messages_of(&world, 0).collect(),
         };
-        let letters = self.named(letters);
-        let budget = choice.costs(self.question.pace).fold(node.budget, Budget::spent);
-        let next = Rc::new(SearchState { world, budget, processes, letters, surroundings });
-        self.memoize(node, choice, &next);
+        let messages = self.with_names(messages);
+        let budget = choice.costs(self.query.pace).fold(state.budget, Budget::spent);
+        let next = Rc::new(SearchState { world, budget, processes, messages, surroundings });
+        self.memoize(state, choice, &next);
         Some(next)
     }
 
     /// Whether two choices commute. Choices at different processes do, unless both tell the observers something or both
     /// take the last of a budget. Where messages stay in flight the answer is always `false`, because searches without
     /// sleep sets find more states there.
-    fn commute(&mut self, node: &Rc<SearchState>, one: SearchChoice, other: SearchChoice) -> bool {
-        let (Some(here), Some(there)) = (receiver(node, one), receiver(node, other)) else { return false };
+    fn commute(&mut self, state: &Rc<SearchState>, one: SearchChoice, other: SearchChoice) -> bool {
+        let (Some(here), Some(there)) = (receiver(state, one), receiver(state, other)) else { return false };
         let fires = |choice| matches!(choice, SearchChoice::Run(HandlerTrigger::Fire { .. }));
-        let enough = !(fires(one) && fires(other)) || node.budget.of(BudgetItem::Timers) > 1;
-        self.question.pace == SchedulingMode::Free
-            && !self.question.repeats
+        let enough = !(fires(one) && fires(other)) || state.budget.of(BudgetItem::Timers) > 1;
+        self.query.pace == SchedulingMode::Free
+            && !self.query.repeats
             && here != there
             && enough
-            && (self.is_quiet(node, one) || self.is_quiet(node, other))
+            && (self.is_unobserved(state, one) || self.is_unobserved(state, other))
     }
 
     fn properties(&self) -> usize {
-        self.question.goals.len()
+        self.query.goals.len()
     }
 
-    fn judge(&self, place: usize, node: &Rc<SearchState>) -> PropertyInState {
-        let (property, goal) = self.question.goals[place];
-        let world = &node.world;
+    fn judge(&self, place: usize, state: &Rc<SearchState>) -> PropertyInState {
+        let (property, goal) = self.query.goals[place];
+        let world = &state.world;
         let kind = world.algorithm().properties().get(usize::from(property)).map(|info| info.kind);
         match (goal, kind) {
             (_, None) => PropertyInState::Holds,
@@ -285,11 +294,11 @@ impl TransitionSystem for WorldSystem {
                 if broken { PropertyInState::Found } else { PropertyInState::Holds }
             }
             (SearchGoal::Witness, Some(PropertyKind::Always)) => PropertyInState::Holds,
-            (SearchGoal::Violation, Some(_)) => match self.question.pace {
+            (SearchGoal::Violation, Some(_)) => match self.query.pace {
                 SchedulingMode::Free => match world.progress(property) {
                     Some(LivenessProgress::NotYet(_)) => PropertyInState::Open,
                     Some(LivenessProgress::Blocked(why)) => {
-                        self.note_wait(place, node, why);
+                        self.note_wait(place, state, why);
                         PropertyInState::Holds
                     }
                     _ => PropertyInState::Holds,
@@ -297,7 +306,7 @@ impl TransitionSystem for WorldSystem {
                 SchedulingMode::Clock => match world.property_status_without_excuse(property) {
                     PropertyStatus::Broken { .. } => PropertyInState::Found,
                     PropertyStatus::Blocked(why) => {
-                        self.note_wait(place, node, why);
+                        self.note_wait(place, state, why);
                         PropertyInState::Holds
                     }
                     _ => PropertyInState::Holds,
@@ -319,10 +328,10 @@ impl TransitionSystem for WorldSystem {
     }
 
     /// Whether the run has ended. It has not while a timer is armed, whatever the budget says.
-    fn ends(&self, node: &Rc<SearchState>) -> bool {
-        let world = &node.world;
+    fn ends(&self, state: &Rc<SearchState>) -> bool {
+        let world = &state.world;
         let armed = world.hosts().iter().any(|host| host.state.is_some() && !host.timers.is_empty());
-        self.question.pace == SchedulingMode::Free && !armed && !world.has_obstacles()
+        self.query.pace == SchedulingMode::Free && !armed && !world.has_obstacles()
     }
 
     fn keep(&self, from: Option<(&Rc<SearchState>, SearchChoice)>, state: Rc<SearchState>) -> StoredState {
@@ -334,7 +343,7 @@ impl TransitionSystem for WorldSystem {
 
     fn wake(&mut self, kept: &StoredState) -> Rc<SearchState> {
         match kept {
-            StoredState::Whole(node) => node.clone(),
+            StoredState::Whole(state) => state.clone(),
             StoredState::After(from, choice) => self.after(from, *choice).unwrap_or_else(|| from.clone()),
         }
     }

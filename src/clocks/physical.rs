@@ -78,7 +78,7 @@ pub fn epoch(settings: &[ClockSetting]) -> Time {
 pub struct PhysicalClock {
     /// True time when the rate was last set, and the reading at that time, in millionths of a microsecond.
     since: Time,
-    shows: i128,
+    reading: i128,
     drift: i32,
     slew: i32,
 }
@@ -86,7 +86,7 @@ pub struct PhysicalClock {
 impl PhysicalClock {
     /// Clock that shows the true time from `start` on.
     pub fn perfect(start: Time) -> PhysicalClock {
-        PhysicalClock { since: start, shows: i128::from(start.0) * PARTS, drift: 0, slew: 0 }
+        PhysicalClock { since: start, reading: i128::from(start.0) * PARTS, drift: 0, slew: 0 }
     }
 
     /// Clock as a plan sets it, at the start of the run.
@@ -99,13 +99,13 @@ impl PhysicalClock {
 
     /// Reading of the clock at this true time. A clock that was stepped back beyond zero shows zero until it is past
     /// it.
-    pub fn at(&self, truth: Time) -> Time {
-        Time(u64::try_from(self.exactly(truth).max(0) / PARTS).unwrap_or(u64::MAX))
+    pub fn at(&self, true_time: Time) -> Time {
+        Time(u64::try_from(self.exact_reading(true_time).max(0) / PARTS).unwrap_or(u64::MAX))
     }
 
     /// Offset in whole microseconds: ahead of true time, or behind when negative.
-    pub fn offset(&self, truth: Time) -> i64 {
-        let ahead = (self.exactly(truth) - i128::from(truth.0) * PARTS).div_euclid(PARTS);
+    pub fn offset(&self, true_time: Time) -> i64 {
+        let ahead = (self.exact_reading(true_time) - i128::from(true_time.0) * PARTS).div_euclid(PARTS);
         i64::try_from(ahead).unwrap_or(if ahead < 0 { i64::MIN } else { i64::MAX })
     }
 
@@ -126,18 +126,18 @@ impl PhysicalClock {
 
     /// Steps the clock forward by this many microseconds, or back when negative.
     pub fn step(&mut self, micros: i64) {
-        self.shows += i128::from(micros) * PARTS;
+        self.reading += i128::from(micros) * PARTS;
     }
 
     /// Sets the drift of the oscillator from now on, in parts per million.
-    pub fn set_drift(&mut self, truth: Time, ppm: i32) {
-        self.rebase(truth);
+    pub fn set_drift(&mut self, true_time: Time, ppm: i32) {
+        self.rebase(true_time);
         self.drift = ppm.clamp(-MAX_DRIFT, MAX_DRIFT);
     }
 
     /// Sets the correction of the rate from now on, in parts per million.
-    pub fn set_slew(&mut self, truth: Time, ppm: i32) {
-        self.rebase(truth);
+    pub fn set_slew(&mut self, true_time: Time, ppm: i32) {
+        self.rebase(true_time);
         self.slew = ppm.clamp(-MAX_SLEW, MAX_SLEW);
     }
 
@@ -162,12 +162,12 @@ impl PhysicalClock {
         PARTS + i128::from(self.drift) + i128::from(self.slew)
     }
 
-    fn exactly(&self, truth: Time) -> i128 {
-        self.shows + i128::from(truth.since(self.since)) * self.rate()
+    fn exact_reading(&self, true_time: Time) -> i128 {
+        self.reading + i128::from(true_time.since(self.since)) * self.rate()
     }
 
-    fn rebase(&mut self, truth: Time) {
-        (self.shows, self.since) = (self.exactly(truth), truth);
+    fn rebase(&mut self, true_time: Time) {
+        (self.reading, self.since) = (self.exact_reading(true_time), true_time);
     }
 }
 
@@ -183,11 +183,11 @@ mod tests {
             let start = epoch(&[ClockSetting { process: A, offset, drift }]);
             let clock = PhysicalClock::set(&ClockSetting { process: A, offset, drift }, start);
             for elapsed in [0u64, 1, 999, 1_000_003, 86_400_000_000, 100_000_000_000_000] {
-                let truth = start.after(elapsed);
+                let true_time = start.after(elapsed);
                 let law = start.0 as f64 + offset as f64 + elapsed as f64 * (1.0 + f64::from(drift) / 1e6);
-                assert!((clock.at(truth).0 as f64 - law).abs() <= 1.0 + law * 1e-15, "{offset} {drift} {elapsed}");
+                assert!((clock.at(true_time).0 as f64 - law).abs() <= 1.0 + law * 1e-15, "{offset} {drift} {elapsed}");
                 let wait = clock.true_duration(elapsed);
-                let shown = clock.at(truth.after(wait)).0 - clock.at(truth).0;
+                let shown = clock.at(true_time.after(wait)).0 - clock.at(true_time).0;
                 assert!((elapsed.saturating_sub(1)..=elapsed + 2).contains(&shown), "{shown} for {elapsed}");
             }
         }
@@ -195,13 +195,13 @@ mod tests {
 
     #[test]
     fn many_changes_of_rate_lose_nothing() {
-        let (mut clock, mut truth) = (PhysicalClock::perfect(Time::ZERO), Time::ZERO);
+        let (mut clock, mut true_time) = (PhysicalClock::perfect(Time::ZERO), Time::ZERO);
         for nth in 0..10_000 {
-            truth = truth.after(7);
-            clock.set_slew(truth, if nth % 2 == 0 { 333 } else { -333 });
+            true_time = true_time.after(7);
+            clock.set_slew(true_time, if nth % 2 == 0 { 333 } else { -333 });
         }
         // As many spans fast as slow, but for one.
-        assert!(clock.offset(truth).abs() <= 1, "{}", clock.offset(truth));
+        assert!(clock.offset(true_time).abs() <= 1, "{}", clock.offset(true_time));
     }
 
     #[test]

@@ -68,7 +68,7 @@ impl RegisterService for Abd {
     type Server = Server;
 
     fn upon(&self, me: u8, server: &mut Server, letter: Envelope, out: &mut Outbox) {
-        let (from, request, rest) = (letter.from(), (letter.says() & 31) as u8, (letter.says() >> 5) as Stamped);
+        let (from, request, rest) = (letter.from(), (letter.content() & 31) as u8, (letter.content() >> 5) as Stamped);
         let majority = usize::from(self.servers / 2 + 1);
         let answer =
             |kind, stamped: Stamped| Envelope::new(me, from, kind, u32::from(request) | u32::from(stamped) << 5);
@@ -105,8 +105,8 @@ impl RegisterService for Abd {
             RECORDED if server.phase == Phase::Recording && server.request == request => {
                 server.recorded |= 1 << from;
                 if server.recorded.count_ones() as usize == majority {
-                    let (kind, says) = if request & 1 == 1 { (GET_OK, server.read) } else { (PUT_OK, 0) };
-                    out.send(Envelope::new(me, request >> 1, kind, says.into()));
+                    let (kind, content) = if request & 1 == 1 { (GET_OK, server.read) } else { (PUT_OK, 0) };
+                    out.send(Envelope::new(me, request >> 1, kind, content.into()));
                     *server = Server { newest: server.newest, ..Server::default() };
                 }
             }

@@ -52,7 +52,7 @@ pub enum ModelVerdict {
 
 /// Searches a model: its name, its sizes, and options `name=value`, of the model and of the search.
 pub fn run(words: &[&str]) -> Result<ModelReport, ModelRequestError> {
-    let (order, limits) = words::manner(words)?;
+    let (order, limits) = words::search_options(words)?;
     open(words, Exploration { order, limits })
 }
 
@@ -60,10 +60,10 @@ pub fn run(words: &[&str]) -> Result<ModelReport, ModelRequestError> {
 pub fn open<V: ModelVisitor>(words: &[&str], visitor: V) -> Result<V::Output, ModelRequestError> {
     let words = words::read(words)?;
     let [one, two] = words.sizes;
-    let manner = || RegisterOptions {
+    let search_options = || RegisterOptions {
         elide: words.option("elision") != Some("no"),
         repeats: words.option("network") == Some("duplicating"),
-        credulous: words.option("stale") == Some("accepted"),
+        accepts_any_answer: words.option("stale") == Some("accepted"),
     };
     Ok(match words.model {
         "two-phase-commit" => {
@@ -73,7 +73,12 @@ pub fn open<V: ModelVisitor>(words: &[&str], visitor: V) -> Result<V::Output, Mo
         "single-copy-register" => {
             let (clients, servers) = (one as u8, two as u8);
             let service = single_copy::SingleCopy { servers };
-            visitor.visit(single_copy::SingleCopyRegister { service, servers, clients, manner: manner() })
+            visitor.visit(single_copy::SingleCopyRegister {
+                service,
+                servers,
+                clients,
+                search_options: search_options(),
+            })
         }
         "abd" => {
             if !abd::fits(one, two) {
@@ -81,11 +86,16 @@ pub fn open<V: ModelVisitor>(words: &[&str], visitor: V) -> Result<V::Output, Mo
             }
             let (clients, servers) = (one as u8, two as u8);
             let service = abd::Abd { servers };
-            visitor.visit(abd::AbdRegister { service, servers, clients, manner: manner() })
+            visitor.visit(abd::AbdRegister { service, servers, clients, search_options: search_options() })
         }
         "paxos" => {
             let (clients, servers) = (one as u8, paxos::SERVERS);
-            visitor.visit(paxos::PaxosRegister { service: paxos::Paxos, servers, clients, manner: manner() })
+            visitor.visit(paxos::PaxosRegister {
+                service: paxos::Paxos,
+                servers,
+                clients,
+                search_options: search_options(),
+            })
         }
         "ping-pong" => {
             let loss = words.option("loss") != Some("no");

@@ -41,14 +41,14 @@ impl RegisterService for Paxos {
     type Server = Server;
 
     fn upon(&self, me: u8, server: &mut Server, letter: Envelope, out: &mut Outbox) {
-        let (from, says) = (letter.from(), letter.says());
+        let (from, content) = (letter.from(), letter.content());
         if server.decided {
             if letter.kind() == GET {
                 out.send(Envelope::new(me, from, GET_OK, u32::from(server.accepted & 15)));
             }
             return;
         }
-        let (ballot, rest) = ((says & 0xFF) as u8, says >> 8);
+        let (ballot, rest) = ((content & 0xFF) as u8, content >> 8);
         match letter.kind() {
             PUT if server.proposal == 0 => {
                 server.proposal = own_value(from, SERVERS);

@@ -35,10 +35,10 @@ pub const INTERNAL: u8 = 4;
 pub const NOTHING: u8 = 0;
 
 impl Envelope {
-    /// `says` has 20 bits.
-    pub fn new(from: u8, to: u8, kind: u8, says: u32) -> Envelope {
-        debug_assert!(from < 16 && to < 16 && kind < 16 && says < 1 << 20);
-        Envelope(u32::from(from) << 28 | u32::from(to) << 24 | u32::from(kind) << 20 | says)
+    /// `content` has 20 bits.
+    pub fn new(from: u8, to: u8, kind: u8, content: u32) -> Envelope {
+        debug_assert!(from < 16 && to < 16 && kind < 16 && content < 1 << 20);
+        Envelope(u32::from(from) << 28 | u32::from(to) << 24 | u32::from(kind) << 20 | content)
     }
 
     pub fn from(self) -> u8 {
@@ -53,7 +53,7 @@ impl Envelope {
         (self.0 >> 20 & 15) as u8
     }
 
-    pub fn says(self) -> u32 {
+    pub fn content(self) -> u32 {
         self.0 & 0xF_FFFF
     }
 }
@@ -72,8 +72,8 @@ impl Outbox {
     }
 
     /// To every server but this.
-    pub fn send_to_others(&mut self, me: u8, servers: u8, kind: u8, says: u32) {
-        (0..servers).filter(|to| *to != me).for_each(|to| self.send(Envelope::new(me, to, kind, says)));
+    pub fn send_to_others(&mut self, me: u8, servers: u8, kind: u8, content: u32) {
+        (0..servers).filter(|to| *to != me).for_each(|to| self.send(Envelope::new(me, to, kind, content)));
     }
 }
 
@@ -124,7 +124,7 @@ pub struct State<T, const SERVERS: usize, const ROOM: usize> {
     clients: [Client; MOST_CLIENTS],
     letters: Envelopes<ROOM>,
     /// No order explains what the clients saw. Worked out only where that changes.
-    inexplicable: bool,
+    is_not_linearizable: bool,
 }
 
 /// A register with its clients.
@@ -132,7 +132,7 @@ pub struct Register<S, const SERVERS: usize, const ROOM: usize> {
     pub service: S,
     pub servers: u8,
     pub clients: u8,
-    pub manner: RegisterOptions,
+    pub search_options: RegisterOptions,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -142,19 +142,19 @@ pub struct RegisterOptions {
     /// A message that arrived can arrive again.
     pub repeats: bool,
     /// Clients do not look which request an answer answers.
-    pub credulous: bool,
+    pub accepts_any_answer: bool,
 }
 
 impl Default for RegisterOptions {
     fn default() -> RegisterOptions {
-        RegisterOptions { elide: true, repeats: false, credulous: false }
+        RegisterOptions { elide: true, repeats: false, accepts_any_answer: false }
     }
 }
 
 impl<S: RegisterService, const SERVERS: usize, const ROOM: usize> Register<S, SERVERS, ROOM> {
     fn client_upon(&self, place: usize, state: &State<S::Server, SERVERS, ROOM>, letter: Envelope) -> (Client, Outbox) {
         let (mut client, mut out) = (state.clients[place], Outbox::default());
-        let answers = if self.manner.credulous { client.completed } else { letter.kind() - PUT_OK };
+        let answers = if self.search_options.accepts_any_answer { client.completed } else { letter.kind() - PUT_OK };
         match (client.completed, answers) {
             (0, 0) => {
                 client.completed = 1;
@@ -164,7 +164,7 @@ impl<S: RegisterService, const SERVERS: usize, const ROOM: usize> Register<S, SE
             }
             (1, 1) => {
                 client.completed = 2;
-                client.read = letter.says() as u8;
+                client.read = letter.content() as u8;
             }
             _ => {}
         }
@@ -182,7 +182,7 @@ impl<S: RegisterService, const SERVERS: usize, const ROOM: usize> Model for Regi
             letters.insert(Envelope::new(self.servers + client, client % self.servers, PUT, 0));
         }
         let (servers, clients) = ([S::Server::default(); SERVERS], [Client::default(); MOST_CLIENTS]);
-        vec![State { servers, clients, letters, inexplicable: false }]
+        vec![State { servers, clients, letters, is_not_linearizable: false }]
     }
 
     fn fingerprint(&self, state: &Self::State) -> u64 {
@@ -212,7 +212,7 @@ impl<S: RegisterService, const SERVERS: usize, const ROOM: usize> Model for Regi
         let out = if letter.to() < self.servers {
             let (mut server, mut out) = (state.servers[to], Outbox::default());
             self.service.upon(letter.to(), &mut server, letter, &mut out);
-            if self.manner.elide && out.len == 0 && server == state.servers[to] {
+            if self.search_options.elide && out.len == 0 && server == state.servers[to] {
                 return None;
             }
             next = *state;
@@ -221,21 +221,21 @@ impl<S: RegisterService, const SERVERS: usize, const ROOM: usize> Model for Regi
         } else {
             let place = to - usize::from(self.servers);
             let (client, out) = self.client_upon(place, state, letter);
-            if self.manner.elide && client == state.clients[place] {
+            if self.search_options.elide && client == state.clients[place] {
                 return None;
             }
             next = *state;
             next.clients[place] = client;
             if client.completed == 2 && state.clients[place].completed == 1 {
-                next.inexplicable = !is_linearizable(&next.clients[..usize::from(self.clients)]);
+                next.is_not_linearizable = !is_linearizable(&next.clients[..usize::from(self.clients)]);
             }
             out
         };
-        if !self.manner.repeats {
+        if !self.search_options.repeats {
             next.letters.remove(letter);
         }
         for sent in &out.letters[..usize::from(out.len)] {
-            if !self.manner.repeats || next.letters.all().binary_search(sent).is_err() {
+            if !self.search_options.repeats || next.letters.all().binary_search(sent).is_err() {
                 next.letters.insert(*sent);
             }
         }
@@ -243,7 +243,7 @@ impl<S: RegisterService, const SERVERS: usize, const ROOM: usize> Model for Regi
     }
 
     fn holds(&self, state: &Self::State) -> bool {
-        !state.inexplicable
+        !state.is_not_linearizable
     }
 
     /// Two deliveries commute if their receivers differ and are not both clients: a client that begins to read counts

@@ -131,7 +131,7 @@ pub fn read<'a>(words: &[&'a str]) -> Result<ModelRequest<'a>, ModelRequestError
 }
 
 /// Order and limits of the search.
-pub fn manner(words: &[&str]) -> Result<(SearchOrder, SearchLimits), ModelRequestError> {
+pub fn search_options(words: &[&str]) -> Result<(SearchOrder, SearchLimits), ModelRequestError> {
     let words = read(words)?;
     let number = |option: &str, usual: u32, most: u32| match words.option(option) {
         None => Ok(usual),

@@ -23,5 +23,6 @@ pub mod links;
 pub mod model;
 pub mod scene;
 pub mod sim;
+pub mod sim_recorded;
 pub mod sweep;
 pub mod trace;

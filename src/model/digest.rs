@@ -56,14 +56,14 @@ pub struct StateHasher<'a> {
     /// Other names, by number of the process; with `None` its number is its name.
     names: Option<&'a [u64]>,
     /// Collections under way: the digest of all that stands before each, and the sum of its elements.
-    around: Vec<(Digest, u64)>,
+    open_collections: Vec<(Digest, u64)>,
     /// Set while the next slice holds one number for each process.
-    each: bool,
+    is_per_process: bool,
     /// Number of words that were hashed, and how many of them belong to values that take little room.
     words: usize,
     compact: usize,
     /// Value of `words` before such a value, while it is hashed.
-    began: Option<usize>,
+    compact_start: Option<usize>,
 }
 
 /// Upper 64 bits of every marker for a process or a collection. No number of a program has them.
@@ -83,7 +83,15 @@ pub(super) const PROCESS: u128 = MARK | 1 << 16;
 
 impl<'a> StateHasher<'a> {
     pub fn new(names: Option<&'a [u64]>) -> Self {
-        StateHasher { digest: Digest::new(), names, around: Vec::new(), each: false, words: 0, compact: 0, began: None }
+        StateHasher {
+            digest: Digest::new(),
+            names,
+            open_collections: Vec::new(),
+            is_per_process: false,
+            words: 0,
+            compact: 0,
+            compact_start: None,
+        }
     }
 
     pub fn mix(&mut self, word: u64) {
@@ -102,9 +110,9 @@ impl<'a> StateHasher<'a> {
             return self.mix(self.name(mark as u16));
         }
         if mark == COMPACT {
-            match self.began.take() {
-                Some(began) => self.compact += self.words - began,
-                None => self.began = Some(self.words),
+            match self.compact_start.take() {
+                Some(compact_start) => self.compact += self.words - compact_start,
+                None => self.compact_start = Some(self.words),
             }
             return;
         }
@@ -112,19 +120,19 @@ impl<'a> StateHasher<'a> {
             return;
         }
         match mark {
-            OPEN => self.around.push((std::mem::take(&mut self.digest), 0)),
+            OPEN => self.open_collections.push((std::mem::take(&mut self.digest), 0)),
             NEXT => {
                 let value = std::mem::take(&mut self.digest).value();
-                if let Some((_, sum)) = self.around.last_mut() {
+                if let Some((_, sum)) = self.open_collections.last_mut() {
                     *sum = sum.wrapping_add(value);
                 }
             }
             CLOSE => {
-                let (before, sum) = self.around.pop().unwrap_or_default();
+                let (before, sum) = self.open_collections.pop().unwrap_or_default();
                 self.digest = before;
                 self.mix(sum);
             }
-            _ => self.each = true,
+            _ => self.is_per_process = true,
         }
     }
 
@@ -145,7 +153,7 @@ impl Hasher for StateHasher<'_> {
     }
 
     fn write(&mut self, bytes: &[u8]) {
-        if let (true, Some(names)) = (std::mem::take(&mut self.each), self.names) {
+        if let (true, Some(names)) = (std::mem::take(&mut self.is_per_process), self.names) {
             let size = (bytes.len() / names.len().max(1)).max(1);
             let sum = names.iter().zip(bytes.chunks(size)).fold(0u64, |sum, (name, bytes)| {
                 let mut element = Digest::new();
@@ -198,9 +206,9 @@ impl Hasher for StateHasher<'_> {
 
 /// Digest of one value.
 pub fn digest_of(value: &(impl Hash + ?Sized)) -> u64 {
-    let mut print = StateHasher::new(None);
-    value.hash(&mut print);
-    print.finish()
+    let mut hasher = StateHasher::new(None);
+    value.hash(&mut hasher);
+    hasher.finish()
 }
 
 #[cfg(test)]

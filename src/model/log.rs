@@ -47,7 +47,7 @@ impl Log {
     }
 
     pub fn get(&self, index: u32) -> Option<LogEntry> {
-        self.slot(index).map(|(entry, _)| *entry)
+        self.entry_with_digest(index).map(|(entry, _)| *entry)
     }
 
     /// Term of the entry at `index`; 0 for index 0 and beyond the end.
@@ -57,7 +57,7 @@ impl Log {
 
     /// Digest of the first `index` entries.
     pub fn prefix(&self, index: u32) -> u64 {
-        self.slot(index).map_or(0, |(_, prefix)| *prefix)
+        self.entry_with_digest(index).map_or(0, |(_, prefix)| *prefix)
     }
 
     pub fn push(&mut self, entry: LogEntry) {
@@ -104,7 +104,7 @@ impl Log {
         (self.prefix(agreed) != other.prefix(agreed)).then_some(agreed)
     }
 
-    fn slot(&self, index: u32) -> Option<&(LogEntry, u64)> {
+    fn entry_with_digest(&self, index: u32) -> Option<&(LogEntry, u64)> {
         let at = (index as usize).checked_sub(1)?;
         match self.full.get(at / CHUNK) {
             Some(chunk) => chunk.get(at % CHUNK),

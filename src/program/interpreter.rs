@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use super::datum::Datum;
-use super::limits::{MAX_DEEDS, MAX_LEVELS, MAX_ROUNDS, MAX_STEPS};
+use super::limits::{MAX_EFFECTS, MAX_LEVELS, MAX_ROUNDS, MAX_STEPS};
 use super::mistake::{Mistake, Place, Problem};
 use super::syntax::{Handler, Local, Node, Program, Promise, VariableDeclaration};
 use crate::model::ProcessId;
@@ -40,7 +40,7 @@ pub struct Note {
 
 /// Deed that a process asks for. They take place after the event, in their order.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Deed {
+pub enum ProgramEffect {
     Send {
         to: ProcessId,
         message: Rc<Note>,
@@ -78,7 +78,7 @@ pub struct Interpreter<'p, 's> {
     pub(super) variables: &'s mut Vec<Datum>,
     pub(super) observed: &'s mut Vec<Datum>,
     /// What the process asks for.
-    pub deeds: Vec<Deed>,
+    pub effects: Vec<ProgramEffect>,
     /// Lines that were run, each once, in the order of their first time.
     pub lines: Vec<u16>,
     /// The same with values, if [`Interpreter::explain`] was called.
@@ -106,7 +106,7 @@ impl<'p, 's> Interpreter<'p, 's> {
             around,
             variables,
             observed,
-            deeds: Vec::new(),
+            effects: Vec::new(),
             lines: Vec::new(),
             passages: None,
             steps: 0,
@@ -212,14 +212,14 @@ impl<'p, 's> Interpreter<'p, 's> {
         let record = durable.map(|(_, value)| value.clone()).collect();
         // A write is no line of its own: it belongs to the one that was run last.
         let place = Place { line: self.lines.last().copied().unwrap_or(1), column: 1, length: 0 };
-        self.deed(place, Deed::Store(record))
+        self.push_effect(place, ProgramEffect::Store(record))
     }
 
-    pub(super) fn deed(&mut self, place: Place, deed: Deed) -> Outcome<()> {
-        if self.deeds.len() >= MAX_DEEDS {
-            return fault(place, Problem::Deeds { most: MAX_DEEDS });
+    pub(super) fn push_effect(&mut self, place: Place, effect: ProgramEffect) -> Outcome<()> {
+        if self.effects.len() >= MAX_EFFECTS {
+            return fault(place, Problem::Effects { most: MAX_EFFECTS });
         }
-        self.deeds.push(deed);
+        self.effects.push(effect);
         Ok(())
     }
 

@@ -26,7 +26,7 @@ pub const MAX_CALLS: u16 = 40;
 /// Values and lines that are under way at once, which is what the stack of the page's program bears.
 pub const MAX_LEVELS: u16 = 250;
 /// Messages, timers and indications of one event.
-pub const MAX_DEEDS: usize = 1_000;
+pub const MAX_EFFECTS: usize = 1_000;
 /// Rounds of the `when` rules after one event.
 pub const MAX_ROUNDS: u32 = 100;
 /// Numbers, words and processes in one value.

@@ -173,7 +173,7 @@ pub enum Problem {
     #[error("this goes on for ever: after its lines, the condition is still true")]
     Forever,
     #[error("this does too much in one event: more than {most} messages, timers and indications")]
-    Deeds { most: usize },
+    Effects { most: usize },
     #[error("this value grows too large")]
     Size,
     #[error("a condition is True or False, not {found}; compare it with something")]

@@ -39,7 +39,7 @@ mod tests;
 
 pub use datum::Datum;
 pub use form::is_program;
-pub use interpreter::{Deed, Interpreter, Note, Outcome, Passage, Surroundings};
+pub use interpreter::{Interpreter, Note, Outcome, Passage, ProgramEffect, Surroundings};
 pub use limits::MAX_TEXT;
 pub use mistake::{Mistake, Place, Problem};
 pub use phrases::ClientsObject;

@@ -117,10 +117,10 @@ impl Checks<'_> {
     }
 
     /// Looks up names in one piece of the program. Returns the number of its own names, and the variables that it reads.
-    fn piece(&mut self, region: Region, look: impl FnOnce(&mut Scope<'_>)) -> (u16, Vec<u16>) {
+    fn piece(&mut self, region: Region, resolve: impl FnOnce(&mut Scope<'_>)) -> (u16, Vec<u16>) {
         let mut scope = Scope::new(self.declared, region);
         scope.indications = std::mem::take(&mut self.found.indications);
-        look(&mut scope);
+        resolve(&mut scope);
         scope.remark_unread();
         let Scope { mistakes, remarks, indications, calls, slots, needs, reads, .. } = scope;
         self.found.reads_clock |= scope.reads_clock && !region.sees_all();

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use super::collections::{change_at, set_entry};
 use super::datum::Datum;
-use super::interpreter::{Deed, Interpreter, Note, Outcome, fault};
+use super::interpreter::{Interpreter, Note, Outcome, ProgramEffect, fault};
 use super::mistake::{Place, Problem};
 use super::syntax::{Act, Line, Local, Node, Owner, Target};
 use crate::model::ProcessId;
@@ -264,7 +264,7 @@ impl<'p> Interpreter<'p, '_> {
                     self.save()?;
                 }
                 for to in receivers {
-                    self.deed(place, Deed::Send { to, message: message.clone(), line: place.line })?;
+                    self.push_effect(place, ProgramEffect::Send { to, message: message.clone(), line: place.line })?;
                 }
                 Ok(())
             }
@@ -277,23 +277,23 @@ impl<'p> Interpreter<'p, '_> {
                     }
                 };
                 self.pass(place, |_| format!("{} ms", micros / crate::model::MILLISECOND));
-                self.deed(place, Deed::SetTimer { timer: *key, micros })
+                self.push_effect(place, ProgramEffect::SetTimer { timer: *key, micros })
             }
             Act::CancelTimer { key, .. } => {
                 self.pass(place, |_| String::new());
-                self.deed(place, Deed::CancelTimer { timer: *key })
+                self.push_effect(place, ProgramEffect::CancelTimer { timer: *key })
             }
             Act::Indicate { kind, fields, .. } => {
                 let fields = self.all(fields)?;
                 self.pass(place, |run| fields.iter().map(|field| run.written(field)).collect::<Vec<_>>().join(", "));
                 self.save()?;
-                self.deed(place, Deed::Indicate(Note { kind: *kind, fields }))
+                self.push_effect(place, ProgramEffect::Indicate(Note { kind: *kind, fields }))
             }
             Act::Answer(value) => {
                 let value = self.optional(value.as_ref())?;
                 self.pass(place, |run| run.written(&value));
                 self.save()?;
-                self.deed(place, Deed::Answer(value))
+                self.push_effect(place, ProgramEffect::Answer(value))
             }
             _ => Ok(()),
         }

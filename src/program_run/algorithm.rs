@@ -6,12 +6,12 @@ use std::rc::Rc;
 
 use super::facts::{Source, label};
 use super::kept::kept;
-use super::process::{Event, Observed, ProcessState, env_at_start};
+use super::process::{Observed, ProcessState, ProcessSurroundings, env_at_start};
 use super::settings::parameters;
-use super::words::{Names, Said};
+use super::words::{Names, ProgramIndication};
 use crate::history::OperationKind;
 use crate::model::{Badge, IndicationKind, ProcessId, ProcessSummary, ReplyVerdict, Role, Value, Variable};
-use crate::program::{Datum, Deed, Interpreter, Note, Outcome, Passage, Program};
+use crate::program::{Datum, Interpreter, Note, Outcome, Passage, Program, ProgramEffect};
 use crate::sim::{
     AlgorithmFacts, ClientResponse, DynAlgorithm, DynGlobalState, DynValue, Effect, Evidence, ExecutedStep,
     FirstViolation, HandlerEffects, HandlerEnv, Held, IgnoredEvent, LivenessProgress, Own, Plan, ProcessStep,
@@ -19,7 +19,7 @@ use crate::sim::{
 };
 
 /// Algorithm of this program, for the processes of this plan: with the plan's parameters, on the links that it asks for.
-pub fn behaviour(program: &Rc<Program>, plan: &Plan) -> Rc<dyn DynAlgorithm> {
+pub fn algorithm(program: &Rc<Program>, plan: &Plan) -> Rc<dyn DynAlgorithm> {
     on_links(Rc::new(ProgramAlgorithm::new(program.clone(), parameters(program, plan))), plan.stack)
 }
 
@@ -34,7 +34,7 @@ pub fn count_steps(steps: u32) {
 }
 
 /// Event of a process, as the simulator hands it over.
-pub enum Happening<'a> {
+pub enum HandlerCall<'a> {
     /// Start, or with a stored record the recovery.
     Begin(Option<&'a [Datum]>),
     Message(ProcessId, &'a Note),
@@ -69,20 +69,20 @@ impl ProgramAlgorithm {
     }
 
     /// Runs one event, and hands on what the process asks for.
-    fn run(&self, state: &mut ProcessState, event: &Happening<'_>, env: &HandlerEnv, effects: &mut HandlerEffects) {
+    fn run(&self, state: &mut ProcessState, event: &HandlerCall<'_>, env: &HandlerEnv, effects: &mut HandlerEffects) {
         if state.failed.is_some() {
             effects.ignored =
                 Some(IgnoredEvent { reason: "a mistake in the program has ended it", at: self.at, layer: 0 });
             return;
         }
         let program = self.program();
-        let mut around = Event { env, parameters: &self.parameters, draws: effects.draws };
+        let mut surroundings = ProcessSurroundings { env, parameters: &self.parameters, draws: effects.draws };
         let mut observed = Vec::new();
-        let mut run = Interpreter::new(program, &mut around, &mut state.variables, &mut observed);
-        let done = happen(program, event, &mut run);
-        let (deeds, lines) = (std::mem::take(&mut run.deeds), std::mem::take(&mut run.lines));
-        count_steps(run.steps);
-        effects.draws = around.draws;
+        let mut interpreter = Interpreter::new(program, &mut surroundings, &mut state.variables, &mut observed);
+        let done = call_handler(program, event, &mut interpreter);
+        let (asked, lines) = (std::mem::take(&mut interpreter.effects), std::mem::take(&mut interpreter.lines));
+        count_steps(interpreter.steps);
+        effects.draws = surroundings.draws;
         let step = |line: u16| self.labels.get(usize::from(line).checked_sub(1)?).copied();
         let steps = lines.into_iter().filter_map(step).map(|label| ExecutedStep { label, at: self.at, layer: 0 });
         effects.steps.extend(steps);
@@ -94,23 +94,24 @@ impl ProgramAlgorithm {
             }
             Err(mistake) => state.failed = Some(Rc::new(*mistake)),
         }
-        deeds.into_iter().for_each(|deed| effects.push(self.effect(deed)));
+        asked.into_iter().for_each(|effect| effects.push(self.effect(effect)));
     }
 
-    fn effect(&self, deed: Deed) -> Effect {
-        match deed {
-            Deed::Send { to, message, line } => {
+    fn effect(&self, effect: ProgramEffect) -> Effect {
+        match effect {
+            ProgramEffect::Send { to, message, line } => {
                 let sign = self.verdict_of(&message);
                 Effect::Send { to, kind: message.kind, message, sign, line: u32::from(line) }
             }
-            Deed::SetTimer { timer, micros } => Effect::SetTimer { timer: u32::from(timer), micros },
-            Deed::CancelTimer { timer } => Effect::CancelTimer { timer: u32::from(timer) },
-            Deed::Store(record) => Effect::Store(Rc::new(record)),
-            Deed::Indicate(note) => {
-                Effect::Indicate { mark: self.names.mark(note.kind), indication: Rc::new(Said::Indicated(note)) }
-            }
-            Deed::Answer(value) => {
-                Effect::Indicate { mark: IndicationKind::Note, indication: Rc::new(Said::Answered(value)) }
+            ProgramEffect::SetTimer { timer, micros } => Effect::SetTimer { timer: u32::from(timer), micros },
+            ProgramEffect::CancelTimer { timer } => Effect::CancelTimer { timer: u32::from(timer) },
+            ProgramEffect::Store(record) => Effect::Store(Rc::new(record)),
+            ProgramEffect::Indicate(note) => Effect::Indicate {
+                mark: self.names.mark(note.kind),
+                indication: Rc::new(ProgramIndication::Indicated(note)),
+            },
+            ProgramEffect::Answer(value) => {
+                Effect::Indicate { mark: IndicationKind::Note, indication: Rc::new(ProgramIndication::Answered(value)) }
             }
         }
     }
@@ -128,25 +129,29 @@ impl ProgramAlgorithm {
 }
 
 /// Runs an event. The answer is false if its condition is.
-fn happen<'p>(program: &'p Program, event: &Happening<'_>, run: &mut Interpreter<'p, '_>) -> Outcome<bool> {
+fn call_handler<'p>(
+    program: &'p Program,
+    event: &HandlerCall<'_>,
+    interpreter: &mut Interpreter<'p, '_>,
+) -> Outcome<bool> {
     match event {
-        Happening::Begin(stored) => run.begin(*stored).map(|()| true),
-        Happening::Message(from, note) => match program.messages.get(usize::from(note.kind)) {
+        HandlerCall::Begin(stored) => interpreter.begin(*stored).map(|()| true),
+        HandlerCall::Message(from, note) => match program.messages.get(usize::from(note.kind)) {
             Some(message) => {
                 let mut brings = note.fields.clone();
                 if message.handler.brings.len() > brings.len() {
                     brings.push(Datum::Process(*from));
                 }
-                run.handle(&message.handler, &brings)
+                interpreter.handle(&message.handler, &brings)
             }
             None => Ok(true),
         },
-        Happening::Timer(timer) => {
+        HandlerCall::Timer(timer) => {
             let timer = usize::try_from(*timer).ok().and_then(|timer| program.timers.get(timer));
-            timer.map_or(Ok(true), |timer| run.handle(&timer.handler, &[]))
+            timer.map_or(Ok(true), |timer| interpreter.handle(&timer.handler, &[]))
         }
-        Happening::Request(offer, argument) => match program.requests.get(usize::from(*offer)) {
-            Some(request) => run.handle(&request.handler, &brings(request.argument.is_some(), *argument)),
+        HandlerCall::Request(offer, argument) => match program.requests.get(usize::from(*offer)) {
+            Some(request) => interpreter.handle(&request.handler, &brings(request.argument.is_some(), *argument)),
             None => Ok(true),
         },
     }
@@ -158,10 +163,10 @@ fn brings(has_argument: bool, argument: u32) -> Vec<Datum> {
 }
 
 /// Condition of an event's handler, as it is written.
-fn condition<'p>(program: &'p Program, event: &Happening<'_>) -> &'p str {
+fn condition<'p>(program: &'p Program, event: &HandlerCall<'_>) -> &'p str {
     match event {
-        Happening::Message(_, note) => program.messages.get(usize::from(note.kind)).map_or("", |on| &on.only_when),
-        Happening::Request(offer, _) => program.requests.get(usize::from(*offer)).map_or("", |on| &on.only_when),
+        HandlerCall::Message(_, note) => program.messages.get(usize::from(note.kind)).map_or("", |on| &on.only_when),
+        HandlerCall::Request(offer, _) => program.requests.get(usize::from(*offer)).map_or("", |on| &on.only_when),
         _ => "",
     }
 }
@@ -176,14 +181,14 @@ pub fn passages(program: &Program, plan: &Plan, step: &ProcessStep<'_>) -> Vec<P
     let durable = program.variables.iter().zip(after).filter(|(known, _)| known.durable);
     let stored: Vec<Datum> = durable.map(|(_, value)| value.clone()).collect();
     let event = match step.cause {
-        ProcessStepCause::Start => Happening::Begin(None),
-        ProcessStepCause::Recovery => Happening::Begin(Some(&stored)),
+        ProcessStepCause::Start => HandlerCall::Begin(None),
+        ProcessStepCause::Recovery => HandlerCall::Begin(Some(&stored)),
         ProcessStepCause::Message { from, message } => match message.as_any().downcast_ref() {
-            Some(note) => Happening::Message(from, note),
+            Some(note) => HandlerCall::Message(from, note),
             None => return Vec::new(),
         },
-        ProcessStepCause::Timer { timer, .. } => Happening::Timer(timer),
-        ProcessStepCause::Request { offer, argument } => Happening::Request(offer, argument),
+        ProcessStepCause::Timer { timer, .. } => HandlerCall::Timer(timer),
+        ProcessStepCause::Request { offer, argument } => HandlerCall::Request(offer, argument),
     };
     let env = HandlerEnv {
         me: step.process,
@@ -200,13 +205,13 @@ pub fn passages(program: &Program, plan: &Plan, step: &ProcessStep<'_>) -> Vec<P
         let mut variables = before.map_or_else(Vec::new, |state| state.variables.clone());
         let mut observed = Vec::new();
         let first = drawn.saturating_sub(draws);
-        let mut around = Event { env: &env, parameters: &parameters, draws: first };
-        let mut run = Interpreter::new(program, &mut around, &mut variables, &mut observed);
-        run.explain();
+        let mut surroundings = ProcessSurroundings { env: &env, parameters: &parameters, draws: first };
+        let mut interpreter = Interpreter::new(program, &mut surroundings, &mut variables, &mut observed);
+        interpreter.explain();
         // A mistake ends the step where it ended before.
-        let _as_before = happen(program, &event, &mut run);
-        found = run.passages.take().unwrap_or_default();
-        draws = around.draws - first;
+        let _as_before = call_handler(program, &event, &mut interpreter);
+        found = interpreter.passages.take().unwrap_or_default();
+        draws = surroundings.draws - first;
         if draws == 0 {
             break;
         }
@@ -221,7 +226,7 @@ impl DynAlgorithm for ProgramAlgorithm {
 
     fn start(&self, env: &HandlerEnv, effects: &mut HandlerEffects) -> Rc<dyn DynValue> {
         let mut state = ProcessState { me: env.me, count: env.count, variables: Vec::new(), failed: None };
-        self.run(&mut state, &Happening::Begin(None), env, effects);
+        self.run(&mut state, &HandlerCall::Begin(None), env, effects);
         Rc::new(state)
     }
 
@@ -234,7 +239,7 @@ impl DynAlgorithm for ProgramAlgorithm {
         let record = stable.and_then(|stable| stable.as_any().downcast_ref::<Vec<Datum>>());
         let mut state = ProcessState { me: env.me, count: env.count, variables: Vec::new(), failed: None };
         let record = record.map_or(&[][..], Vec::as_slice);
-        self.run(&mut state, &Happening::Begin(Some(record)), env, effects);
+        self.run(&mut state, &HandlerCall::Begin(Some(record)), env, effects);
         Rc::new(state)
     }
 
@@ -247,13 +252,13 @@ impl DynAlgorithm for ProgramAlgorithm {
         effects: &mut HandlerEffects,
     ) {
         if let (Some(state), Some(note)) = (ProcessState::of_mut(state), (*message).as_any().downcast_ref()) {
-            self.run(state, &Happening::Message(from, note), env, effects);
+            self.run(state, &HandlerCall::Message(from, note), env, effects);
         }
     }
 
     fn timer(&self, state: &mut dyn DynValue, timer: u32, env: &HandlerEnv, effects: &mut HandlerEffects) {
         if let Some(state) = ProcessState::of_mut(state) {
-            self.run(state, &Happening::Timer(timer), env, effects);
+            self.run(state, &HandlerCall::Timer(timer), env, effects);
         }
     }
 
@@ -266,7 +271,7 @@ impl DynAlgorithm for ProgramAlgorithm {
         effects: &mut HandlerEffects,
     ) {
         if let Some(state) = ProcessState::of_mut(state) {
-            self.run(state, &Happening::Request(offer, argument), env, effects);
+            self.run(state, &HandlerCall::Request(offer, argument), env, effects);
         }
     }
 
@@ -275,11 +280,12 @@ impl DynAlgorithm for ProgramAlgorithm {
         let request = program.requests.get(usize::from(offer))?;
         request.handler.condition.as_ref()?;
         let env = env_at_start(state.me, state.count);
-        let mut around = Event { env: &env, parameters: &self.parameters, draws: 0 };
+        let mut surroundings = ProcessSurroundings { env: &env, parameters: &self.parameters, draws: 0 };
         let (mut variables, mut observed) = (state.variables.clone(), Vec::new());
-        let mut run = Interpreter::new(program, &mut around, &mut variables, &mut observed);
+        let mut interpreter = Interpreter::new(program, &mut surroundings, &mut variables, &mut observed);
         // A mistake in the condition shows when the request is made.
-        let is_allowed = run.allows(&request.handler, &brings(request.argument.is_some(), argument)).unwrap_or(true);
+        let is_allowed =
+            interpreter.allows(&request.handler, &brings(request.argument.is_some(), argument)).unwrap_or(true);
         (!is_allowed).then(|| kept(&format!("only when {}", request.only_when)))
     }
 
@@ -287,16 +293,16 @@ impl DynAlgorithm for ProgramAlgorithm {
         Rc::new(self.observed.clone())
     }
 
-    fn watch(&self, moment: &DynGlobalState<'_>) -> Option<Rc<dyn DynValue>> {
-        self.watched(moment).map(|observed| Rc::new(observed) as Rc<dyn DynValue>)
+    fn watch(&self, global: &DynGlobalState<'_>) -> Option<Rc<dyn DynValue>> {
+        self.watched(global).map(|observed| Rc::new(observed) as Rc<dyn DynValue>)
     }
 
-    fn check(&self, moment: &DynGlobalState<'_>, event: u32, broken: &mut Rc<Vec<FirstViolation>>) {
-        self.check_all(moment, event, broken);
+    fn check(&self, global: &DynGlobalState<'_>, event: u32, violations: &mut Rc<Vec<FirstViolation>>) {
+        self.check_all(global, event, violations);
     }
 
-    fn progress(&self, property: u8, moment: &DynGlobalState<'_>) -> Option<LivenessProgress> {
-        self.progress_of(property, moment)
+    fn progress(&self, property: u8, global: &DynGlobalState<'_>) -> Option<LivenessProgress> {
+        self.progress_of(property, global)
     }
 
     fn role_and_badge(&self, state: &dyn DynValue) -> (Role, Option<Badge>) {
@@ -320,8 +326,8 @@ impl DynAlgorithm for ProgramAlgorithm {
         ProcessState::of(state).map(|state| self.held_by(state))
     }
 
-    fn evidence(&self, property: u8, moment: &DynGlobalState<'_>) -> Option<Evidence> {
-        self.evidence_of(property, moment)
+    fn evidence(&self, property: u8, global: &DynGlobalState<'_>) -> Option<Evidence> {
+        self.evidence_of(property, global)
     }
 
     fn fields(&self, message: &dyn DynValue) -> Vec<(&'static str, Value)> {
@@ -336,7 +342,7 @@ impl DynAlgorithm for ProgramAlgorithm {
 
     fn indication(&self, indication: &dyn DynValue) -> (&'static str, IndicationKind, String) {
         match indication.as_any().downcast_ref() {
-            Some(said) => self.names.said(self.program(), said),
+            Some(indication) => self.names.indication(self.program(), indication),
             None => ("event", IndicationKind::Note, String::new()),
         }
     }
@@ -352,9 +358,9 @@ impl DynAlgorithm for ProgramAlgorithm {
 
     fn answer(&self, indication: &dyn DynValue) -> Option<ClientResponse> {
         match indication.as_any().downcast_ref()? {
-            Said::Answered(Datum::Number(number)) => Some(ClientResponse::Ends(Some(*number))),
-            Said::Answered(_) => Some(ClientResponse::Ends(None)),
-            Said::Indicated(_) => None,
+            ProgramIndication::Answered(Datum::Number(number)) => Some(ClientResponse::Ends(Some(*number))),
+            ProgramIndication::Answered(_) => Some(ClientResponse::Ends(None)),
+            ProgramIndication::Indicated(_) => None,
         }
     }
 

@@ -8,9 +8,9 @@ use crate::program::Datum;
 use crate::sim::{DynGlobalState, Evidence, Held, HeldCell};
 
 /// Most variables beside a process.
-const MOST: usize = 3;
+const MAX_CELLS: usize = 3;
 /// Longest value there, in characters.
-const LONGEST: usize = 14;
+const MAX_CELL_LENGTH: usize = 14;
 
 impl ProgramAlgorithm {
     /// The word that a process is, and variables that no longer have their first value.
@@ -32,24 +32,24 @@ impl ProgramAlgorithm {
         let word = role.and_then(|role| state.variables.get(role)).map(|word| word.written(&program.words));
         Held {
             words: word.unwrap_or_default(),
-            cells: cells.filter(|cell| cell.value.chars().count() <= LONGEST).take(MOST).collect(),
+            cells: cells.filter(|cell| cell.value.chars().count() <= MAX_CELL_LENGTH).take(MAX_CELLS).collect(),
             ..Held::default()
         }
     }
 
     /// Two processes that are not what they are at first, where a broken promise reads one variable that is a word: both are inside.
-    pub fn evidence_of(&self, property: u8, moment: &DynGlobalState<'_>) -> Option<Evidence> {
+    pub fn evidence_of(&self, property: u8, global: &DynGlobalState<'_>) -> Option<Evidence> {
         let program = self.program();
         let promise = program.promises.get(usize::from(property.checked_sub(1)?))?;
         let named = Evidence { words: kept(&promise.name.name), ..Evidence::default() };
         let [variable] = promise.reads.as_slice() else { return Some(named) };
         let Some(first) = program.variables.get(usize::from(*variable))?.words.first() else { return Some(named) };
         let differs = |process: &ProcessId| {
-            let state = moment.hosts().get(process.index()).and_then(|host| ProcessState::at(host));
+            let state = global.hosts().get(process.index()).and_then(|host| ProcessState::at(host));
             let value = state.and_then(|state| state.variables.get(usize::from(*variable)));
             matches!(value, Some(Datum::Word(word)) if word != first)
         };
-        let mut others = ProcessId::all(moment.hosts().len() as u16).filter(differs);
+        let mut others = ProcessId::all(global.hosts().len() as u16).filter(differs);
         let pair = others.next().zip(others.next()).filter(|_| others.next().is_none());
         Some(Evidence { words: named.words, ..Evidence::between(pair) })
     }

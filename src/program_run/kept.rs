@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use crate::model::interned;
 
 /// Most bytes of all names together: those of some ten thousand versions.
-const MOST: usize = 1_000_000;
+const MAX_BYTES: usize = 1_000_000;
 
 /// Name of whatever came after the limit.
 const NAMELESS: &str = "…";
@@ -23,7 +23,7 @@ pub fn kept(text: &str) -> &'static str {
     let mut known = KEPT.take();
     let found = known.get(text).copied().unwrap_or_else(|| {
         let size = SIZE.get() + text.len();
-        if size > MOST {
+        if size > MAX_BYTES {
             return NAMELESS;
         }
         SIZE.set(size);

@@ -1,6 +1,6 @@
 //! Running a program: an algorithm made of a text, as the simulator sees it.
 //!
-//! [`behaviour()`] makes one of a [`Program`], for a plan. It is no part of `sim`, which knows no algorithm and no language, and can
+//! [`algorithm()`] makes one of a [`Program`], for a plan. It is no part of `sim`, which knows no algorithm and no language, and can
 //! so be loaded when the first program is opened.
 //!
 //! **Invariant:** what a program does wrong while it runs ends its process and violates the first property. It never panics.
@@ -15,8 +15,8 @@ mod properties;
 mod settings;
 mod words;
 
-pub use algorithm::{behaviour, passages};
-pub use planned::{behaviour_of, program_of, validate_plan};
+pub use algorithm::{algorithm, passages};
+pub use planned::{algorithm_of, program_of, validate_plan};
 pub use settings::{CARD, first_plan, title, validate};
 
 #[cfg(doc)]

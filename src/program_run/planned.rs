@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use super::algorithm::behaviour;
+use super::algorithm::algorithm;
 use super::settings::validate;
 use crate::program::{Mistake, Program, ProgramText};
 use crate::sim::{DynAlgorithm, Plan, PlanError};
@@ -28,8 +28,8 @@ pub fn program_of(plan: &Plan) -> Result<Rc<Program>, PlanError> {
 }
 
 /// Algorithm that a plan carries. Where [`validate_plan`] refuses it, its processes do nothing.
-pub fn behaviour_of(plan: &Plan) -> Rc<dyn DynAlgorithm> {
-    behaviour(&program_of(plan).unwrap_or_default(), plan)
+pub fn algorithm_of(plan: &Plan) -> Rc<dyn DynAlgorithm> {
+    algorithm(&program_of(plan).unwrap_or_default(), plan)
 }
 
 /// Checks that a plan carries a program, and fits it.

@@ -50,14 +50,14 @@ fn number(time: Time) -> i64 {
 }
 
 /// Surroundings of a process in one event.
-pub struct Event<'a> {
+pub struct ProcessSurroundings<'a> {
     pub env: &'a HandlerEnv,
     pub parameters: &'a [i64],
     /// Number of random numbers that the process has drawn.
     pub draws: u32,
 }
 
-impl Surroundings for Event<'_> {
+impl Surroundings for ProcessSurroundings<'_> {
     fn me(&self) -> Option<ProcessId> {
         Some(self.env.me)
     }
@@ -86,22 +86,22 @@ impl Surroundings for Event<'_> {
 }
 
 /// Surroundings of a property: all processes at one moment.
-pub struct Everybody<'a> {
-    pub moment: &'a DynGlobalState<'a>,
+pub struct PropertySurroundings<'a> {
+    pub global: &'a DynGlobalState<'a>,
     pub parameters: &'a [i64],
 }
 
-impl Surroundings for Everybody<'_> {
+impl Surroundings for PropertySurroundings<'_> {
     fn me(&self) -> Option<ProcessId> {
         None
     }
 
     fn count(&self) -> u16 {
-        u16::try_from(self.moment.hosts().len()).unwrap_or(u16::MAX)
+        u16::try_from(self.global.hosts().len()).unwrap_or(u16::MAX)
     }
 
     fn now(&self) -> i64 {
-        number(self.moment.now)
+        number(self.global.now)
     }
 
     /// A property draws no numbers; the reader sees to that.
@@ -114,7 +114,7 @@ impl Surroundings for Everybody<'_> {
     }
 
     fn variables(&self, process: ProcessId) -> Option<&[Datum]> {
-        let state = ProcessState::at(self.moment.hosts().get(process.index())?)?;
+        let state = ProcessState::at(self.global.hosts().get(process.index())?)?;
         Some(&state.variables)
     }
 }
@@ -132,6 +132,6 @@ pub fn first_values(
     me: ProcessId,
     count: u16,
 ) -> Outcome<Vec<Datum>> {
-    let mut around = Event { env: &env_at_start(me, count), parameters, draws: 0 };
-    Interpreter::new(program, &mut around, &mut Vec::new(), &mut Vec::new()).first_values(declarations)
+    let mut surroundings = ProcessSurroundings { env: &env_at_start(me, count), parameters, draws: 0 };
+    Interpreter::new(program, &mut surroundings, &mut Vec::new(), &mut Vec::new()).first_values(declarations)
 }

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use super::algorithm::{ProgramAlgorithm, count_steps};
-use super::process::{Everybody, Observed, ProcessState, first_values};
+use super::process::{Observed, ProcessState, PropertySurroundings, first_values};
 use crate::model::{FailureModel, ProcessId};
 use crate::program::{Interpreter, Mistake, Outcome, Problem, Program, Promise, PromiseKind};
 use crate::sim::{DynGlobalState, FirstViolation, LivenessProgress, Violation};
@@ -21,101 +21,102 @@ pub fn first_observed(program: &Program, parameters: &[i64]) -> Observed {
 
 impl ProgramAlgorithm {
     /// What the observer knows after an event, if that is new.
-    pub fn watched(&self, moment: &DynGlobalState<'_>) -> Option<Observed> {
-        let before: &Observed = moment.ghost.as_any().downcast_ref()?;
+    pub fn watched(&self, global: &DynGlobalState<'_>) -> Option<Observed> {
+        let before: &Observed = global.ghost.as_any().downcast_ref()?;
         if self.program().observer.is_none() || before.failed.is_some() {
             return None;
         }
         let mut after = before.clone();
-        let mut around = Everybody { moment, parameters: &self.parameters };
+        let mut surroundings = PropertySurroundings { global, parameters: &self.parameters };
         let mut variables = Vec::new();
-        let done = Interpreter::new(self.program(), &mut around, &mut variables, &mut after.variables).observe();
+        let done = Interpreter::new(self.program(), &mut surroundings, &mut variables, &mut after.variables).observe();
         after.failed = done.err().filter(|mistake| !is_down(mistake)).map(|mistake| Rc::new(*mistake));
         (after != *before).then_some(after)
     }
 
     /// Whether a property is true at this moment.
-    fn holds(&self, promise: &Promise, moment: &DynGlobalState<'_>) -> Outcome<bool> {
+    fn holds(&self, promise: &Promise, global: &DynGlobalState<'_>) -> Outcome<bool> {
         let mut observed =
-            moment.ghost.as_any().downcast_ref().map_or_else(Vec::new, |ghost: &Observed| ghost.variables.clone());
-        let mut around = Everybody { moment, parameters: &self.parameters };
+            global.ghost.as_any().downcast_ref().map_or_else(Vec::new, |ghost: &Observed| ghost.variables.clone());
+        let mut surroundings = PropertySurroundings { global, parameters: &self.parameters };
         let mut variables = Vec::new();
-        let mut run = Interpreter::new(self.program(), &mut around, &mut variables, &mut observed);
-        let holds = run.holds(promise);
-        count_steps(run.steps);
+        let mut interpreter = Interpreter::new(self.program(), &mut surroundings, &mut variables, &mut observed);
+        let holds = interpreter.holds(promise);
+        count_steps(interpreter.steps);
         holds
     }
 
     /// Evaluates every safety property that is not broken yet.
-    pub fn check_all(&self, moment: &DynGlobalState<'_>, event: u32, broken: &mut Rc<Vec<FirstViolation>>) {
-        let is_broken = |broken: &Rc<Vec<FirstViolation>>, property| broken.iter().any(|one| one.property == property);
+    pub fn check_all(&self, global: &DynGlobalState<'_>, event: u32, violations: &mut Rc<Vec<FirstViolation>>) {
+        let is_broken =
+            |violations: &Rc<Vec<FirstViolation>>, property| violations.iter().any(|one| one.property == property);
         let mut violate = |property: u8, process, variable, sentence| {
-            if !is_broken(broken, property) {
+            if !is_broken(violations, property) {
                 let violation = Violation { process, variable, sentence };
-                Rc::make_mut(broken).push(FirstViolation { property, event, violation });
+                Rc::make_mut(violations).push(FirstViolation { property, event, violation });
             }
         };
-        if let Some((process, mistake)) = self.failed(moment) {
-            violate(NO_MISTAKE, process, "", told(&mistake));
+        if let Some((process, mistake)) = self.failed(global) {
+            violate(NO_MISTAKE, process, "", failure_sentence(&mistake));
         }
         for (property, promise) in (NO_MISTAKE + 1..).zip(&self.program().promises) {
             if promise.kind != PromiseKind::Always {
                 continue;
             }
-            match self.holds(promise, moment) {
+            match self.holds(promise, global) {
                 Ok(true) => {}
                 Ok(false) => {
                     let variable = promise.reads.first().map_or("", |variable| self.names.variable(*variable));
-                    violate(property, moment.touched, variable, self.reason(promise, moment));
+                    violate(property, global.touched, variable, self.reason(promise, global));
                 }
                 // Nobody can say what a process holds that is down.
                 Err(mistake) if is_down(&mistake) => {}
-                Err(mistake) => violate(NO_MISTAKE, None, "", told(&mistake)),
+                Err(mistake) => violate(NO_MISTAKE, None, "", failure_sentence(&mistake)),
             }
         }
     }
 
     /// Mistake that has ended a process or the observer.
-    fn failed(&self, moment: &DynGlobalState<'_>) -> Option<(Option<ProcessId>, Rc<Mistake>)> {
-        let observed = || moment.ghost.as_any().downcast_ref::<Observed>()?.failed.clone();
+    fn failed(&self, global: &DynGlobalState<'_>) -> Option<(Option<ProcessId>, Rc<Mistake>)> {
+        let observed = || global.ghost.as_any().downcast_ref::<Observed>()?.failed.clone();
         let of = |process: ProcessId| {
-            let state = ProcessState::at(moment.hosts().get(process.index())?)?;
+            let state = ProcessState::at(global.hosts().get(process.index())?)?;
             Some((Some(process), state.failed.clone()?))
         };
         // After an event only the process that moved can have failed anew.
-        let found = match moment.touched {
+        let found = match global.touched {
             Some(touched) => of(touched),
-            None => (0..).map(ProcessId).zip(moment.hosts()).find_map(|(process, _)| of(process)),
+            None => (0..).map(ProcessId).zip(global.hosts()).find_map(|(process, _)| of(process)),
         };
         found.or_else(|| Some((None, observed()?)))
     }
 
-    pub fn progress_of(&self, property: u8, moment: &DynGlobalState<'_>) -> Option<LivenessProgress> {
+    pub fn progress_of(&self, property: u8, global: &DynGlobalState<'_>) -> Option<LivenessProgress> {
         let promise = self.program().promises.get(usize::from(property.checked_sub(NO_MISTAKE + 1)?))?;
         if promise.kind == PromiseKind::Always {
             return None;
         }
-        Some(match self.holds(promise, moment) {
+        Some(match self.holds(promise, global) {
             Ok(true) => LivenessProgress::Reached,
-            Ok(false) => match self.is_waited_for(moment) {
+            Ok(false) => match self.unexpectedly_down(global) {
                 Some(down) => LivenessProgress::Blocked(format!("{down} is down")),
-                None => LivenessProgress::NotYet(self.reason(promise, moment)),
+                None => LivenessProgress::NotYet(self.reason(promise, global)),
             },
             Err(mistake) if is_down(&mistake) => LivenessProgress::Blocked(mistake.problem.to_string()),
-            Err(mistake) => LivenessProgress::NotYet(told(&mistake)),
+            Err(mistake) => LivenessProgress::NotYet(failure_sentence(&mistake)),
         })
     }
 
     /// Process that is down although the program assumes that none is.
-    fn is_waited_for(&self, moment: &DynGlobalState<'_>) -> Option<ProcessId> {
+    fn unexpectedly_down(&self, global: &DynGlobalState<'_>) -> Option<ProcessId> {
         if self.source.borrow_dependent().card.failures != FailureModel::None {
             return None;
         }
-        (0..).map(ProcessId).zip(moment.hosts()).find(|(_, host)| host.state.is_none()).map(|(process, _)| process)
+        (0..).map(ProcessId).zip(global.hosts()).find(|(_, host)| host.state.is_none()).map(|(process, _)| process)
     }
 
     /// What the processes hold in the variables that a property reads.
-    fn reason(&self, promise: &Promise, moment: &DynGlobalState<'_>) -> String {
+    fn reason(&self, promise: &Promise, global: &DynGlobalState<'_>) -> String {
         let words = &self.program().words;
         let of = |(process, host): (u16, &Rc<crate::sim::Host>)| {
             let state = ProcessState::at(host)?;
@@ -126,7 +127,7 @@ impl ProgramAlgorithm {
             let read: Vec<String> = read.collect();
             (!read.is_empty()).then(|| format!("{}: {}", ProcessId(process), read.join(", ")))
         };
-        let all: Vec<String> = (0..).zip(moment.hosts()).filter_map(of).collect();
+        let all: Vec<String> = (0..).zip(global.hosts()).filter_map(of).collect();
         if all.is_empty() { format!("{} is false", promise.written) } else { all.join("; ") }
     }
 }
@@ -136,6 +137,6 @@ fn is_down(mistake: &Mistake) -> bool {
 }
 
 /// Mistake in a sentence about a run.
-fn told(mistake: &Mistake) -> String {
+fn failure_sentence(mistake: &Mistake) -> String {
     format!("line {} fails: {}", mistake.place.line, mistake.problem)
 }

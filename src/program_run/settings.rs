@@ -1,7 +1,7 @@
 //! Plans for programs.
 
 use super::kept::kept;
-use super::process::Event;
+use super::process::ProcessSurroundings;
 use crate::faults::When;
 use crate::model::{Card, FailureModel, MILLISECOND, Map, ProcessId, ProcessRange, Time};
 use crate::program::{self, Datum, Interpreter, ParameterDeclaration, Program, ProgramText};
@@ -55,12 +55,12 @@ pub fn title(program: &Program, plan: &Plan) -> String {
 fn takes_request(program: &Program, plan: &Plan, me: ProcessId, argument: u32) -> bool {
     let env = HandlerEnv { me, count: plan.processes, now: Time::ZERO, seed: plan.seed, is_former: false };
     let parameters = parameters(program, plan);
-    let mut around = Event { env: &env, parameters: &parameters, draws: 0 };
+    let mut surroundings = ProcessSurroundings { env: &env, parameters: &parameters, draws: 0 };
     let (mut variables, mut observed) = (Vec::new(), Vec::new());
-    let mut run = Interpreter::new(program, &mut around, &mut variables, &mut observed);
+    let mut interpreter = Interpreter::new(program, &mut surroundings, &mut variables, &mut observed);
     let Some(request) = program.requests.first() else { return false };
     let brings: Vec<Datum> = request.argument.iter().map(|_| Datum::Number(i64::from(argument))).collect();
-    run.begin(None).is_ok() && run.allows(&request.handler, &brings).unwrap_or(false)
+    interpreter.begin(None).is_ok() && interpreter.allows(&request.handler, &brings).unwrap_or(false)
 }
 
 /// Checks that a plan fits a program.

@@ -8,7 +8,7 @@ use crate::sim::{ProcessStep, ProcessStepCause};
 
 /// What a process reports.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Said {
+pub enum ProgramIndication {
     Indicated(Note),
     /// End of a client's operation, with what it returns.
     Answered(Datum),
@@ -99,18 +99,22 @@ impl Names {
     }
 
     /// Name, mark and sentence of an indication. The sentence follows the name of the process.
-    pub fn said(&self, program: &Program, said: &Said) -> (&'static str, IndicationKind, String) {
+    pub fn indication(
+        &self,
+        program: &Program,
+        indication: &ProgramIndication,
+    ) -> (&'static str, IndicationKind, String) {
         let written =
             |fields: &[Datum]| fields.iter().map(|field| field.written(&program.words)).collect::<Vec<_>>().join(", ");
-        let (name, mark, fields) = match said {
-            Said::Answered(Datum::Nothing) => {
+        let (name, mark, fields) = match indication {
+            ProgramIndication::Answered(Datum::Nothing) => {
                 return ("answer", IndicationKind::Note, "tells its client: done".to_owned());
             }
-            Said::Answered(value) => {
+            ProgramIndication::Answered(value) => {
                 let value = written(std::slice::from_ref(value));
                 return ("answer", IndicationKind::Note, format!("tells its client {value}"));
             }
-            Said::Indicated(note) => {
+            ProgramIndication::Indicated(note) => {
                 let known = self.indications.get(usize::from(note.kind)).copied();
                 let (name, mark) = known.unwrap_or(("event", IndicationKind::Note));
                 (name, mark, written(&note.fields))

@@ -55,10 +55,10 @@ pub fn read_time(text: &str) -> Option<Time> {
 }
 
 /// Reads an entry of a fault script: a moment, then what happens.
-pub fn read_entry(text: &str, behaviour: &dyn DynAlgorithm, plan: &Plan) -> Result<ScriptEntry, ActWordsError> {
+pub fn read_entry(text: &str, algorithm: &dyn DynAlgorithm, plan: &Plan) -> Result<ScriptEntry, ActWordsError> {
     let text = text.trim();
     let (when, act) = moment(text).ok_or_else(|| ActWordsError::NoMoment { given: text.to_owned() })?;
-    Ok(ScriptEntry { when, act: read_act(act, behaviour, plan)? })
+    Ok(ScriptEntry { when, act: read_act(act, algorithm, plan)? })
 }
 
 /// `300ms`, `at 300 ms:`, `after event 17,`, and what follows.
@@ -88,24 +88,24 @@ fn moment(text: &str) -> Option<(When, &str)> {
 }
 
 /// Reads a fault or a request.
-pub fn read_act(text: &str, behaviour: &dyn DynAlgorithm, plan: &Plan) -> Result<Action, ActWordsError> {
-    let reader = Reader { text: text.trim(), behaviour, plan };
+pub fn read_act(text: &str, algorithm: &dyn DynAlgorithm, plan: &Plan) -> Result<Action, ActWordsError> {
+    let reader = ActionReader { text: text.trim(), algorithm, plan };
     match reader.fault()? {
         Some(fault) => Ok(Action::Fault(fault)),
         None => reader.request(),
     }
 }
 
-struct Reader<'a> {
+struct ActionReader<'a> {
     text: &'a str,
-    behaviour: &'a dyn DynAlgorithm,
+    algorithm: &'a dyn DynAlgorithm,
     plan: &'a Plan,
 }
 
 /// Words that say nothing more than what stands beside them.
 const FILLERS: [&str; 10] = ["the", "link", "links", "between", "and", "from", "to", "network", "network:", "by"];
 
-impl Reader<'_> {
+impl ActionReader<'_> {
     fn given(&self) -> String {
         self.text.to_owned()
     }
@@ -229,11 +229,11 @@ impl Reader<'_> {
                 .map(|_| &self.text[name.len()..]);
             rest.filter(|rest| rest.is_empty() || rest.starts_with([' ', '=']))
         };
-        let offers = (0u8..).zip(self.behaviour.offers());
+        let offers = (0u8..).zip(self.algorithm.offers());
         let named = offers.filter_map(|(offer, kind)| Some((offer, kind, begins(kind.name)?)));
         let Some((offer, kind, rest)) = named.max_by_key(|(_, kind, _)| kind.name.len()) else {
             let requests: Vec<String> =
-                self.behaviour.offers().iter().map(|kind| format!(", {}", example(kind))).collect();
+                self.algorithm.offers().iter().map(|kind| format!(", {}", example(kind))).collect();
             return Err(ActWordsError::Unknown { given: self.given(), requests: requests.concat() });
         };
         // The name of the number may have several words: “propose time in ms=300 at A”.

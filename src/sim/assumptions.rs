@@ -92,12 +92,12 @@ pub enum UnmetAssumption {
     Unauthenticated { which: AffectedLinks },
     #[error("{0}")]
     Settings(&'static str),
-    #[error("bears {} failures; the script, entry {entry}, holds one that is {}", borne(.assumed), .given.label())]
+    #[error("bears {} failures; the script, entry {entry}, holds one that is {}", tolerated(.assumed), .given.label())]
     Failure { assumed: FailureModel, given: FailureModel, entry: usize },
 }
 
 /// Failures that an algorithm tolerates, as they are said in a sentence.
-fn borne(assumed: &FailureModel) -> &'static str {
+fn tolerated(assumed: &FailureModel) -> &'static str {
     if *assumed == FailureModel::None { "no" } else { assumed.label() }
 }
 
@@ -118,20 +118,20 @@ impl UnmetAssumption {
 
 impl Plan {
     /// Assumptions of this algorithm that the plan does not meet: those about settings first.
-    pub fn missing_assumptions(&self, behaviour: &dyn DynAlgorithm) -> Vec<UnmetAssumption> {
-        let settings = behaviour.unmet_assumption().map(UnmetAssumption::Settings);
-        settings.into_iter().chain(self.unmet_assumptions(behaviour.card())).collect()
+    pub fn missing_assumptions(&self, algorithm: &dyn DynAlgorithm) -> Vec<UnmetAssumption> {
+        let settings = algorithm.unmet_assumption().map(UnmetAssumption::Settings);
+        settings.into_iter().chain(self.unmet_assumptions(algorithm.card())).collect()
     }
 
     /// Reasons why the algorithm does not promise this property under the plan, each as a sentence without its full stop. There
     /// is none where a rule is off that keeps the property: then that is the reason.
-    pub fn not_promised(&self, behaviour: &dyn DynAlgorithm, property: &PropertyInfo<&str>) -> Vec<String> {
-        let card = behaviour.card();
+    pub fn not_promised(&self, algorithm: &dyn DynAlgorithm, property: &PropertyInfo<&str>) -> Vec<String> {
+        let card = algorithm.card();
         let breaks = |variant: &Variant<&str>| variant.breaks == property.name && self.variants.contains(variant.id);
         if card.variants.iter().any(breaks) {
             return Vec::new();
         }
-        let missing = self.missing_assumptions(behaviour).into_iter().filter(|missing| missing.concerns(property));
+        let missing = self.missing_assumptions(algorithm).into_iter().filter(|missing| missing.concerns(property));
         missing.map(|missing| format!("{} {missing}", card.name)).collect()
     }
 
@@ -145,16 +145,16 @@ impl Plan {
     /// Bound on delays: from this time on, every message that nobody interferes with arrives within this many
     /// microseconds. `None` when there is no such promise.
     pub fn bound(&self) -> Option<(Time, u64)> {
-        let law = self.networks().try_fold(0, |longest: u64, (_, network)| {
+        let longest_delay = self.networks().try_fold(0, |longest: u64, (_, network)| {
             let whole = network.loss == 0 && !network.is_unusual();
             // A timing model is kept whatever the law says.
             let own = network.delay.bounds().1.or(self.timing.bound());
             own.filter(|_| whole).map(|own| longest.max(own))
         })?;
         Some(match self.timing {
-            TimingModel::Asynchronous => (Time::ZERO, law),
+            TimingModel::Asynchronous => (Time::ZERO, longest_delay),
             TimingModel::PartiallySynchronous { gst, bound, .. } => (gst, bound),
-            TimingModel::Synchronous { bound } => (Time::ZERO, bound.min(law)),
+            TimingModel::Synchronous { bound } => (Time::ZERO, bound.min(longest_delay)),
         })
     }
 
@@ -192,7 +192,7 @@ impl Plan {
     pub fn unmet_assumptions(&self, card: &CardOf<'_>) -> Vec<UnmetAssumption> {
         let mut found = Vec::new();
         for (which, network) in self.networks() {
-            self.lacks(card, which, network, &mut found);
+            self.add_unmet_by_network(card, which, network, &mut found);
         }
         if card.timing == Synchrony::Synchronous
             && let TimingModel::PartiallySynchronous { gst, .. } = self.timing
@@ -207,12 +207,18 @@ impl Plan {
                 "assumes that what is stored survives a crash; here a crash takes what was written since the last sync",
             ));
         }
-        self.scripted(card, &mut found);
+        self.add_unmet_by_script(card, &mut found);
         found
     }
 
     /// Adds the assumptions that this network does not meet.
-    fn lacks(&self, card: &CardOf<'_>, which: AffectedLinks, network: &Network, found: &mut Vec<UnmetAssumption>) {
+    fn add_unmet_by_network(
+        &self,
+        card: &CardOf<'_>,
+        which: AffectedLinks,
+        network: &Network,
+        found: &mut Vec<UnmetAssumption>,
+    ) {
         let Network { delay, loss, duplicate, fifo, corrupt, bandwidth, authenticated, flap } = *network;
         let loses = loss > 0 || corrupt > 0 || flap.is_some();
         // What a stack of links makes up for.
@@ -256,8 +262,8 @@ impl Plan {
     }
 
     /// Adds the assumptions that the script breaks, each with the first entry that does so.
-    fn scripted(&self, card: &CardOf<'_>, found: &mut Vec<UnmetAssumption>) {
-        let faults = (1..).zip(&self.script).filter_map(|(entry, cue)| match &cue.act {
+    fn add_unmet_by_script(&self, card: &CardOf<'_>, found: &mut Vec<UnmetAssumption>) {
+        let faults = (1..).zip(&self.script).filter_map(|(entry, scripted)| match &scripted.act {
             Action::Fault(fault) => Some((entry, fault)),
             _ => None,
         });
@@ -276,11 +282,11 @@ impl Plan {
         }
         let loss = faults.iter().find_map(|(entry, fault)| Some((*entry, loses(fault)?)));
         if card.links >= LinkGuarantee::Perfect && self.stack.is_none() {
-            found.extend(loss.map(|(entry, deed)| UnmetAssumption::LossByHand { entry, deed }));
+            found.extend(loss.map(|(entry, clause)| UnmetAssumption::LossByHand { entry, deed: clause }));
         }
         let slow = faults.iter().find_map(|(entry, fault)| Some((*entry, delays(fault)?)));
         if card.timing == Synchrony::Synchronous {
-            found.extend(slow.map(|(entry, deed)| UnmetAssumption::Interference { entry, deed }));
+            found.extend(slow.map(|(entry, clause)| UnmetAssumption::Interference { entry, deed: clause }));
         }
     }
 }

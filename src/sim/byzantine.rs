@@ -26,7 +26,7 @@ pub struct ByzantineRules {
     /// Rules, the newest last. Of those that fit a message the newest counts.
     rules: Vec<Rc<Rule>>,
     /// Last message on each link, for repetitions.
-    last: Map<ProcessId, Said>,
+    last: Map<ProcessId, MessageContent>,
 }
 
 /// Greatest number of rules for one process.
@@ -42,7 +42,7 @@ struct Rule {
 
 /// Message without its envelope.
 #[derive(Clone)]
-struct Said {
+struct MessageContent {
     payload: Rc<dyn DynValue>,
     kind: u16,
     sign: Option<ReplyVerdict>,
@@ -62,9 +62,9 @@ impl ByzantineRules {
         for rule in &self.rules {
             digest.mix(digest_of(&(&rule.to, rule.kind, rule.strategy)));
         }
-        for (to, said) in &self.last {
+        for (to, content) in &self.last {
             digest.mix(u64::from(to.0));
-            digest.mix(said.payload.digest());
+            digest.mix(content.payload.digest());
         }
         digest.value()
     }
@@ -103,13 +103,13 @@ impl World {
             ByzantineStrategy::Replay(of) => Some(of),
             _ => None,
         };
-        let stranger = processes.iter().chain(to).chain(&of).find(|process| process.0 >= self.plan.processes);
-        if let Some(stranger) = stranger {
-            return Some(Refusal::NoProcess(*stranger));
+        let unknown = processes.iter().chain(to).chain(&of).find(|process| process.0 >= self.plan.processes);
+        if let Some(unknown) = unknown {
+            return Some(Refusal::NoProcess(*unknown));
         }
-        let forgeries = self.behaviour.forgeries().len();
+        let forgeries = self.algorithm.forgeries().len();
         let full = |process: &&ProcessId| {
-            let byzantine = self.slots[process.index()].faults().and_then(|faults| faults.byzantine_rules());
+            let byzantine = self.hosts[process.index()].faults().and_then(|faults| faults.byzantine_rules());
             byzantine.is_some_and(|byzantine| byzantine.rules.len() >= MAX_RULES)
         };
         if let Some(process) = processes.iter().find(full) {
@@ -117,7 +117,7 @@ impl World {
         }
         match strategy {
             _ if processes.is_empty() => Some(Refusal::Nobody),
-            _ if kind.is_some_and(|kind| usize::from(kind) >= self.behaviour.kinds().len()) => Some(Refusal::NoKind),
+            _ if kind.is_some_and(|kind| usize::from(kind) >= self.algorithm.kinds().len()) => Some(Refusal::NoKind),
             ByzantineStrategy::Forge(forgery) if usize::from(forgery) >= forgeries => Some(Refusal::NoForgery),
             _ => None,
         }
@@ -140,7 +140,7 @@ impl World {
     /// Reason why this message in flight cannot be forged like this; `None` if it can.
     pub(super) fn forgery_refusal(&self, id: MessageId, forgery: u8) -> Option<Refusal> {
         let Some(message) = self.message(id) else { return Some(Refusal::NotInFlight(id)) };
-        if !self.slots[id.from.index()].is_byzantine() {
+        if !self.hosts[id.from.index()].is_byzantine() {
             return Some(Refusal::Correct(id.from));
         }
         self.forged(message, forgery).is_none().then_some(Refusal::NoForgery)
@@ -158,7 +158,7 @@ impl World {
     }
 
     fn forged(&self, message: &InFlight, forgery: u8) -> Option<ForgedMessage> {
-        let forged = self.behaviour.forge(forgery, &*message.payload, message.id.to, self.plan.processes)?;
+        let forged = self.algorithm.forge(forgery, &*message.payload, message.id.to, self.plan.processes)?;
         (!forged.payload.equals(&*message.payload)).then_some(forged)
     }
 
@@ -166,12 +166,12 @@ impl World {
     /// that is recorded as an omission.
     pub(super) fn as_sent(&mut self, mut message: InFlight, step: &mut Step) -> Option<InFlight> {
         let (id, seed) = (message.id, self.plan.seed);
-        let Some(faults) = self.slots[id.from.index()].faults() else { return Some(message) };
+        let Some(faults) = self.hosts[id.from.index()].faults() else { return Some(message) };
         let omitted = happens(seed, RandomPurpose::OmitSend, id, faults.omission.0);
         let strategy = faults.byzantine_rules().map(|byzantine| byzantine.strategy(id.to, message.kind));
         let strategy = match strategy {
             Some(ByzantineStrategy::Arbitrary) => {
-                let forgeries = self.behaviour.forgeries().len() as u64;
+                let forgeries = self.algorithm.forgeries().len() as u64;
                 match keyed_random_below(seed, RandomPurpose::Lie, id, forgeries + 2) {
                     0 => ByzantineStrategy::Honest,
                     1 => ByzantineStrategy::Silent,
@@ -180,16 +180,16 @@ impl World {
             }
             other => other.unwrap_or(ByzantineStrategy::Honest),
         };
-        let said = match strategy {
-            ByzantineStrategy::Forge(forgery) => {
-                self.forged(&message, forgery).map(|ForgedMessage { payload, kind, sign }| Said { payload, kind, sign })
-            }
+        let content = match strategy {
+            ByzantineStrategy::Forge(forgery) => self
+                .forged(&message, forgery)
+                .map(|ForgedMessage { payload, kind, sign }| MessageContent { payload, kind, sign }),
             ByzantineStrategy::Replay(of) => {
                 faults.byzantine_rules().and_then(|byzantine| byzantine.last.get(&of)).cloned()
             }
             ByzantineStrategy::Honest | ByzantineStrategy::Silent | ByzantineStrategy::Arbitrary => None,
         };
-        if let Some(Said { payload, kind, sign }) = said {
+        if let Some(MessageContent { payload, kind, sign }) = content {
             message.forged = !payload.equals(&*message.payload);
             (message.payload, message.kind, message.sign) = (payload, kind, sign);
             self.digest.mix(message.payload.digest());
@@ -202,14 +202,14 @@ impl World {
         }
         if let Some(byzantine) = self.host_mut(id.from).faults_mut().byzantine_rules_mut().as_mut() {
             let InFlight { payload, kind, sign, .. } = &message;
-            byzantine.last.insert(id.to, Said { payload: payload.clone(), kind: *kind, sign: *sign });
+            byzantine.last.insert(id.to, MessageContent { payload: payload.clone(), kind: *kind, sign: *sign });
         }
         Some(message)
     }
 
     /// Whether the receiver omits to receive this message.
     pub(super) fn omits_to_receive(&self, id: MessageId) -> bool {
-        happens(self.plan.seed, RandomPurpose::OmitReceive, id, self.slots[id.to.index()].omission().1)
+        happens(self.plan.seed, RandomPurpose::OmitReceive, id, self.hosts[id.to.index()].omission().1)
     }
 }
 

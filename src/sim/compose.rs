@@ -45,9 +45,9 @@ impl<A: Algorithm> Context<'_, A> {
     where
         A: Uses<L>,
     {
-        let from = self.effects.open();
+        let from = self.effects.checkpoint();
         let returned = call(&mut Context::new(self.env, self.effects, A::options_below(self.options)));
-        (returned, settle::<A, L>(self.effects, from))
+        (returned, wrap_effects::<A, L>(self.effects, from))
     }
 }
 
@@ -59,22 +59,22 @@ impl PlanSettings<'_> {
 }
 
 /// Effects at the moment when the context was lent.
-struct Opened {
+struct Checkpoint {
     effects: usize,
     steps: usize,
     ignored: Option<super::effects::IgnoredEvent>,
 }
 
 impl HandlerEffects {
-    fn open(&mut self) -> Opened {
-        Opened { effects: self.list.len(), steps: self.steps.len(), ignored: self.ignored.take() }
+    fn checkpoint(&mut self) -> Checkpoint {
+        Checkpoint { effects: self.list.len(), steps: self.steps.len(), ignored: self.ignored.take() }
     }
 
-    /// Moves everything asked for since `from` this many layers down. Only `lift` knows the types.
-    fn sink(&mut self, from: Opened, depth: u8, lift: &mut dyn FnMut(&mut Effect)) {
+    /// Moves everything asked for since `from` this many layers down. Only `wrap` knows the types.
+    fn move_to_layer(&mut self, from: Checkpoint, depth: u8, wrap: &mut dyn FnMut(&mut Effect)) {
         for entry in &mut self.list[from.effects..] {
             entry.layer += depth;
-            lift(&mut entry.effect);
+            wrap(&mut entry.effect);
         }
         for step in &mut self.steps[from.steps..] {
             step.layer += depth;
@@ -87,9 +87,9 @@ impl HandlerEffects {
 }
 
 /// Turns the effects of `L` since `from` into effects of `A`. Returns the indications of `L`.
-fn settle<A: Uses<L>, L: Algorithm>(effects: &mut HandlerEffects, from: Opened) -> Vec<L::Indication> {
-    let mut heard = Vec::new();
-    effects.sink(from, A::DEPTH, &mut |effect| match effect {
+fn wrap_effects<A: Uses<L>, L: Algorithm>(effects: &mut HandlerEffects, from: Checkpoint) -> Vec<L::Indication> {
+    let mut indications = Vec::new();
+    effects.move_to_layer(from, A::DEPTH, &mut |effect| match effect {
         Effect::Send { message, kind, sign, .. } => {
             let wrapped = A::wrap_message(typed::<L::Message>(&**message).clone());
             (*kind, *sign) = (wrapped.kind(), wrapped.sign());
@@ -101,21 +101,21 @@ fn settle<A: Uses<L>, L: Algorithm>(effects: &mut HandlerEffects, from: Opened) 
         }
         Effect::Store(stable) => {
             let stable = stable.clone();
-            *effect = keep_below::<A, L>(Rc::new(move |_| stable.clone()));
+            *effect = wrap_stable_update::<A, L>(Rc::new(move |_| stable.clone()));
         }
-        Effect::Amend(change) => *effect = keep_below::<A, L>(change.clone()),
+        Effect::Amend(change) => *effect = wrap_stable_update::<A, L>(change.clone()),
         Effect::Indicate { indication, mark } => {
-            heard.push(typed::<L::Indication>(&**indication).clone());
+            indications.push(typed::<L::Indication>(&**indication).clone());
             let (indication, mark) = (indication.clone(), *mark);
             *effect = Effect::Inner { indication, mark, tell: tell::<L::Indication> };
         }
         Effect::AdjustClock { .. } | Effect::SlewClock { .. } | Effect::Inner { .. } => {}
     });
-    heard
+    indications
 }
 
 /// Turns a change of the stored record of `L` into a change of the record of `A` around it.
-fn keep_below<A: Uses<L>, L: Algorithm>(change: StableUpdate) -> Effect {
+fn wrap_stable_update<A: Uses<L>, L: Algorithm>(change: StableUpdate) -> Effect {
     Effect::Amend(Rc::new(move |stable| {
         let mut stable = stable.map(|stable| typed::<A::Stable>(stable).clone()).unwrap_or_default();
         let below = A::stable_below(&mut stable).expect("what stands below stores, so it has its place");

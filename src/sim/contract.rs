@@ -408,7 +408,7 @@ impl PlanSettings<'_> {
             Fault::Byzantine { processes, .. } => processes.clone(),
             _ => Vec::new(),
         };
-        let faults = self.plan.script.iter().filter_map(|cue| match &cue.act {
+        let faults = self.plan.script.iter().filter_map(|entry| match &entry.act {
             Action::Fault(fault) => Some(fault),
             _ => None,
         });
@@ -430,8 +430,8 @@ impl PlanSettings<'_> {
             }
             let mut error = offset;
             worst = error.unsigned_abs().max(worst);
-            for cue in &self.plan.script {
-                match cue.act {
+            for entry in &self.plan.script {
+                match entry.act {
                     Action::Fault(Fault::StepClock { process: whose, micros }) if whose == process => {
                         error = error.saturating_add(micros);
                         worst = error.unsigned_abs().max(worst);
@@ -457,7 +457,7 @@ impl PlanSettings<'_> {
         let mut drifts = ProcessId::all(self.plan.processes).map(drift);
         let first = drifts.next();
         drifts.all(|other| Some(other) == first)
-            && !self.plan.script.iter().any(|cue| matches!(&cue.act, Action::Fault(fault) if changes(fault)))
+            && !self.plan.script.iter().any(|entry| matches!(&entry.act, Action::Fault(fault) if changes(fault)))
     }
 
     /// Version of documents whose rules the run keeps: an algorithm that was corrected since then

@@ -12,15 +12,15 @@ use crate::model::StateHasher;
 /// Every method here is compiled once for each such type, so there are no more than it takes.
 pub trait DynValue: Any {
     fn copy(&self) -> Rc<dyn DynValue>;
-    fn print(&self, print: &mut StateHasher<'_>);
+    fn print(&self, hasher: &mut StateHasher<'_>);
 }
 
 impl<T: Clone + Eq + Hash + 'static> DynValue for T {
     fn copy(&self) -> Rc<dyn DynValue> {
         Rc::new(self.clone())
     }
-    fn print(&self, print: &mut StateHasher<'_>) {
-        self.hash(print);
+    fn print(&self, hasher: &mut StateHasher<'_>) {
+        self.hash(hasher);
     }
 }
 
@@ -35,9 +35,9 @@ impl dyn DynValue {
 
     /// Digest under other names of the processes.
     pub fn digest_by(&self, names: Option<&[u64]>) -> u64 {
-        let mut print = StateHasher::new(names);
-        self.print(&mut print);
-        print.finish()
+        let mut hasher = StateHasher::new(names);
+        self.print(&mut hasher);
+        hasher.finish()
     }
 
     /// State of the algorithm, without the state of a link layer around it.

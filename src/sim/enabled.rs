@@ -39,7 +39,7 @@ impl World {
             list.push(NextAction { action, due: Some(pending.due), refused: obstacle });
         }
         let crashed = ProcessId::all(self.plan.processes)
-            .filter(|process| self.slots[process.index()].status() == ProcessStatus::Crashed)
+            .filter(|process| self.hosts[process.index()].status() == ProcessStatus::Crashed)
             .map(|process| Action::Fault(Fault::Recover { process }));
         let room = most - possible.len();
         possible.extend(crashed.take(room).map(|action| NextAction { action, due: None, refused: None }));
@@ -51,10 +51,10 @@ impl World {
     /// not take part.
     pub fn offers_at(&self, process: ProcessId) -> impl Iterator<Item = (u8, &RequestKind<&str>)> + '_ {
         let makes_sense = move |(offer, _): &(u8, &RequestKind<&str>)| {
-            let receiver = self.behaviour.receiver(*offer);
+            let receiver = self.algorithm.receiver(*offer);
             receiver.is_none_or(|receiver| receiver != process && receiver.0 < self.plan.processes)
         };
-        (0..).zip(self.behaviour.offers()).filter(makes_sense)
+        (0..).zip(self.algorithm.offers()).filter(makes_sense)
     }
 
     /// Requests at all processes, each with its default number.
@@ -97,7 +97,7 @@ impl World {
                 if let Some(refusal) = self.not_running(*process) {
                     return Some(refusal);
                 }
-                let Some(kind) = self.behaviour.offers().get(usize::from(*offer)) else {
+                let Some(kind) = self.algorithm.offers().get(usize::from(*offer)) else {
                     return Some(Refusal::NoOffer);
                 };
                 if let Some(range) = kind.argument
@@ -107,7 +107,7 @@ impl World {
                     return Some(Refusal::Argument { given, min, max });
                 }
                 let state = self.host(*process)?.state.as_ref()?;
-                self.behaviour.refusal(&**state, *offer, *argument).map(Refusal::Algorithm)
+                self.algorithm.refusal(&**state, *offer, *argument).map(Refusal::Algorithm)
             }
             Action::Fault(fault) => self.fault_refusal(fault),
         }
@@ -126,7 +126,7 @@ impl World {
     /// arrives and is lost.
     pub(super) fn obstacle(&self, pending: &Pending) -> Option<Refusal> {
         let process = pending.process();
-        if self.slots[process.index()].paused {
+        if self.hosts[process.index()].paused {
             return Some(Refusal::Paused(process));
         }
         let PendingEvent::Message(message) = &pending.what else { return None };

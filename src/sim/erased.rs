@@ -109,34 +109,34 @@ pub trait DynAlgorithm {
         let _ = (ghost, process, state, indication);
     }
     /// New state of the observer after an event; `None` if nothing changed ([`Algorithm::watch`]).
-    fn watch(&self, moment: &DynGlobalState<'_>) -> Option<Rc<dyn DynValue>> {
-        self.carried()?.watch(moment)
+    fn watch(&self, global: &DynGlobalState<'_>) -> Option<Rc<dyn DynValue>> {
+        self.carried()?.watch(global)
     }
     /// Evaluates every safety property that is not broken yet.
-    fn check(&self, moment: &DynGlobalState<'_>, event: u32, broken: &mut Rc<Vec<FirstViolation>>) {
+    fn check(&self, global: &DynGlobalState<'_>, event: u32, violations: &mut Rc<Vec<FirstViolation>>) {
         if let Some(carried) = self.carried() {
-            carried.check(moment, event, broken);
+            carried.check(global, event, violations);
         }
     }
     /// Does both after an event, and returns what the observer knows then if that is new.
     fn watch_and_check(
         &self,
-        moment: &DynGlobalState<'_>,
+        global: &DynGlobalState<'_>,
         event: u32,
-        broken: &mut Rc<Vec<FirstViolation>>,
+        violations: &mut Rc<Vec<FirstViolation>>,
     ) -> Option<Rc<dyn DynValue>> {
-        let ghost = self.watch(moment);
-        self.check(&DynGlobalState { ghost: ghost.as_deref().unwrap_or(moment.ghost), ..*moment }, event, broken);
+        let ghost = self.watch(global);
+        self.check(&DynGlobalState { ghost: ghost.as_deref().unwrap_or(global.ghost), ..*global }, event, violations);
         ghost
     }
     /// Progress of a liveness property; `None` for a safety property.
-    fn progress(&self, property: u8, moment: &DynGlobalState<'_>) -> Option<LivenessProgress> {
-        self.carried()?.progress(property, moment)
+    fn progress(&self, property: u8, global: &DynGlobalState<'_>) -> Option<LivenessProgress> {
+        self.carried()?.progress(property, global)
     }
     /// Bound of a liveness property: how many microseconds it may take after the last act from outside, on links whose
     /// longest delay is `delay`; `None` when the algorithm declares no bound.
-    fn bound(&self, property: u8, moment: &DynGlobalState<'_>, delay: u64) -> Option<u64> {
-        self.carried()?.bound(property, moment, delay)
+    fn bound(&self, property: u8, global: &DynGlobalState<'_>, delay: u64) -> Option<u64> {
+        self.carried()?.bound(property, global, delay)
     }
 
     fn role_and_badge(&self, state: &dyn DynValue) -> (Role, Option<Badge>);
@@ -159,12 +159,12 @@ pub trait DynAlgorithm {
         None
     }
     /// What a violated property has read.
-    fn evidence(&self, property: u8, moment: &DynGlobalState<'_>) -> Option<Evidence> {
-        self.carried()?.evidence(property, moment)
+    fn evidence(&self, property: u8, global: &DynGlobalState<'_>) -> Option<Evidence> {
+        self.carried()?.evidence(property, global)
     }
     /// Ring or tree that the algorithm works on.
-    fn shape(&self, moment: &DynGlobalState<'_>) -> Option<Shape> {
-        self.carried()?.shape(moment)
+    fn shape(&self, global: &DynGlobalState<'_>) -> Option<Shape> {
+        self.carried()?.shape(global)
     }
     /// Timestamp of the last event of a process, if the algorithm is a logical clock.
     fn timestamp(&self, state: &dyn DynValue) -> Option<Timestamp> {
@@ -307,20 +307,20 @@ impl<A: Appearance> AlgorithmAdapter<A> {
         }
     }
 
-    fn view<'a>(&'a self, moment: &DynGlobalState<'a>) -> GlobalState<'a, A> {
-        GlobalState::new(*moment, typed(moment.ghost), &self.options)
+    fn view<'a>(&'a self, global: &DynGlobalState<'a>) -> GlobalState<'a, A> {
+        GlobalState::new(*global, typed(global.ghost), &self.options)
     }
 }
 
 /// Evaluates every safety property that is not broken yet.
-fn check_safety<A: Algorithm>(view: &GlobalState<'_, A>, event: u32, broken: &mut Rc<Vec<FirstViolation>>) {
+fn check_safety<A: Algorithm>(view: &GlobalState<'_, A>, event: u32, violations: &mut Rc<Vec<FirstViolation>>) {
     for (index, property) in A::properties().iter().enumerate() {
         let PropertyCheck::Always(check) = property.check else { continue };
-        if !broken.is_empty() && broken.iter().any(|breach| usize::from(breach.property) == index) {
+        if !violations.is_empty() && violations.iter().any(|violated| usize::from(violated.property) == index) {
             continue;
         }
         if let Some(violation) = check(view) {
-            Rc::make_mut(broken).push(FirstViolation { property: index as u8, event, violation });
+            Rc::make_mut(violations).push(FirstViolation { property: index as u8, event, violation });
         }
     }
 }
@@ -328,23 +328,23 @@ fn check_safety<A: Algorithm>(view: &GlobalState<'_, A>, event: u32, broken: &mu
 /// Casts an object to its type. Panics if it belongs to another algorithm; the simulator never mixes them.
 pub(super) fn typed<T: 'static>(object: &dyn DynValue) -> &T {
     let any: &dyn Any = object;
-    any.downcast_ref().unwrap_or_else(|| strange())
+    any.downcast_ref().unwrap_or_else(|| wrong_type())
 }
 
 pub(super) fn typed_mut<T: 'static>(object: &mut dyn DynValue) -> &mut T {
     let any: &mut dyn Any = object;
-    any.downcast_mut().unwrap_or_else(|| strange())
+    any.downcast_mut().unwrap_or_else(|| wrong_type())
 }
 
 /// Takes an object out of its box, which nobody else holds once a message has arrived, save a recording.
-fn taken<T: Clone + 'static>(object: Rc<dyn DynValue>) -> T {
+fn into_typed<T: Clone + 'static>(object: Rc<dyn DynValue>) -> T {
     let any: Rc<dyn Any> = object;
-    any.downcast::<T>().map_or_else(|_| strange(), Rc::unwrap_or_clone)
+    any.downcast::<T>().map_or_else(|_| wrong_type(), Rc::unwrap_or_clone)
 }
 
 /// Panics. It is a function of its own so that no cast carries the code.
 #[cold]
-fn strange() -> ! {
+fn wrong_type() -> ! {
     panic!("an object of another algorithm")
 }
 
@@ -387,7 +387,7 @@ impl<A: Appearance> DynAlgorithm for AlgorithmAdapter<A> {
         env: &HandlerEnv,
         effects: &mut HandlerEffects,
     ) {
-        typed_mut::<A>(state).on_message(from, taken(message), &mut Context::new(env, effects, &self.options));
+        typed_mut::<A>(state).on_message(from, into_typed(message), &mut Context::new(env, effects, &self.options));
     }
 
     fn timer(&self, state: &mut dyn DynValue, timer: u32, env: &HandlerEnv, effects: &mut HandlerEffects) {
@@ -428,43 +428,43 @@ impl<A: Appearance> DynAlgorithm for AlgorithmAdapter<A> {
         A::observe(typed_mut(ghost), process, typed(state), typed(indication));
     }
 
-    fn watch(&self, moment: &DynGlobalState<'_>) -> Option<Rc<dyn DynValue>> {
-        Some(Rc::new(A::watch(&self.view(moment))?))
+    fn watch(&self, global: &DynGlobalState<'_>) -> Option<Rc<dyn DynValue>> {
+        Some(Rc::new(A::watch(&self.view(global))?))
     }
 
-    fn check(&self, moment: &DynGlobalState<'_>, event: u32, broken: &mut Rc<Vec<FirstViolation>>) {
-        check_safety(&self.view(moment), event, broken);
+    fn check(&self, global: &DynGlobalState<'_>, event: u32, violations: &mut Rc<Vec<FirstViolation>>) {
+        check_safety(&self.view(global), event, violations);
     }
 
     fn watch_and_check(
         &self,
-        moment: &DynGlobalState<'_>,
+        global: &DynGlobalState<'_>,
         event: u32,
-        broken: &mut Rc<Vec<FirstViolation>>,
+        violations: &mut Rc<Vec<FirstViolation>>,
     ) -> Option<Rc<dyn DynValue>> {
-        let view = self.view(moment);
+        let view = self.view(global);
         let Some(ghost) = A::watch(&view) else {
-            check_safety(&view, event, broken);
+            check_safety(&view, event, violations);
             return None;
         };
         let ghost = Rc::new(ghost);
-        check_safety(&GlobalState { ghost: &*ghost, ..view }, event, broken);
+        check_safety(&GlobalState { ghost: &*ghost, ..view }, event, violations);
         Some(ghost)
     }
 
-    fn progress(&self, property: u8, moment: &DynGlobalState<'_>) -> Option<LivenessProgress> {
+    fn progress(&self, property: u8, global: &DynGlobalState<'_>) -> Option<LivenessProgress> {
         let property = A::properties().get(usize::from(property))?;
         match property.check {
             PropertyCheck::Always(_) => {
-                property.unless.and_then(|unless| unless(&self.view(moment))).map(LivenessProgress::Blocked)
+                property.unless.and_then(|unless| unless(&self.view(global))).map(LivenessProgress::Blocked)
             }
-            PropertyCheck::Eventually(check) => Some(check(&self.view(moment))),
+            PropertyCheck::Eventually(check) => Some(check(&self.view(global))),
         }
     }
 
-    fn bound(&self, property: u8, moment: &DynGlobalState<'_>, delay: u64) -> Option<u64> {
+    fn bound(&self, property: u8, global: &DynGlobalState<'_>, delay: u64) -> Option<u64> {
         let bound = A::properties().get(usize::from(property))?.bound?;
-        Some(bound(&self.view(moment), delay))
+        Some(bound(&self.view(global), delay))
     }
 
     fn role_and_badge(&self, state: &dyn DynValue) -> (Role, Option<Badge>) {
@@ -493,12 +493,12 @@ impl<A: Appearance> DynAlgorithm for AlgorithmAdapter<A> {
         typed::<A>(state).held(own, &self.options)
     }
 
-    fn evidence(&self, property: u8, moment: &DynGlobalState<'_>) -> Option<Evidence> {
-        Some(A::properties().get(usize::from(property))?.evidence(&self.view(moment)))
+    fn evidence(&self, property: u8, global: &DynGlobalState<'_>) -> Option<Evidence> {
+        Some(A::properties().get(usize::from(property))?.evidence(&self.view(global)))
     }
 
-    fn shape(&self, moment: &DynGlobalState<'_>) -> Option<Shape> {
-        A::shape(&self.view(moment))
+    fn shape(&self, global: &DynGlobalState<'_>) -> Option<Shape> {
+        A::shape(&self.view(global))
     }
 
     fn timestamp(&self, state: &dyn DynValue) -> Option<Timestamp> {

@@ -60,8 +60,8 @@ impl World {
             Fault::Isolate { group } => {
                 let inside = ProcessId::all(self.plan.processes).filter(|process| group.contains(process)).count();
                 match group.iter().find(|process| process.0 >= self.plan.processes) {
-                    Some(stranger) => Some(Refusal::NoProcess(*stranger)),
-                    None if inside == 0 || inside == self.slots.len() => Some(Refusal::EmptyGroup),
+                    Some(unknown) => Some(Refusal::NoProcess(*unknown)),
+                    None if inside == 0 || inside == self.hosts.len() => Some(Refusal::EmptyGroup),
                     None => None,
                 }
             }
@@ -123,7 +123,7 @@ impl World {
             }
             Fault::StepClock { process, micros } => self.set_clock(*process, step, |clock, _| clock.step(*micros)),
             Fault::SlewClock { process, ppm } => {
-                self.set_clock(*process, step, |clock, truth| clock.set_drift(truth, *ppm));
+                self.set_clock(*process, step, |clock, true_time| clock.set_drift(true_time, *ppm));
             }
             Fault::Cut { from, to, both } => {
                 (step.row.process, step.row.peer) = (*from, *to);
@@ -216,7 +216,7 @@ impl World {
     }
 
     pub(super) fn host_mut(&mut self, process: ProcessId) -> &mut super::Host {
-        Rc::make_mut(&mut self.slots[process.index()])
+        Rc::make_mut(&mut self.hosts[process.index()])
     }
 }
 

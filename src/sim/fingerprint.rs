@@ -30,7 +30,7 @@ impl World {
         digest.mix(
             host.timers.iter().fold(host.timers.len() as u64, |sum, armed| sum.wrapping_add(digest_of(&armed.timer))),
         );
-        if self.behaviour.random_reaches_state() {
+        if self.algorithm.random_reaches_state() {
             digest.mix(u64::from(host.draws));
         }
         if let Some(armed_crash) = host.armed_crash() {
@@ -73,14 +73,14 @@ impl World {
         host: &Rc<Host>,
         indications: &[Rc<dyn DynValue>],
     ) -> Option<u64> {
-        let (mut slots, mut ghost, mut broken) = (self.slots.clone(), self.ghost.clone(), self.broken.clone());
-        slots[process.index()] = host.clone();
+        let (mut hosts, mut ghost, mut violations) = (self.hosts.clone(), self.ghost.clone(), self.violations.clone());
+        hosts[process.index()] = host.clone();
         for indication in indications {
-            self.behaviour.observe(make_mut(&mut ghost), process, host.state.as_deref()?, &**indication);
+            self.algorithm.observe(make_mut(&mut ghost), process, host.state.as_deref()?, &**indication);
         }
-        let moment = DynGlobalState::new(&slots, &*ghost, self.true_time(), Some(process));
-        let watched = self.behaviour.watch_and_check(&moment, self.events(), &mut broken);
-        (broken.len() == self.broken.len()).then(|| self.surroundings_with(&*watched.unwrap_or(ghost)))
+        let global = DynGlobalState::new(&hosts, &*ghost, self.true_time(), Some(process));
+        let watched = self.algorithm.watch_and_check(&global, self.events(), &mut violations);
+        (violations.len() == self.violations.len()).then(|| self.surroundings_with(&*watched.unwrap_or(ghost)))
     }
 
     fn surroundings_with(&self, ghost: &dyn DynValue) -> u64 {
@@ -95,7 +95,7 @@ impl World {
 
     /// Violated safety properties, a bit for each.
     fn violated_bits(&self) -> u64 {
-        self.broken.iter().fold(0, |bits, first| bits | 1 << (first.property & 63))
+        self.violations.iter().fold(0, |bits, first| bits | 1 << (first.property & 63))
     }
 
     /// Fingerprint of the surroundings under other names of the processes.
@@ -114,7 +114,7 @@ impl World {
     pub fn time_fingerprint(&self) -> u64 {
         let mut digest = Digest::new();
         digest.mix(self.now.0);
-        digest.mix(u64::from(self.cues));
+        digest.mix(u64::from(self.script_position));
         if let Some(watch) = &self.watch {
             digest.mix(watch.fingerprint());
         }
@@ -125,7 +125,7 @@ impl World {
                 PendingEvent::Message(message) => message.fingerprint(),
             });
         }
-        for host in &self.slots {
+        for host in &self.hosts {
             if let Some(clock) = host.physical() {
                 digest.mix(clock.at(self.true_time()).0);
                 digest.mix(clock.true_duration(1 << 30));
@@ -138,8 +138,8 @@ impl World {
     /// byzantine sender.
     pub fn uses_randomness(&self) -> bool {
         let Network { loss, duplicate, corrupt, .. } = self.plan.network;
-        let lucky = |host: &Rc<Host>| host.is_byzantine() || host.omission() != (0, 0);
-        self.unusual || loss > 0 || duplicate > 0 || corrupt > 0 || self.slots.iter().any(lucky)
+        let sends_by_chance = |host: &Rc<Host>| host.is_byzantine() || host.omission() != (0, 0);
+        self.has_unusual_links || loss > 0 || duplicate > 0 || corrupt > 0 || self.hosts.iter().any(sends_by_chance)
     }
 }
 

@@ -10,28 +10,28 @@ use crate::model::{LinkGuarantee, MessageId};
 impl World {
     /// Notes that this message was lost. Another copy of it may still arrive.
     pub(super) fn note_loss(&mut self, id: MessageId) {
-        if id.copy == 0 && self.behaviour.card().links >= LinkGuarantee::Perfect && self.plan.stack.is_none() {
+        if id.copy == 0 && self.algorithm.card().links >= LinkGuarantee::Perfect && self.plan.stack.is_none() {
             *Rc::make_mut(&mut self.lost).get_or_insert_with((id.from, id.to), || 0) += 1;
         }
     }
 
     /// Whether the plan lets no message arrive.
-    pub(super) fn is_silent(&self) -> bool {
+    pub(super) fn loses_every_message(&self) -> bool {
         let network = &self.plan.network;
         self.plan.links.is_empty() && (network.loss == 1_000 || network.corrupt == 1_000)
     }
 
     /// Reason why no liveness property can be held against the algorithm in this run: a clause. Links promise nothing
     /// to a process that crashed, nor to others from it, so such losses excuse nothing.
-    pub(super) fn excuse(&self) -> Option<String> {
-        let card = self.behaviour.card();
+    pub(super) fn liveness_excuse(&self) -> Option<String> {
+        let card = self.algorithm.card();
         let is_up = |process| self.host(process).is_some_and(|host| host.state.is_some());
         let missed = self.lost.iter().filter(|((from, to), _)| is_up(*from) && is_up(*to));
         match missed.map(|(_, count)| *count).sum::<u32>() {
             0 => {
-                let unfair = |shortfall: &UnmetAssumption| matches!(shortfall, UnmetAssumption::Unfair { .. });
-                let shortfall = self.plan.unmet_assumptions(card).into_iter().find(unfair)?;
-                Some(format!("{} {shortfall}", card.name))
+                let unfair = |unmet: &UnmetAssumption| matches!(unmet, UnmetAssumption::Unfair { .. });
+                let unmet = self.plan.unmet_assumptions(card).into_iter().find(unfair)?;
+                Some(format!("{} {unmet}", card.name))
             }
             1 => Some(format!("a message was lost, and {} assumes that none is", card.name)),
             count => Some(format!("{count} messages were lost, and {} assumes that none is", card.name)),

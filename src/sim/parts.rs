@@ -157,8 +157,8 @@ impl Host {
     }
 
     /// Time on the process's clock at this true time.
-    pub fn clock(&self, truth: Time) -> Time {
-        self.physical().map_or(truth, |clock| clock.at(truth))
+    pub fn clock(&self, true_time: Time) -> Time {
+        self.physical().map_or(true_time, |clock| clock.at(true_time))
     }
 
     /// Clock of the process, if it ever showed anything but the true time.

@@ -293,8 +293,8 @@ impl Plan {
         if self.script.len() > MAX_SCRIPT {
             return Err(PlanError::LongScript { given: self.script.len() });
         }
-        for (entry, cue) in self.script.iter().enumerate() {
-            let given = match cue.when {
+        for (entry, scripted) in self.script.iter().enumerate() {
+            let given = match scripted.when {
                 When::At(given) => given,
                 When::After(_) => Time::ZERO,
                 When::Once(pattern) => Time(pattern.then),
@@ -302,7 +302,7 @@ impl Plan {
             if given > MAX_TIME {
                 return Err(PlanError::LateScript { entry: entry + 1, given });
             }
-            if matches!(cue.when, When::Once(pattern) if pattern.count == 0) {
+            if matches!(scripted.when, When::Once(pattern) if pattern.count == 0) {
                 return Err(PlanError::NeverCounts { entry: entry + 1 });
             }
         }

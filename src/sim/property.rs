@@ -203,7 +203,7 @@ impl<'a> DynGlobalState<'a> {
 
 /// Global state for a predicate: all processes at one moment, with their types.
 pub struct GlobalState<'a, A: Algorithm> {
-    pub(super) moment: DynGlobalState<'a>,
+    pub(super) global: DynGlobalState<'a>,
     pub(super) ghost: &'a A::Ghost,
     pub(super) options: &'a A::Options,
     /// State of the process whose handler ran. Most predicates ask for it.
@@ -212,14 +212,14 @@ pub struct GlobalState<'a, A: Algorithm> {
 
 impl<'a, A: Algorithm> GlobalState<'a, A> {
     #[inline]
-    pub(super) fn new(moment: DynGlobalState<'a>, ghost: &'a A::Ghost, options: &'a A::Options) -> Self {
-        let mut view = GlobalState { moment, ghost, options, touched: None };
-        view.touched = moment.touched.and_then(|id| Some((id, view.process(id)?)));
+    pub(super) fn new(global: DynGlobalState<'a>, ghost: &'a A::Ghost, options: &'a A::Options) -> Self {
+        let mut view = GlobalState { global, ghost, options, touched: None };
+        view.touched = global.touched.and_then(|id| Some((id, view.process(id)?)));
         view
     }
 
     pub fn count(&self) -> u16 {
-        self.moment.hosts().len() as u16
+        self.global.hosts().len() as u16
     }
 
     pub fn majority(&self) -> u16 {
@@ -236,22 +236,22 @@ impl<'a, A: Algorithm> GlobalState<'a, A> {
 
     /// True time, which no process can read: what a perfect clock shows.
     pub fn now(&self) -> Time {
-        self.moment.now
+        self.global.now
     }
 
     /// Whether nothing will happen any more by itself. It is always false for safety properties.
     pub fn is_over(&self) -> bool {
-        self.moment.over
+        self.global.over
     }
 
     /// Time on the process's own clock, also while the process is crashed.
     pub fn clock(&self, id: ProcessId) -> Time {
-        self.moment.hosts().get(id.index()).map_or(self.now(), |host| host.clock(self.now()))
+        self.global.hosts().get(id.index()).map_or(self.now(), |host| host.clock(self.now()))
     }
 
     /// Whether the process is correct: neither crashed nor byzantine.
     pub fn is_correct(&self, id: ProcessId) -> bool {
-        self.moment.hosts().get(id.index()).is_some_and(|host| host.state.is_some() && !host.is_byzantine())
+        self.global.hosts().get(id.index()).is_some_and(|host| host.state.is_some() && !host.is_byzantine())
     }
 
     /// Process whose handler ran in this step, with its state. What another process holds cannot have changed.
@@ -262,7 +262,7 @@ impl<'a, A: Algorithm> GlobalState<'a, A> {
     /// State of a process; `None` while it is crashed.
     #[inline]
     pub fn process(&self, id: ProcessId) -> Option<&'a A> {
-        let state = self.moment.hosts().get(id.index())?.state.as_ref()?;
+        let state = self.global.hosts().get(id.index())?.state.as_ref()?;
         // Few runs have a link layer around the state.
         (**state).as_any().downcast_ref().or_else(|| state.without_links().downcast_ref())
     }
@@ -273,12 +273,12 @@ impl<'a, A: Algorithm> GlobalState<'a, A> {
     }
 
     pub fn is_up(&self, id: ProcessId) -> bool {
-        self.moment.hosts().get(id.index()).is_some_and(|host| host.state.is_some())
+        self.global.hosts().get(id.index()).is_some_and(|host| host.state.is_some())
     }
 
     /// Record on the process's stable storage.
     pub fn stable(&self, id: ProcessId) -> A::Stable {
-        let stored = self.moment.hosts().get(id.index()).and_then(|host| host.stable.as_ref());
+        let stored = self.global.hosts().get(id.index()).and_then(|host| host.stable.as_ref());
         stored.and_then(|stored| stored.as_any().downcast_ref::<A::Stable>()).cloned().unwrap_or_default()
     }
 }

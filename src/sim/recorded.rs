@@ -27,6 +27,9 @@ use crate::model::{
 };
 use crate::recorded::{MAX_PROCESSES, Recorded, RecordedEvent, RecordedRun};
 
+#[doc(hidden)]
+pub use crate::former::sim_recorded::*;
+
 /// Card of a recorded run, which has no algorithm that anybody knows.
 pub const CARD: Card = Card {
     id: "recorded",
@@ -48,9 +51,9 @@ const PROPERTIES: [PropertyInfo; 1] = [PropertyInfo {
 }];
 
 /// So many texts of messages are kinds of their own; the others share the last kind.
-const KINDS: usize = 200;
+const MAX_KINDS: usize = 200;
 /// Longest name of a kind, in characters.
-const LONGEST: usize = 60;
+const MAX_KIND_NAME: usize = 60;
 /// So many remarks are violations at their events. All moments of a run keep those before them, and nobody steps through more.
 const MAX_VIOLATIONS: usize = 1_000;
 
@@ -83,11 +86,11 @@ impl Plan {
                     .map_or(Time::ZERO, |event| run.at(*event))
             };
             // When the record says so, else right after the event before it, and right before the next one.
-            let told = |time: Option<i64>| time.and_then(|time| run.virtual_time(time));
-            let from = told(span.times.0).unwrap_or_default().max(after(span.from).after(1));
+            let virtual_time = |time: Option<i64>| time.and_then(|time| run.virtual_time(time));
+            let from = virtual_time(span.times.0).unwrap_or_default().max(after(span.from).after(1));
             let next = |events: u32| {
                 let latest = lane.get(events as usize).map(|event| Time(run.at(*event).0.saturating_sub(1)));
-                told(span.times.1).map(|time| time.min(latest.unwrap_or(time))).or(latest)
+                virtual_time(span.times.1).map(|time| time.min(latest.unwrap_or(time))).or(latest)
             };
             let process = span.process;
             script.push((from, Fault::Crash { process }));
@@ -104,7 +107,7 @@ impl Plan {
 }
 
 /// Behaviour of the processes of this plan.
-pub fn behaviour(plan: &Plan) -> Rc<dyn DynAlgorithm> {
+pub fn algorithm(plan: &Plan) -> Rc<dyn DynAlgorithm> {
     let run = plan.recorded.as_ref().map_or_else(Arc::default, |recorded| recorded.0.clone());
     let mut remarks: BTreeMap<u32, Vec<u32>> = BTreeMap::new();
     // A line with a mistake was left out, so there is nothing to see of it.
@@ -114,7 +117,7 @@ pub fn behaviour(plan: &Plan) -> Rc<dyn DynAlgorithm> {
     for (event, place) in seen.into_iter().take(MAX_VIOLATIONS) {
         remarks.entry(event).or_default().push(place);
     }
-    let standings = standings(&run);
+    let states = states(&run);
     let mut kind_of = Vec::new();
     let record = Record::new(run, |run| {
         let (kinds, of_messages) = kinds(run);
@@ -130,7 +133,7 @@ pub fn behaviour(plan: &Plan) -> Rc<dyn DynAlgorithm> {
             ..AlgorithmFacts::NONE
         }
     });
-    Rc::new(Replay { record, kind_of, remarks, standings })
+    Rc::new(Replay { record, kind_of, remarks, states })
 }
 
 /// Kinds of the messages in a record, which are what the messages say, and the kind of each message.
@@ -138,9 +141,9 @@ fn kinds(run: &RecordedRun) -> (Vec<MessageKind<&str>>, Vec<u16>) {
     let mut kinds = Vec::new();
     let mut known: BTreeMap<&str, u16> = BTreeMap::new();
     let kind_of = run.messages.iter().map(|message| {
-        let end = message.text.char_indices().nth(LONGEST).map_or(message.text.len(), |(end, _)| end);
+        let end = message.text.char_indices().nth(MAX_KIND_NAME).map_or(message.text.len(), |(end, _)| end);
         let name = &message.text[..end];
-        let name = if name.is_empty() || known.len() >= KINDS { "message" } else { name };
+        let name = if name.is_empty() || known.len() >= MAX_KINDS { "message" } else { name };
         *known.entry(name).or_insert_with(|| {
             // Beside an arrow there is only what the record says.
             let short = if name == "message" { "" } else { name };
@@ -154,7 +157,7 @@ fn kinds(run: &RecordedRun) -> (Vec<MessageKind<&str>>, Vec<u16>) {
 
 /// What holds of a process after an event, until another one changes it.
 #[derive(Clone, Copy, Default)]
-struct Standing {
+struct RecordedState {
     /// Last span of the record that goes on.
     span: Option<u32>,
     /// Last event with logged variables.
@@ -162,8 +165,8 @@ struct Standing {
 }
 
 /// Standing of the process after each event.
-fn standings(run: &RecordedRun) -> Vec<Standing> {
-    let mut standings = vec![Standing::default(); run.events.len()];
+fn states(run: &RecordedRun) -> Vec<RecordedState> {
+    let mut states = vec![RecordedState::default(); run.events.len()];
     // Spans by process and number of events before their beginning.
     let mut begun: Vec<(ProcessId, u32, u32)> =
         (0..).zip(&run.spans).map(|(number, span)| (span.process, span.from, number)).collect();
@@ -187,10 +190,10 @@ fn standings(run: &RecordedRun) -> Vec<Standing> {
             if run.event(event).is_some_and(has_state) {
                 logged = Some(event);
             }
-            standings[event as usize] = Standing { span: open.peek().copied(), logged };
+            states[event as usize] = RecordedState { span: open.peek().copied(), logged };
         }
     }
-    standings
+    states
 }
 
 self_cell! {
@@ -209,7 +212,7 @@ struct Replay {
     kind_of: Vec<u16>,
     /// Remarks by event.
     remarks: BTreeMap<u32, Vec<u32>>,
-    standings: Vec<Standing>,
+    states: Vec<RecordedState>,
 }
 
 /// State of a process.
@@ -223,21 +226,21 @@ struct Progress {
     /// Event of the last handler.
     performed: Option<u32>,
     /// Digest of what its events say, up to the last one.
-    told: u64,
+    events_digest: u64,
 }
 
 /// Two executions are compared by what they say, not by the numbers of their events.
 impl Hash for Progress {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        (self.process, self.done, self.arrived.len() as u32, self.told).hash(state);
+        (self.process, self.done, self.arrived.len() as u32, self.events_digest).hash(state);
     }
 }
 
 /// Message on its way: its number in the record, and the digest of its text.
 #[derive(Clone, PartialEq, Eq)]
-struct Carried(u32, u64);
+struct MessageInTransit(u32, u64);
 
-impl Hash for Carried {
+impl Hash for MessageInTransit {
     fn hash<H: Hasher>(&self, state: &mut H) {
         self.1.hash(state);
     }
@@ -253,9 +256,9 @@ impl Replay {
     }
 
     /// What holds after the last event that has happened.
-    fn standing(&self, state: &Progress) -> Standing {
+    fn recorded_state(&self, state: &Progress) -> RecordedState {
         let last = state.done.checked_sub(1).and_then(|last| self.run().lane(state.process).get(last as usize));
-        last.and_then(|event| self.standings.get(*event as usize)).copied().unwrap_or_default()
+        last.and_then(|event| self.states.get(*event as usize)).copied().unwrap_or_default()
     }
 
     /// Messages that must have arrived before an event can happen.
@@ -288,14 +291,20 @@ impl Replay {
         effects.event = Some(event);
         let Some(known) = self.run().event(event) else { return };
         let details = known.details.as_ref().and_then(|details| details.state.as_ref());
-        state.told = digest_of(&(state.told, &known.words, details));
+        state.events_digest = digest_of(&(state.events_digest, &known.words, details));
         for &message in &known.sends {
             let row = self.run().message(message);
             let text = digest_of(&row.map(|message| &message.text));
             let to = row.and_then(|message| message.to);
             if let Some(to) = to.filter(|to| *to != env.me) {
                 let kind = self.kind_of.get(message as usize).copied().unwrap_or(0);
-                effects.push(Effect::Send { to, message: Rc::new(Carried(message, text)), kind, sign: None, line: 0 });
+                effects.push(Effect::Send {
+                    to,
+                    message: Rc::new(MessageInTransit(message, text)),
+                    kind,
+                    sign: None,
+                    line: 0,
+                });
             }
         }
         self.await_next(state, env, effects);
@@ -308,7 +317,7 @@ impl DynAlgorithm for Replay {
     }
 
     fn deliveries(&self, message: &dyn DynValue) -> Vec<Delivery> {
-        let Carried(message, _) = typed::<Carried>(message);
+        let MessageInTransit(message, _) = typed::<MessageInTransit>(message);
         let Some(known) = self.run().message(*message) else { return vec![Delivery::Unseen] };
         let sent = known.sent.map_or(Time::ZERO, |sent| self.run().at(sent));
         match known.received.as_slice() {
@@ -323,14 +332,14 @@ impl DynAlgorithm for Replay {
     }
 
     fn start(&self, env: &HandlerEnv, effects: &mut HandlerEffects) -> Rc<dyn DynValue> {
-        let state = Progress { process: env.me, done: 0, arrived: Vec::new(), performed: None, told: 0 };
+        let state = Progress { process: env.me, done: 0, arrived: Vec::new(), performed: None, events_digest: 0 };
         self.await_next(&state, env, effects);
         Rc::new(state)
     }
 
     fn recover(&self, _: Option<&dyn DynValue>, env: &HandlerEnv, effects: &mut HandlerEffects) -> Rc<dyn DynValue> {
         let done = self.run().lane(env.me).partition_point(|event| self.run().at(*event) < env.now) as u32;
-        let state = Progress { process: env.me, done, arrived: Vec::new(), performed: None, told: 0 };
+        let state = Progress { process: env.me, done, arrived: Vec::new(), performed: None, events_digest: 0 };
         self.await_next(&state, env, effects);
         Rc::new(state)
     }
@@ -344,7 +353,7 @@ impl DynAlgorithm for Replay {
         effects: &mut HandlerEffects,
     ) {
         let state = typed_mut::<Progress>(state);
-        let Carried(message, _) = *typed::<Carried>(&*message);
+        let MessageInTransit(message, _) = *typed::<MessageInTransit>(&*message);
         state.arrived.push(message);
         state.performed = None;
         let next = self.next(state);
@@ -368,20 +377,20 @@ impl DynAlgorithm for Replay {
     }
 
     /// Each remark is a violation at its event, so that it is found there, and none hides behind the first.
-    fn check(&self, moment: &DynGlobalState<'_>, event: u32, broken: &mut Rc<Vec<FirstViolation>>) {
-        let touched = moment.touched.filter(|_| !self.remarks.is_empty());
-        let state = touched.and_then(|process| moment.hosts().get(process.index())?.state.as_ref());
+    fn check(&self, global: &DynGlobalState<'_>, event: u32, violations: &mut Rc<Vec<FirstViolation>>) {
+        let touched = global.touched.filter(|_| !self.remarks.is_empty());
+        let state = touched.and_then(|process| global.hosts().get(process.index())?.state.as_ref());
         let performed = state.and_then(|state| typed::<Progress>(&**state).performed);
         let remarks = performed.and_then(|performed| self.remarks.get(&performed)).into_iter().flatten();
         for remark in remarks.filter_map(|place| self.run().remarks.get(*place as usize)) {
             let violation = Violation { process: touched, variable: "", sentence: remark.to_string() };
-            Rc::make_mut(broken).push(FirstViolation { property: 0, event, violation });
+            Rc::make_mut(violations).push(FirstViolation { property: 0, event, violation });
         }
     }
 
     fn role_and_badge(&self, state: &dyn DynValue) -> (Role, Option<Badge>) {
         let state = typed::<Progress>(state);
-        if let Some(span) = self.standing(state).span.and_then(|span| self.run().spans.get(span as usize)) {
+        if let Some(span) = self.recorded_state(state).span.and_then(|span| self.run().spans.get(span as usize)) {
             let style = if span.words == "leader" { RoleStyle::Leader } else { RoleStyle::Holder };
             return (Role { name: interned(&span.words), style }, None);
         }
@@ -391,7 +400,7 @@ impl DynAlgorithm for Replay {
 
     fn variables(&self, state: &dyn DynValue) -> Vec<Variable> {
         let state = typed::<Progress>(state);
-        let event = self.standing(state).logged.and_then(|event| self.run().event(event));
+        let event = self.recorded_state(state).logged.and_then(|event| self.run().event(event));
         let logged = event.and_then(|event| event.details.as_ref()?.state.as_ref());
         let variable =
             |(name, value): &(String, String)| Variable::volatile(interned(name), Value::text(value.clone()));
@@ -399,8 +408,8 @@ impl DynAlgorithm for Replay {
     }
 
     fn fields(&self, message: &dyn DynValue) -> Vec<(&'static str, Value)> {
-        let message = self.run().message(typed::<Carried>(message).0);
-        let text = message.map(|message| message.text.to_string()).filter(|text| text.chars().count() > LONGEST);
+        let message = self.run().message(typed::<MessageInTransit>(message).0);
+        let text = message.map(|message| message.text.to_string()).filter(|text| text.chars().count() > MAX_KIND_NAME);
         text.map(|text| ("text", Value::text(text))).into_iter().collect()
     }
 }

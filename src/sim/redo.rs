@@ -17,8 +17,8 @@ impl World {
 
     /// Forgets which properties are violated, so that the world holds only what processes can know.
     pub fn clear_violations(&mut self) {
-        if !self.broken.is_empty() {
-            self.broken = Default::default();
+        if !self.violations.is_empty() {
+            self.violations = Default::default();
         }
     }
 

@@ -30,12 +30,12 @@ pub(super) enum HandlerCall {
 impl World {
     /// Runs one handler and lets its effects take place.
     pub(super) fn run_handler(&mut self, process: ProcessId, call: HandlerCall, step: &mut Step) {
-        let behaviour = self.behaviour.clone();
-        let truth = self.true_time();
-        let host = Rc::make_mut(&mut self.slots[process.index()]);
+        let algorithm = self.algorithm.clone();
+        let true_time = self.true_time();
+        let host = Rc::make_mut(&mut self.hosts[process.index()]);
         let Plan { processes: count, seed, .. } = *self.plan;
         let is_former = self.plan.rules_version() <= 2;
-        let env = HandlerEnv { me: process, count, now: host.clock(truth), seed, is_former };
+        let env = HandlerEnv { me: process, count, now: host.clock(true_time), seed, is_former };
         step.effects.clear(host.draws);
         match &call {
             // Neither is an event of the process, unless it sends (see `causality`).
@@ -45,21 +45,21 @@ impl World {
         }
         let begins = matches!(call, HandlerCall::Start | HandlerCall::Recover);
         let effects = &mut step.effects;
-        let looks = |state: &dyn DynValue| behaviour.role_and_badge(state);
-        let before = host.state.as_deref().map(looks);
+        let role_and_badge = |state: &dyn DynValue| algorithm.role_and_badge(state);
+        let before = host.state.as_deref().map(role_and_badge);
         match (call, &mut host.state) {
-            (HandlerCall::Start, state) => *state = Some(behaviour.start(&env, effects)),
-            (HandlerCall::Recover, state) => *state = Some(behaviour.recover(host.stable.as_deref(), &env, effects)),
+            (HandlerCall::Start, state) => *state = Some(algorithm.start(&env, effects)),
+            (HandlerCall::Recover, state) => *state = Some(algorithm.recover(host.stable.as_deref(), &env, effects)),
             (_, None) => {}
             (HandlerCall::Message { from, payload, .. }, Some(state)) => {
-                behaviour.message(make_mut(state), from, payload, &env, effects);
+                algorithm.message(make_mut(state), from, payload, &env, effects);
             }
-            (HandlerCall::Timer(timer), Some(state)) => behaviour.timer(make_mut(state), timer, &env, effects),
+            (HandlerCall::Timer(timer), Some(state)) => algorithm.timer(make_mut(state), timer, &env, effects),
             (HandlerCall::Request { offer, argument }, Some(state)) => {
-                behaviour.request(make_mut(state), offer, argument, &env, effects);
+                algorithm.request(make_mut(state), offer, argument, &env, effects);
             }
         }
-        if let Some((role, badge)) = host.state.as_deref().map(looks) {
+        if let Some((role, badge)) = host.state.as_deref().map(role_and_badge) {
             step.row.set_role(role, badge);
             if let Some((role_before, badge_before)) = before {
                 step.row.flags |= if role == role_before { 0 } else { flags::ROLE };
@@ -94,7 +94,7 @@ impl World {
         let (now, is_former) = (host.clock(self.true_time()), self.plan.rules_version() <= 2);
         let env = HandlerEnv { me: message.id.to, count, now, seed, is_former };
         let mut effects = HandlerEffects { draws: host.draws, ..HandlerEffects::default() };
-        self.behaviour.message(make_mut(&mut state), message.claims, message.payload.clone(), &env, &mut effects);
+        self.algorithm.message(make_mut(&mut state), message.claims, message.payload.clone(), &env, &mut effects);
         effects.ignored.is_some()
     }
 
@@ -102,7 +102,7 @@ impl World {
     fn apply_effects(&mut self, process: ProcessId, step: &mut Step) {
         let HandlerEffects { list, .. } = &mut step.effects;
         let list = std::mem::take(list);
-        let mut armed_crash = self.slots[process.index()].armed_crash();
+        let mut armed_crash = self.hosts[process.index()].armed_crash();
         let mut struck = armed_crash.is_some_and(|armed_crash| armed_crash.left == 0);
         for LayeredEffect { effect, with_write, .. } in &list {
             if struck && !with_write {
@@ -127,9 +127,11 @@ impl World {
                     step.row.flags |= flags::STORED;
                 }
                 Effect::AdjustClock { micros } => self.set_clock(process, step, |clock, _| clock.step(*micros)),
-                Effect::SlewClock { ppm } => self.set_clock(process, step, |clock, truth| clock.set_slew(truth, *ppm)),
+                Effect::SlewClock { ppm } => {
+                    self.set_clock(process, step, |clock, true_time| clock.set_slew(true_time, *ppm))
+                }
                 Effect::Amend(change) => {
-                    let stable = change(self.slots[process.index()].stable.as_deref());
+                    let stable = change(self.hosts[process.index()].stable.as_deref());
                     self.store(process, stable);
                     step.row.flags |= flags::STORED;
                 }
@@ -137,9 +139,9 @@ impl World {
                 Effect::Indicate { indication, mark } => {
                     step.row.mark = step.row.mark.max(Some(*mark));
                     self.digest.mix(indication.digest());
-                    let host = &self.slots[process.index()];
+                    let host = &self.hosts[process.index()];
                     if let Some(state) = &host.state {
-                        self.behaviour.observe(make_mut(&mut self.ghost), process, &**state, &**indication);
+                        self.algorithm.observe(make_mut(&mut self.ghost), process, &**state, &**indication);
                     }
                 }
             }
@@ -211,7 +213,7 @@ impl World {
 
     fn set_timer(&mut self, process: ProcessId, timer: u32, micros: u64) {
         self.cancel_timer(process, timer);
-        let host = &self.slots[process.index()];
+        let host = &self.hosts[process.index()];
         let micros = host.physical().map_or(micros, |clock| clock.true_duration(micros));
         let due = self.now.after(micros.saturating_mul(u64::from(host.percent)) / 100);
         self.arm(process, timer, self.now, due);
@@ -220,11 +222,11 @@ impl World {
     fn arm(&mut self, process: ProcessId, timer: u32, set: Time, due: Time) {
         let order = self.schedule(due, PendingEvent::Timer { process, timer });
         let armed = ArmedTimer { timer, set, due, order };
-        Rc::make_mut(&mut self.slots[process.index()]).timers.push(armed);
+        Rc::make_mut(&mut self.hosts[process.index()]).timers.push(armed);
     }
 
     fn cancel_timer(&mut self, process: ProcessId, timer: u32) {
-        let host = Rc::make_mut(&mut self.slots[process.index()]);
+        let host = Rc::make_mut(&mut self.hosts[process.index()]);
         let Some(at) = host.timers.iter().position(|armed| armed.timer == timer) else { return };
         let ArmedTimer { due, order, .. } = host.timers.remove(at);
         if let Ok(place) = self.place(due, order) {
@@ -234,11 +236,11 @@ impl World {
 
     /// Sets the clocks as the plan says.
     pub(super) fn set_clocks(&mut self) {
-        let truth = self.true_time();
+        let true_time = self.true_time();
         let plan = self.plan.clone();
         for setting in &plan.clocks {
             if setting.process.0 < plan.processes {
-                self.host_mut(setting.process).faults_mut().clock = Some(PhysicalClock::set(setting, truth));
+                self.host_mut(setting.process).faults_mut().clock = Some(PhysicalClock::set(setting, true_time));
             }
         }
     }
@@ -251,17 +253,17 @@ impl World {
         step: &mut Step,
         change: impl FnOnce(&mut PhysicalClock, Time),
     ) {
-        let (now, truth) = (self.now, self.true_time());
+        let (now, true_time) = (self.now, self.true_time());
         let faults = self.host_mut(process).faults_mut();
-        let clock = faults.clock.get_or_insert(PhysicalClock::perfect(truth));
+        let clock = faults.clock.get_or_insert(PhysicalClock::perfect(true_time));
         let earlier = *clock;
-        change(clock, truth);
+        change(clock, true_time);
         let clock = *clock;
         step.row.flags |= flags::CLOCK;
         if clock.has_same_rate(&earlier) {
             return;
         }
-        for ArmedTimer { timer, set, due, .. } in self.slots[process.index()].timers.clone() {
+        for ArmedTimer { timer, set, due, .. } in self.hosts[process.index()].timers.clone() {
             self.cancel_timer(process, timer);
             self.arm(process, timer, set, now.after(clock.rescaled(due.since(now), &earlier)));
         }

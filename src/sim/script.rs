@@ -27,7 +27,7 @@ pub(super) struct ScriptWatch {
 /// Entry of the script that was refused when it was due.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct SkippedEntry {
-    cue: u32,
+    index: u32,
     event: u32,
     refusal: Refusal,
 }
@@ -50,8 +50,8 @@ impl SkippedEntries {
         }
     }
 
-    fn of(&self, cue: u32) -> Option<&SkippedEntry> {
-        self.full.iter().flat_map(|chunk| chunk.iter()).chain(self.tail.iter()).find(|skipped| skipped.cue == cue)
+    fn of(&self, index: u32) -> Option<&SkippedEntry> {
+        self.full.iter().flat_map(|chunk| chunk.iter()).chain(self.tail.iter()).find(|skipped| skipped.index == index)
     }
 }
 
@@ -74,8 +74,8 @@ impl ScriptWatch {
     }
 
     pub(super) fn new(plan: &Plan) -> Option<Rc<ScriptWatch>> {
-        let waits = |(cue, entry): (usize, &ScriptEntry)| match entry.when {
-            When::Once(pattern) => Some((cue as u32, pattern.count.max(1))),
+        let waits = |(index, entry): (usize, &ScriptEntry)| match entry.when {
+            When::Once(pattern) => Some((index as u32, pattern.count.max(1))),
             When::At(_) | When::After(_) => None,
         };
         let left: Vec<_> = plan.script.iter().enumerate().filter_map(waits).collect();
@@ -86,45 +86,45 @@ impl ScriptWatch {
 impl World {
     /// Next entry of the script among those that are taken in order.
     pub fn next_entry(&self) -> Option<&ScriptEntry> {
-        let rest = self.plan.script.get(self.cues as usize..).unwrap_or_default();
-        rest.iter().find(|cue| !matches!(cue.when, When::Once(_)))
+        let rest = self.plan.script.get(self.script_position as usize..).unwrap_or_default();
+        rest.iter().find(|entry| !matches!(entry.when, When::Once(_)))
     }
 
     /// Applies the script's next entry if it is due no later than `next`, the time of the earliest pending event. What
     /// is refused is skipped. Returns false when nothing of the script happens now.
     pub(super) fn follow_script(&mut self, next: Option<Time>, step: &mut Step) -> bool {
         let plan = self.plan.clone();
-        let (mut cues, mut taken, mut skipped) = (self.cues, 0, Vec::new());
+        let (mut script_position, mut taken, mut skipped) = (self.script_position, 0, Vec::new());
         loop {
-            while plan.script.get(cues as usize).is_some_and(|cue| matches!(cue.when, When::Once(_))) {
-                cues += 1;
+            while plan.script.get(script_position as usize).is_some_and(|entry| matches!(entry.when, When::Once(_))) {
+                script_position += 1;
             }
-            let in_turn = plan.script.get(cues as usize).and_then(|cue| self.due(cue.when, next));
+            let in_turn = plan.script.get(script_position as usize).and_then(|entry| self.due(entry.when, next));
             let watched = self.watch.as_ref().and_then(|watch| watch.due.get(taken)).copied();
             let watched = watched.filter(|(at, _)| next.is_none_or(|next| *at <= next));
-            let (at, cue) = match (watched, in_turn) {
-                (Some((at, cue)), in_turn) if in_turn.is_none_or(|other| at <= other) => {
+            let (at, index) = match (watched, in_turn) {
+                (Some((at, index)), in_turn) if in_turn.is_none_or(|other| at <= other) => {
                     taken += 1;
-                    (at, cue)
+                    (at, index)
                 }
                 (_, Some(at)) => {
-                    cues += 1;
-                    (at, cues - 1)
+                    script_position += 1;
+                    (at, script_position - 1)
                 }
                 (_, None) => {
                     // Where nothing can happen at all, the world stays as it is.
                     if next.is_some() {
-                        self.skip_entry(cues, taken, skipped);
+                        self.advance_script(script_position, taken, skipped);
                     }
                     return false;
                 }
             };
-            let act = &plan.script[cue as usize].act;
+            let act = &plan.script[index as usize].act;
             if let Some(refusal) = self.refusal(act) {
-                skipped.push(SkippedEntry { cue, event: self.events() - 1, refusal });
+                skipped.push(SkippedEntry { index, event: self.events() - 1, refusal });
                 continue;
             }
-            self.skip_entry(cues, taken, skipped);
+            self.advance_script(script_position, taken, skipped);
             self.now = self.now.max(at);
             return self.apply(act, Cause::Script, step).is_ok();
         }
@@ -133,7 +133,7 @@ impl World {
     /// Whether an entry could be due no later than `next`. Asked before every event, so it must cost next to nothing.
     pub(super) fn script_is_due(&self, next: Option<Time>) -> bool {
         let may_be_due = |when| matches!(when, When::Once(_)) || self.due(when, next).is_some();
-        let in_turn = self.plan.script.get(self.cues as usize).is_some_and(|cue| may_be_due(cue.when));
+        let in_turn = self.plan.script.get(self.script_position as usize).is_some_and(|entry| may_be_due(entry.when));
         in_turn || self.watch.as_ref().is_some_and(|watch| !watch.due.is_empty())
     }
 
@@ -146,8 +146,8 @@ impl World {
         }
     }
 
-    fn skip_entry(&mut self, cues: u32, taken: usize, skipped: Vec<SkippedEntry>) {
-        self.cues = cues;
+    fn advance_script(&mut self, script_position: u32, taken: usize, skipped: Vec<SkippedEntry>) {
+        self.script_position = script_position;
         if taken > 0
             && let Some(watch) = &mut self.watch
         {
@@ -165,21 +165,21 @@ impl World {
             return;
         }
         let (plan, now) = (&self.plan, self.now);
-        let seen = |cue: u32| match plan.script[cue as usize].when {
+        let seen = |index: u32| match plan.script[index as usize].when {
             When::Once(pattern) => (occurrences(&pattern, step), pattern.then),
             When::At(_) | When::After(_) => (0, 0),
         };
-        if watch.left.iter().all(|(cue, _)| seen(*cue).0 == 0) {
+        if watch.left.iter().all(|(index, _)| seen(*index).0 == 0) {
             return;
         }
         let ScriptWatch { left, due } = Rc::make_mut(watch);
-        left.retain_mut(|(cue, left)| {
-            let (count, then) = seen(*cue);
+        left.retain_mut(|(index, left)| {
+            let (count, then) = seen(*index);
             *left = left.saturating_sub(count);
             if *left == 0 {
                 let at = now.after(then);
-                let place = due.partition_point(|entry| *entry <= (at, *cue));
-                due.insert(place, (at, *cue));
+                let place = due.partition_point(|entry| *entry <= (at, *index));
+                due.insert(place, (at, *index));
             }
             *left > 0
         });
@@ -187,10 +187,10 @@ impl World {
 
     /// Whether no entry that is left could happen if nothing else ever happens.
     pub(super) fn script_is_over(&self) -> bool {
-        let refused = |cue: usize| self.refusal(&self.plan.script[cue].act).is_some();
-        let in_turn = |cue: &usize| !matches!(self.plan.script[*cue].when, When::Once(_));
-        (self.cues as usize..self.plan.script.len()).filter(in_turn).all(refused)
-            && self.watch.iter().flat_map(|watch| &watch.due).all(|(_, cue)| refused(*cue as usize))
+        let refused = |index: usize| self.refusal(&self.plan.script[index].act).is_some();
+        let in_turn = |index: &usize| !matches!(self.plan.script[*index].when, When::Once(_));
+        (self.script_position as usize..self.plan.script.len()).filter(in_turn).all(refused)
+            && self.watch.iter().flat_map(|watch| &watch.due).all(|(_, index)| refused(*index as usize))
     }
 
     /// The same world under another plan. Its script must agree with the old one about everything that has happened
@@ -208,20 +208,20 @@ impl World {
     pub fn script_status(&self) -> Vec<ScriptEntryStatus> {
         let over = self.is_over();
         let last = self.events() - 1;
-        let state = |(index, cue): (usize, &super::ScriptEntry)| {
+        let state = |(index, entry): (usize, &super::ScriptEntry)| {
             let index = index as u32;
             if let Some(SkippedEntry { event, refusal, .. }) = self.skipped.of(index) {
                 return ScriptEntryStatus::Refused { event: *event, refusal: refusal.clone() };
             }
-            let (waits, due) = match cue.when {
-                When::At(_) | When::After(_) => (index >= self.cues, index >= self.cues),
+            let (waits, due) = match entry.when {
+                When::At(_) | When::After(_) => (index >= self.script_position, index >= self.script_position),
                 When::Once(_) => {
                     let watch = self.watch.as_deref();
-                    let due = watch.is_some_and(|watch| watch.due.iter().any(|(_, cue)| *cue == index));
-                    (due || watch.is_some_and(|watch| watch.left.iter().any(|(cue, _)| *cue == index)), due)
+                    let due = watch.is_some_and(|watch| watch.due.iter().any(|(_, other)| *other == index));
+                    (due || watch.is_some_and(|watch| watch.left.iter().any(|(other, _)| *other == index)), due)
                 }
             };
-            match self.refusal(&cue.act) {
+            match self.refusal(&entry.act) {
                 Some(refusal) if due && over => ScriptEntryStatus::Refused { event: last, refusal },
                 _ if waits => ScriptEntryStatus::Waiting,
                 _ => ScriptEntryStatus::Done,

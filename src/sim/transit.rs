@@ -47,7 +47,7 @@ impl World {
 
     /// Whether no message can pass over the link now: it was cut, is down on its schedule, or does not exist.
     pub fn is_cut(&self, from: ProcessId, to: ProcessId) -> bool {
-        self.is_cut_by_hand(from, to) || (self.unusual && self.is_down(from, to, self.now))
+        self.is_cut_by_hand(from, to) || (self.has_unusual_links && self.is_down(from, to, self.now))
     }
 
     /// Whether the plan has the link down at this moment: it does not exist, or is down on its schedule.
@@ -86,7 +86,7 @@ impl World {
         (kind, sign): (u16, Option<ReplyVerdict>),
         step: &mut Step,
     ) {
-        let host = Rc::make_mut(&mut self.slots[from.index()]);
+        let host = Rc::make_mut(&mut self.hosts[from.index()]);
         let lamport = host.lamport;
         let link = host.link(to);
         let id = MessageId { from, to, nth: link.sent, copy: 0 };
@@ -111,7 +111,7 @@ impl World {
         if self.recorded {
             return self.send_as_recorded(&message, step);
         }
-        let leaves = if self.unusual { self.departure_time(from, to) } else { self.now };
+        let leaves = if self.has_unusual_links { self.departure_time(from, to) } else { self.now };
         let twice = self.network(from, to).is_some_and(|network| network.duplicates(self.plan.seed, id));
         let copy = twice.then(|| InFlight { id: MessageId { copy: 1, ..id }, ..message.clone() });
         self.put_on_link(message, leaves, step);
@@ -122,7 +122,7 @@ impl World {
 
     /// Sends a message of a recorded run: it arrives when and as often as it did.
     fn send_as_recorded(&mut self, message: &InFlight, step: &mut Step) {
-        let deliveries = self.behaviour.deliveries(&*message.payload);
+        let deliveries = self.algorithm.deliveries(&*message.payload);
         for (copy, delivery) in (0..=u8::MAX).zip(deliveries) {
             let message = InFlight { id: MessageId { copy, ..message.id }, serial: self.serials, ..message.clone() };
             self.serials += 1;
@@ -160,14 +160,14 @@ impl World {
         let id = message.id;
         message.serial = self.serials;
         self.serials += 1;
-        let (arrives, mut fate, fifo) = if self.unusual {
+        let (arrives, mut fate, fifo) = if self.has_unusual_links {
             self.route(&mut message, leaves)
         } else {
             let network = &self.plan.network;
             (Some(leaves.after(network.delay_of(self.plan.seed, id))), self.fate_of(network, id), network.fifo)
         };
         // A slow receiver is not the link's fault: it comes on top of everything that the link promises.
-        let percent = u64::from(self.slots[id.to.index()].percent);
+        let percent = u64::from(self.hosts[id.to.index()].percent);
         let mut due = self.now.after(arrives.unwrap_or(leaves).since(self.now) * percent / 100);
         if arrives.is_none() {
             fate = DeliveryStatus::Cut;
@@ -218,8 +218,8 @@ impl World {
     }
 
     pub(super) fn link_refusal(&self, from: ProcessId, to: ProcessId) -> Option<Refusal> {
-        let stranger = [from, to].into_iter().find(|process| process.0 >= self.plan.processes);
-        stranger.map(Refusal::NoProcess).or((from == to).then_some(Refusal::NoLink))
+        let unknown = [from, to].into_iter().find(|process| process.0 >= self.plan.processes);
+        unknown.map(Refusal::NoProcess).or((from == to).then_some(Refusal::NoLink))
     }
 
     pub(super) fn message_refusal(&self, fault: &Fault, id: MessageId) -> Option<Refusal> {
@@ -235,7 +235,7 @@ impl World {
                 let network = self.network(id.from, id.to);
                 match message.claims {
                     _ if sender.0 >= self.plan.processes => Some(Refusal::NoProcess(*sender)),
-                    _ if !self.slots[id.from.index()].is_byzantine() => Some(Refusal::Correct(id.from)),
+                    _ if !self.hosts[id.from.index()].is_byzantine() => Some(Refusal::Correct(id.from)),
                     _ if network.is_some_and(|network| network.authenticated) => {
                         Some(Refusal::Authenticated(id.from, id.to))
                     }
@@ -250,7 +250,7 @@ impl World {
     pub(super) fn copies(&self, id: MessageId) -> u8 {
         let original = MessageId { copy: 0, ..id };
         let by_link = self.network(id.from, id.to).is_some_and(|link| link.duplicates(self.plan.seed, original));
-        let by_fault = self.slots[id.from.index()].copies.get(&(id.to, id.nth)).copied();
+        let by_fault = self.hosts[id.from.index()].copies.get(&(id.to, id.nth)).copied();
         by_fault.unwrap_or(u8::from(by_link))
     }
 
@@ -288,7 +288,7 @@ impl World {
 
     /// Side of a partition for each process: its group's number from 1, or 0 when no group names it.
     pub(super) fn partition_sides(&self, groups: &[Vec<ProcessId>]) -> Result<Vec<u16>, Refusal> {
-        let mut sides = vec![0; self.slots.len()];
+        let mut sides = vec![0; self.hosts.len()];
         for (side, group) in (1..).zip(groups) {
             for process in group {
                 let place = sides.get_mut(process.index()).ok_or(Refusal::NoProcess(*process))?;

@@ -20,7 +20,7 @@ use crate::model::{Digest, Map, ProcessId, Role, RoleStyle, StateHasher, Time, V
 /// World: every process's state, every message in flight, every pending timer, every fault in force. Cheap to clone.
 #[derive(Clone)]
 pub struct World {
-    pub(super) behaviour: Rc<dyn DynAlgorithm>,
+    pub(super) algorithm: Rc<dyn DynAlgorithm>,
     pub(super) plan: Rc<Plan>,
     pub(super) now: Time,
     /// True time at the start of the run.
@@ -30,10 +30,10 @@ pub struct World {
     pub(super) serials: u32,
     order: u32,
     /// Index of the first entry of the script that has not had its turn, among those that are taken in order.
-    pub(super) cues: u32,
+    pub(super) script_position: u32,
     pub(super) watch: Option<Rc<ScriptWatch>>,
     pub(super) skipped: SkippedEntries,
-    pub(super) slots: Vec<Rc<Host>>,
+    pub(super) hosts: Vec<Rc<Host>>,
     /// Pending events, the latest first, so that the next is the last.
     pub(super) pending: VecDeque<Pending>,
     /// Number of held and waiting messages and of paused processes. While it is 0, the next event is simply the
@@ -45,50 +45,50 @@ pub struct World {
     pub(super) rules: Rc<Map<(ProcessId, ProcessId), Option<Network>>>,
     /// Whether the plan asks of links more than delay, loss, doubling and order. While false, nothing else is looked
     /// up.
-    pub(super) unusual: bool,
+    pub(super) has_unusual_links: bool,
     /// Whether the processes follow a record.
     pub(super) recorded: bool,
     pub(super) ghost: Rc<dyn DynValue>,
-    pub(super) broken: Rc<Vec<FirstViolation>>,
+    pub(super) violations: Rc<Vec<FirstViolation>>,
     /// Number of lost messages that the algorithm assumes to arrive, by link.
     pub(super) lost: Rc<Map<(ProcessId, ProcessId), u32>>,
     /// Time of the last act of the script or the user, or until which it delays a message. An early delivery does not
     /// count.
-    disturbed: Time,
+    last_disturbance: Time,
     pub(super) digest: Digest,
 }
 
 impl World {
     /// Starts every process. `step` reports the start as event 0.
-    pub fn new(behaviour: Rc<dyn DynAlgorithm>, plan: Rc<Plan>, step: &mut Step) -> World {
+    pub fn new(algorithm: Rc<dyn DynAlgorithm>, plan: Rc<Plan>, step: &mut Step) -> World {
         let count = plan.processes;
         let host = Rc::new(Host::unstarted());
-        let (ghost, watch, epoch) = (behaviour.ghost(), ScriptWatch::new(&plan), clocks::epoch(&plan.clocks));
+        let (ghost, watch, epoch) = (algorithm.ghost(), ScriptWatch::new(&plan), clocks::epoch(&plan.clocks));
         let rules = Rc::new(super::transit::rules(&plan));
-        let unusual = !rules.is_empty() || plan.network.is_unusual() || !plan.timing.is_asynchronous();
-        let recorded = behaviour.recorded().is_some();
+        let has_unusual_links = !rules.is_empty() || plan.network.is_unusual() || !plan.timing.is_asynchronous();
+        let recorded = algorithm.recorded().is_some();
         let mut world = World {
-            behaviour,
+            algorithm,
             plan,
             now: Time::ZERO,
             epoch,
             events: 0,
             serials: 0,
             order: 0,
-            cues: 0,
+            script_position: 0,
             watch,
             skipped: SkippedEntries::default(),
-            slots: vec![host; usize::from(count)],
+            hosts: vec![host; usize::from(count)],
             pending: VecDeque::new(),
             obstacles: 0,
             cuts: Rc::default(),
             rules,
-            unusual,
+            has_unusual_links,
             recorded,
             ghost,
-            broken: Rc::default(),
+            violations: Rc::default(),
             lost: Rc::default(),
-            disturbed: Time::ZERO,
+            last_disturbance: Time::ZERO,
             digest: Digest::new(),
         };
         world.set_clocks();
@@ -137,7 +137,7 @@ impl World {
             }
             _ => None,
         };
-        self.disturbed = self.disturbed.max(until.unwrap_or(self.now));
+        self.last_disturbance = self.last_disturbance.max(until.unwrap_or(self.now));
         Ok(())
     }
 
@@ -156,7 +156,7 @@ impl World {
     }
 
     pub fn algorithm(&self) -> &Rc<dyn DynAlgorithm> {
-        &self.behaviour
+        &self.algorithm
     }
 
     pub fn plan(&self) -> &Rc<Plan> {
@@ -200,11 +200,11 @@ impl World {
     }
 
     pub fn hosts(&self) -> &[Rc<Host>] {
-        &self.slots
+        &self.hosts
     }
 
     pub fn host(&self, process: ProcessId) -> Option<&Host> {
-        self.slots.get(process.index()).map(|host| &**host)
+        self.hosts.get(process.index()).map(|host| &**host)
     }
 
     /// Whether a message is held, a message waits at a cut, or a process is paused. If not, everything pending can
@@ -220,44 +220,44 @@ impl World {
 
     pub fn role(&self, process: ProcessId) -> Option<Role> {
         let state = self.host(process)?.state.as_ref()?;
-        Some(self.behaviour.role(&**state))
+        Some(self.algorithm.role(&**state))
     }
 
     /// Variables of a process; of a crashed one, those on its stable storage.
     pub fn variables(&self, process: ProcessId) -> Vec<Variable> {
         let host = self.host(process);
         match host.and_then(|host| host.state.as_deref()) {
-            Some(state) => self.behaviour.variables(state),
-            None => self.behaviour.stable_variables(host.and_then(|host| host.stable.as_deref())),
+            Some(state) => self.algorithm.variables(state),
+            None => self.algorithm.stable_variables(host.and_then(|host| host.stable.as_deref())),
         }
     }
 
     /// Status of each property, in the algorithm's order.
     pub fn property_statuses(&self) -> Vec<PropertyStatus> {
-        (0..self.behaviour.properties().len()).map(|property| self.property_status(property as u8)).collect()
+        (0..self.algorithm.properties().len()).map(|property| self.property_status(property as u8)).collect()
     }
 
     /// Status of the property at this place of the algorithm's list.
     pub fn property_status(&self, property: u8) -> PropertyStatus {
         let is_safety = || self.has_violated(property);
         match self.property_status_without_excuse(property) {
-            PropertyStatus::Broken { violation, event } if !is_safety() => match self.excuse() {
+            PropertyStatus::Broken { violation, event } if !is_safety() => match self.liveness_excuse() {
                 Some(excuse) => PropertyStatus::Blocked(format!("{}; {excuse}", violation.sentence)),
                 None => PropertyStatus::Broken { violation, event },
             },
-            PropertyStatus::Open(why) if self.is_silent() => match self.excuse() {
+            PropertyStatus::Open(why) if self.loses_every_message() => match self.liveness_excuse() {
                 Some(excuse) => PropertyStatus::Blocked(format!("{why}; {excuse}")),
                 None => PropertyStatus::Open(why),
             },
-            lamp => lamp,
+            status => status,
         }
     }
 
     /// Status of a property without regard to lost messages. A search that looks for the effects of losses uses it: it
     /// has allowed them.
     pub(crate) fn property_status_without_excuse(&self, property: u8) -> PropertyStatus {
-        if let Some(breach) = self.broken.iter().find(|breach| breach.property == property) {
-            return PropertyStatus::Broken { event: breach.event, violation: breach.violation.clone() };
+        if let Some(violated) = self.violations.iter().find(|violated| violated.property == property) {
+            return PropertyStatus::Broken { event: violated.event, violation: violated.violation.clone() };
         }
         match self.progress(property) {
             None => PropertyStatus::Holds,
@@ -270,7 +270,7 @@ impl World {
                     None => return PropertyStatus::Open(why),
                 };
                 let variable =
-                    self.behaviour.properties().get(usize::from(property)).map_or("", |info| interned(info.name));
+                    self.algorithm.properties().get(usize::from(property)).map_or("", |info| interned(info.name));
                 let violation = Violation { process: None, variable, sentence };
                 PropertyStatus::Broken { event: self.events - 1, violation }
             }
@@ -279,12 +279,12 @@ impl World {
 
     /// Progress of a liveness property; `None` for a safety property, `Blocked` where the run does not promise it.
     pub fn progress(&self, property: u8) -> Option<LivenessProgress> {
-        self.behaviour.progress(property, &self.liveness_state())
+        self.algorithm.progress(property, &self.liveness_state())
     }
 
     /// Processes and observer as they are now, after a step of `touched`.
     pub(super) fn global_state(&self, touched: Option<ProcessId>) -> DynGlobalState<'_> {
-        DynGlobalState::new(&self.slots, &*self.ghost, self.true_time(), touched)
+        DynGlobalState::new(&self.hosts, &*self.ghost, self.true_time(), touched)
     }
 
     /// Global state for liveness properties, which also ask whether the run is over.
@@ -295,23 +295,23 @@ impl World {
     /// Declared bound of a liveness property, if it has passed since the last fault or request. While anything is cut,
     /// held, paused or slowed down, and on links without a bound, nothing is promised.
     fn overdue(&self, property: u8) -> Option<Time> {
-        let slow = self.slots.iter().any(|host| host.percent > 100);
+        let slow = self.hosts.iter().any(|host| host.percent > 100);
         if self.obstacles > 0 || !self.cuts.is_empty() || slow {
             return None;
         }
         let (from, delay) = self.plan.bound()?;
-        let bound = self.behaviour.bound(property, &self.liveness_state(), delay)?;
-        (self.now > self.disturbed.max(from).after(bound)).then_some(Time(bound))
+        let bound = self.algorithm.bound(property, &self.liveness_state(), delay)?;
+        (self.now > self.last_disturbance.max(from).after(bound)).then_some(Time(bound))
     }
 
     /// First violation of each broken safety property.
     pub fn violations(&self) -> &[FirstViolation] {
-        &self.broken
+        &self.violations
     }
 
     /// Whether the safety property at this index has been violated in this run.
     pub fn has_violated(&self, property: u8) -> bool {
-        self.broken.iter().any(|first| first.property == property)
+        self.violations.iter().any(|first| first.property == property)
     }
 
     /// Whether nothing will ever happen by itself: nothing is pending, and no entry that is left in the script can
@@ -323,25 +323,25 @@ impl World {
     /// Rough size in bytes of a second copy of all processes' states and of what is on its way, and the number of words that were
     /// read to measure it.
     pub(crate) fn state_size(&self) -> (usize, usize) {
-        let mut print = StateHasher::new(None);
-        let kept = self.slots.iter().flat_map(|host| [&host.state, &host.stable]);
-        kept.flatten().chain([&self.ghost]).for_each(|object| (**object).print(&mut print));
+        let mut hasher = StateHasher::new(None);
+        let kept = self.hosts.iter().flat_map(|host| [&host.state, &host.stable]);
+        kept.flatten().chain([&self.ghost]).for_each(|object| (**object).print(&mut hasher));
         // What was sent to several processes at once is there once.
         let mut last: Option<&Rc<dyn DynValue>> = None;
         for pending in &self.pending {
             let PendingEvent::Message(InFlight { payload, .. }) = &pending.what else { continue };
             if last.replace(payload).is_none_or(|last| !Rc::ptr_eq(last, payload)) {
-                (**payload).print(&mut print);
+                (**payload).print(&mut hasher);
             }
         }
-        let (read, copied) = print.words();
+        let (read, copied) = hasher.words();
         (8 * copied, read)
     }
 
     /// Digest that is equal for two worlds with the same events and the same states.
     pub fn digest(&self) -> u64 {
         let mut digest = self.digest;
-        for host in &self.slots {
+        for host in &self.hosts {
             digest.mix(host.state.as_ref().map_or(0, |state| state.digest()));
             digest.mix(host.stable.as_ref().map_or(0, |stable| stable.digest()));
         }
@@ -363,7 +363,7 @@ impl World {
         self.now = self.now.max(at);
         match pending.what {
             PendingEvent::Timer { process, timer } => {
-                let host = Rc::make_mut(&mut self.slots[process.index()]);
+                let host = Rc::make_mut(&mut self.hosts[process.index()]);
                 host.timers.retain(|armed| armed.timer != timer);
                 let kind = if self.recorded { EventKind::Local } else { EventKind::Fire };
                 self.begin_event(kind, process, cause, step);
@@ -377,7 +377,7 @@ impl World {
                 if message.held {
                     self.obstacles -= 1;
                 }
-                let receiver = &self.slots[id.to.index()];
+                let receiver = &self.hosts[id.to.index()];
                 let (kind, end) = match receiver.state.is_none() {
                     true => (EventKind::LostAtCrashed, Some(DeliveryStatus::ReceiverDown)),
                     false if receiver.faults().is_some() && self.omits_to_receive(id) => {
@@ -435,24 +435,24 @@ impl World {
     /// Evaluates the properties and counts the event. `touched` is the process whose handler ran.
     pub(super) fn finish_event(&mut self, touched: Option<ProcessId>, step: &mut Step) {
         step.row.sent = step.sent.len() as u16;
-        if let Some(host) = step.row.at_process().and_then(|process| self.slots.get(process.index())) {
+        if let Some(host) = step.row.at_process().and_then(|process| self.hosts.get(process.index())) {
             step.row.lamport = host.lamport;
             match &host.state {
                 // The handler has said it.
                 Some(_) if touched.is_some() && !step.row.kind.is_fault() => {}
                 Some(state) => {
-                    let (role, badge) = self.behaviour.role_and_badge(&**state);
+                    let (role, badge) = self.algorithm.role_and_badge(&**state);
                     step.row.set_role(role, badge);
                 }
                 None => (step.row.role, step.row.badge) = (RoleStyle::Plain, 0),
             }
         }
-        let before = self.broken.len();
-        let moment = DynGlobalState::new(&self.slots, &*self.ghost, self.true_time(), touched);
-        if let Some(ghost) = self.behaviour.watch_and_check(&moment, self.events, &mut self.broken) {
+        let before = self.violations.len();
+        let global = DynGlobalState::new(&self.hosts, &*self.ghost, self.true_time(), touched);
+        if let Some(ghost) = self.algorithm.watch_and_check(&global, self.events, &mut self.violations) {
             self.ghost = ghost;
         }
-        if self.broken.len() > before {
+        if self.violations.len() > before {
             step.row.flags |= flags::VIOLATION;
         }
         self.events += 1;

@@ -61,7 +61,7 @@ impl SweepPlan {
             vec![PropertyOutcome { standing: FinalStatus::Holds, since: None }; world.algorithm().properties().len()];
         let (events, until) = (self.events, self.until);
         let mut run = SeedRun { seed, world, step, events, until, messages: 0, decided: None, verdicts };
-        run.note();
+        run.count_step();
         run
     }
 
@@ -89,14 +89,14 @@ impl SeedRun {
                 self.world = before;
                 return true;
             }
-            self.note();
+            self.count_step();
         }
         false
     }
 
     /// Outcome of the run as it stands.
     pub fn outcome(mut self) -> RunOutcome {
-        self.look();
+        self.update_verdicts();
         RunOutcome {
             seed: self.seed,
             verdicts: self.verdicts,
@@ -114,7 +114,7 @@ impl SeedRun {
     }
 
     /// Takes down what the last step says.
-    fn note(&mut self) {
+    fn count_step(&mut self) {
         let row = &self.step.row;
         self.messages += self.step.sent.iter().filter(|message| message.id.copy == 0).count() as u32;
         if self.decided.is_none() && row.mark.is_some_and(|mark| mark >= IndicationKind::Learn) {
@@ -124,15 +124,15 @@ impl SeedRun {
         // something that is told to the layer above or done from there.
         let few = self.world.hosts().len() <= FEW;
         if few || row.mark.is_some() || row.is_interesting() || row.kind == EventKind::Request {
-            self.look();
+            self.update_verdicts();
         }
     }
 
     /// Looks at the properties, and notes since when they are as they are.
-    fn look(&mut self) {
+    fn update_verdicts(&mut self) {
         let now = self.moment();
-        for (verdict, lamp) in self.verdicts.iter_mut().zip(self.world.property_statuses()) {
-            let (standing, since) = match lamp {
+        for (verdict, status) in self.verdicts.iter_mut().zip(self.world.property_statuses()) {
+            let (standing, since) = match status {
                 PropertyStatus::Holds => (FinalStatus::Holds, None),
                 PropertyStatus::Reached => (FinalStatus::Reached, Some(now)),
                 PropertyStatus::Open(_) => (FinalStatus::NotYet, None),

@@ -150,7 +150,7 @@ impl RunComparison {
             let mut step = Step::default();
             let mut at = self.base + run.entries.len() as u32;
             while at < end {
-                run.take_up(recording, at, &mut step);
+                run.add_event(recording, at, &mut step);
                 at += 1;
             }
         }
@@ -172,7 +172,7 @@ impl RunComparison {
             return EventMatch::Same(event);
         }
         let Some(entry) = self.entry(side, event) else { return EventMatch::Only };
-        if let Some(event) = self.twin(side, entry) {
+        if let Some(event) = self.same_event(side, entry) {
             return EventMatch::Same(event);
         }
         let lane = usize::from(entry.lane);
@@ -181,14 +181,14 @@ impl RunComparison {
             // What is nobody's has no history.
             _ if lane + 1 == self.runs[side].lanes.len() => EventMatch::Same(event),
             // It was taken for another one there: the process cannot tell them apart.
-            Some(it) if self.twin(1 - side, it).is_some() => EventMatch::Only,
+            Some(it) if self.same_event(1 - side, it).is_some() => EventMatch::Only,
             Some(it) if it.outcome == entry.outcome => EventMatch::Again(event),
             _ => EventMatch::Differs(event),
         }
     }
 
     /// Event of the same process in the other run that has the same local history.
-    fn twin(&self, side: ComparedSide, entry: &Entry) -> Option<u32> {
+    fn same_event(&self, side: ComparedSide, entry: &Entry) -> Option<u32> {
         let lane = &self.runs[1 - side].lanes[usize::from(entry.lane)];
         let event =
             lane.get(entry.nth as usize).filter(|_| usize::from(entry.lane) + 1 < self.runs[side].lanes.len())?;
@@ -252,20 +252,20 @@ impl RunComparison {
     /// Shortest causal path to this event from one at which the runs begin to differ. `None` for events without a
     /// process, and for those that the difference has not reached.
     pub fn explain(&self, recordings: [&Recording; 2], side: ComparedSide, target: u32) -> Option<DifferenceCause> {
-        let history = recordings[side].causal_order();
-        let end = history.point(target)?;
-        let lanes = &self.runs[side].lanes[..usize::from(history.processes())];
+        let causal_order = recordings[side].causal_order();
+        let end = causal_order.point(target)?;
+        let lanes = &self.runs[side].lanes[..usize::from(causal_order.processes())];
         let first = |lane: &Vec<u32>| {
             let differs = |event: &u32| !matches!(self.pairing(side, *event), EventMatch::Same(_));
-            let point = lane.iter().copied().find(differs).and_then(|event| history.point(event))?;
+            let point = lane.iter().copied().find(differs).and_then(|event| causal_order.point(event))?;
             // What was caused by something that differs is not where it began.
-            let began = history.cause(point).is_none_or(|cause| {
+            let began = causal_order.cause(point).is_none_or(|cause| {
                 cause.event <= self.base || matches!(self.pairing(side, cause.event), EventMatch::Same(_))
             });
             began.then_some(point)
         };
         let paths = lanes.iter().filter_map(first).filter_map(|root| {
-            let hops = if root == end { Vec::new() } else { history.path(root, end)? };
+            let hops = if root == end { Vec::new() } else { causal_order.path(root, end)? };
             Some(DifferenceCause { side, root, hops, target })
         });
         paths.min_by_key(|path| (path.hops.len(), path.root.event))
@@ -278,7 +278,7 @@ impl RunComparison {
             EventMatch::Same(other) => Some((event, other)),
             _ => None,
         });
-        let anchors = rising(&pairs.collect::<Vec<_>>());
+        let anchors = longest_rising_chain(&pairs.collect::<Vec<_>>());
         let mut columns = [Vec::new(), Vec::new()];
         let mut next = self.base + 1;
         let mut done = [self.base, self.base];
@@ -299,7 +299,7 @@ impl RunComparison {
 }
 
 impl Run {
-    fn take_up(&mut self, recording: &Recording, at: u32, step: &mut Step) {
+    fn add_event(&mut self, recording: &Recording, at: u32, step: &mut Step) {
         let event = at + 1;
         let Some(row) = recording.row(event) else { return };
         let id = recording.message(row.message).filter(|_| row.message != NO_MESSAGE).map(|message| message.id);
@@ -335,7 +335,7 @@ impl Run {
 }
 
 /// Longest chain of pairs in which both sides rise. The first sides must be ascending already.
-fn rising(pairs: &[(u32, u32)]) -> Vec<(u32, u32)> {
+fn longest_rising_chain(pairs: &[(u32, u32)]) -> Vec<(u32, u32)> {
     // Of the chains of each length, the pair that ends the one whose end is least.
     let mut ends: Vec<usize> = Vec::new();
     let mut before: Vec<Option<usize>> = Vec::with_capacity(pairs.len());
@@ -365,9 +365,9 @@ mod tests {
     fn a_longest_rising_chain_is_found() {
         let pairs: Vec<(u32, u32)> =
             [9, 2, 5, 3, 7, 101, 18].into_iter().enumerate().map(|(a, b)| (a as u32, b)).collect();
-        let chain = rising(&pairs);
+        let chain = longest_rising_chain(&pairs);
         assert_eq!(chain.len(), 4);
         assert!(chain.is_sorted_by(|one, other| one.0 < other.0 && one.1 < other.1));
-        assert!(rising(&[]).is_empty());
+        assert!(longest_rising_chain(&[]).is_empty());
     }
 }

@@ -320,18 +320,18 @@ impl Recording {
         if self.density.borrow().len() < self.len() {
             let mut density = self.density.borrow_mut();
             let density = Rc::make_mut(&mut density);
-            let behaviour = self.algorithm();
-            let kinds = behaviour.kinds();
+            let algorithm = self.algorithm();
+            let kinds = algorithm.kinds();
             if density.is_empty() {
                 for (process, host) in ProcessId::all(self.plan().processes).zip(self.keyframes[0].world.hosts()) {
-                    let badge = host.state.as_ref().and_then(|state| behaviour.badge(&**state));
+                    let badge = host.state.as_ref().and_then(|state| algorithm.badge(&**state));
                     let (role, badge) = (self.keyframes[0].world.style(process), badge.map_or(0, |badge| badge.number));
                     density.start(process, ProcessCondition { status: host.status(), role, badge });
                 }
             }
-            let nobodys = EventRow::outside_any_process();
+            let without_process = EventRow::outside_any_process();
             for event in density.len()..self.len() {
-                let row = self.row(event).unwrap_or(&nobodys);
+                let row = self.row(event).unwrap_or(&without_process);
                 let kind = self.message(row.message).and_then(|message| kinds.get(usize::from(message.kind)));
                 density.push(row, kind.map(|kind| kind.family));
             }

@@ -12,38 +12,38 @@ use crate::model::ProcessId;
 use crate::sim::{DynAlgorithm, DynGlobalState, DynValue, Effect, EventKind, EventRow, LivenessProgress, World, flags};
 
 /// Greatest number of events in the evidence. More are not read.
-const MOST: usize = 7;
+const MAX_EVIDENCE: usize = 7;
 /// Number of events before the violation that are examined in a longer run.
-const LOOKED_AT: u32 = 4_000;
+const MAX_EXAMINED: u32 = 4_000;
 /// Greatest effort of the search, in reports to the observer. After that the result stays as coarse as it is.
-const WORK: usize = 400_000;
+const MAX_WORK: usize = 400_000;
 
 /// Reports to the observer in one event.
 struct Report {
     event: u32,
     after: Rc<World>,
     process: Option<ProcessId>,
-    heard: Vec<(Rc<dyn DynValue>, Rc<dyn DynValue>)>,
+    indications: Vec<(Rc<dyn DynValue>, Rc<dyn DynValue>)>,
 }
 
 impl Recording {
     /// Events that show why this property is violated after `event`, in their order: those that the property depends
     /// on, and the faults that led to them. For a safety property the last one is `event`.
     pub fn evidence(&self, event: u32, property: u8) -> Vec<u32> {
-        let case = Case::new(self, event, property);
-        let spoken = case.spoken_of();
-        let mut chosen = spoken.clone();
+        let search = EvidenceSearch::new(self, event, property);
+        let decisive = search.decisive_events();
+        let mut chosen = decisive.clone();
         let mut add = |events: Vec<u32>| {
             for event in events {
-                if chosen.len() < MOST && !chosen.contains(&event) {
+                if chosen.len() < MAX_EVIDENCE && !chosen.contains(&event) {
                     chosen.push(event);
                 }
             }
         };
-        let wrong = self.went_wrong(event, property, &spoken);
-        add(wrong.clone());
-        add(self.around(&wrong, &spoken));
-        add(self.answers_to(&spoken));
+        let faults = self.contributing_faults(event, property, &decisive);
+        add(faults.clone());
+        add(self.indications_around(&faults, &decisive));
+        add(self.indicating_senders(&decisive));
         if chosen.len() < 2 {
             chosen.extend((1..event).rev().find(|other| self.row(*other).is_some_and(EventRow::is_interesting)));
         }
@@ -53,54 +53,57 @@ impl Recording {
     }
 
     /// Crashes and other faults without which these events might not have happened, the latest first. At most three.
-    fn went_wrong(&self, event: u32, property: u8, spoken: &[u32]) -> Vec<u32> {
+    fn contributing_faults(&self, event: u32, property: u8, decisive: &[u32]) -> Vec<u32> {
         let needed = self.needed_for(event, property);
-        let history = self.causal_order();
+        let causal_order = self.causal_order();
         let counts = |event: &u32| {
             let Some(row) = self.row(*event) else { return false };
             let fault = row.kind.is_done() && !matches!(row.kind, EventKind::CrashArmed | EventKind::Heal);
             (fault || row.has(flags::CRASHED))
-                && match history.point(*event) {
-                    Some(point) => history.nth(point) <= needed.of(point.process),
+                && match causal_order.point(*event) {
+                    Some(point) => causal_order.nth(point) <= needed.of(point.process),
                     None => {
                         let future = self.influence(*event);
                         needed.0.iter().zip(&future.0).any(|(needed, before)| needed > before)
                     }
                 }
         };
-        (1..=event).rev().filter(|event| !spoken.contains(event) && counts(event)).take(3).collect()
+        (1..=event).rev().filter(|event| !decisive.contains(event) && counts(event)).take(3).collect()
     }
 
     /// Last indication of a process before its crash and first one after it, as far as they led to the evidence.
-    fn around(&self, wrong: &[u32], spoken: &[u32]) -> Vec<u32> {
-        let history = self.causal_order();
+    fn indications_around(&self, faults: &[u32], decisive: &[u32]) -> Vec<u32> {
+        let causal_order = self.causal_order();
         let leads_on = |event: u32| {
-            let Some(from) = history.point(event) else { return false };
-            spoken.iter().filter_map(|event| history.point(*event)).any(|to| from != to && history.precedes(from, to))
+            let Some(from) = causal_order.point(event) else { return false };
+            decisive
+                .iter()
+                .filter_map(|event| causal_order.point(*event))
+                .any(|to| from != to && causal_order.precedes(from, to))
         };
-        let says = |event: &u32| self.row(*event).is_some_and(|row| row.mark.is_some()) && leads_on(*event);
+        let indicates = |event: &u32| self.row(*event).is_some_and(|row| row.mark.is_some()) && leads_on(*event);
         let mut found = Vec::new();
-        for (crash, process) in wrong.iter().filter_map(|event| Some((*event, self.row(*event)?.at_process()?))) {
-            let lane = history.events_of(process);
-            found.extend(lane.iter().rev().copied().filter(|event| *event < crash).find(says));
-            found.extend(lane.iter().copied().filter(|event| *event > crash).find(says));
+        for (crash, process) in faults.iter().filter_map(|event| Some((*event, self.row(*event)?.at_process()?))) {
+            let lane = causal_order.events_of(process);
+            found.extend(lane.iter().rev().copied().filter(|event| *event < crash).find(indicates));
+            found.extend(lane.iter().copied().filter(|event| *event > crash).find(indicates));
         }
         found
     }
 
     /// Events that sent the messages received in these events, where the sender gave an indication.
-    fn answers_to(&self, spoken: &[u32]) -> Vec<u32> {
-        let history = self.causal_order();
+    fn indicating_senders(&self, decisive: &[u32]) -> Vec<u32> {
+        let causal_order = self.causal_order();
         let cause = |event: &u32| {
-            let sent: ProcessEvent = history.cause(history.point(*event)?)?;
+            let sent: ProcessEvent = causal_order.cause(causal_order.point(*event)?)?;
             self.row(sent.event).filter(|row| sent.event > 0 && row.mark.is_some()).map(|_| sent.event)
         };
-        spoken.iter().filter_map(cause).collect()
+        decisive.iter().filter_map(cause).collect()
     }
 }
 
 /// Violated property, with all reports to the observer.
-struct Case<'a> {
+struct EvidenceSearch<'a> {
     recording: &'a Recording,
     event: u32,
     property: u8,
@@ -108,58 +111,58 @@ struct Case<'a> {
     work: std::cell::Cell<usize>,
 }
 
-impl Case<'_> {
-    fn new(recording: &Recording, event: u32, property: u8) -> Case<'_> {
-        let from = if event > LOOKED_AT { event } else { 0 };
+impl EvidenceSearch<'_> {
+    fn new(recording: &Recording, event: u32, property: u8) -> EvidenceSearch<'_> {
+        let from = if event > MAX_EXAMINED { event } else { 0 };
         let report = |event| {
             let replayed = recording.replayed(event);
             let process = replayed.step.row.at_process();
             let state = |world: &World| process.and_then(|process| world.host(process)?.state.clone());
             let state = state(&replayed.after).or_else(|| state(&replayed.before));
             let done = &replayed.step.effects.list[..replayed.step.done.min(replayed.step.effects.list.len())];
-            let heard = done.iter().filter_map(|entry| match &entry.effect {
+            let indications = done.iter().filter_map(|entry| match &entry.effect {
                 Effect::Indicate { indication, .. } => Some((state.clone()?, indication.clone())),
                 _ => None,
             });
-            Report { event, process, heard: heard.collect(), after: replayed.after.clone() }
+            Report { event, process, indications: indications.collect(), after: replayed.after.clone() }
         };
         let reports = (from..=event).map(report).collect();
-        Case { recording, event, property, reports, work: std::cell::Cell::new(0) }
+        EvidenceSearch { recording, event, property, reports, work: std::cell::Cell::new(0) }
     }
 
     /// Sentence of the violation when the observer has only these reports, and some processes are in an earlier state.
     /// `None` if the property then holds.
-    fn says(&self, heard: &[bool], earlier: Option<(ProcessId, usize)>) -> Option<String> {
+    fn violation_with(&self, included: &[bool], earlier: Option<(ProcessId, usize)>) -> Option<String> {
         self.work.set(self.work.get() + self.reports.len());
-        let behaviour: &dyn DynAlgorithm = self.recording.algorithm().as_ref();
-        let mut ghost = behaviour.ghost();
+        let algorithm: &dyn DynAlgorithm = self.recording.algorithm().as_ref();
+        let mut ghost = algorithm.ghost();
         let last = self.reports.last()?;
-        for (report, heard) in self.reports.iter().zip(heard) {
-            if !heard {
+        for (report, included) in self.reports.iter().zip(included) {
+            if !included {
                 continue;
             }
-            for (state, indication) in &report.heard {
+            for (state, indication) in &report.indications {
                 if let (Some(process), Some(ghost)) = (report.process, Rc::get_mut(&mut ghost)) {
-                    behaviour.observe(ghost, process, &**state, &**indication);
+                    algorithm.observe(ghost, process, &**state, &**indication);
                 }
             }
-            let moment = DynGlobalState::new(report.after.hosts(), &*ghost, report.after.true_time(), report.process);
-            if let Some(watched) = behaviour.watch(&moment) {
+            let global = DynGlobalState::new(report.after.hosts(), &*ghost, report.after.true_time(), report.process);
+            if let Some(watched) = algorithm.watch(&global) {
                 ghost = watched;
             }
         }
-        let mut slots = last.after.hosts().to_vec();
+        let mut hosts = last.after.hosts().to_vec();
         if let Some((process, place)) = earlier {
-            slots[process.index()] = self.reports[place].after.hosts()[process.index()].clone();
+            hosts[process.index()] = self.reports[place].after.hosts()[process.index()].clone();
         }
         let over = last.after.is_over();
-        let moment =
-            DynGlobalState { over, ..DynGlobalState::new(&slots, &*ghost, last.after.true_time(), last.process) };
-        let mut broken = Rc::new(Vec::new());
-        behaviour.check(&moment, self.event, &mut broken);
-        let breach = broken.iter().find(|breach| breach.property == self.property);
-        breach.map(|breach| breach.violation.sentence.clone()).or_else(|| {
-            match behaviour.progress(self.property, &moment)? {
+        let global =
+            DynGlobalState { over, ..DynGlobalState::new(&hosts, &*ghost, last.after.true_time(), last.process) };
+        let mut violations = Rc::new(Vec::new());
+        algorithm.check(&global, self.event, &mut violations);
+        let violated = violations.iter().find(|violated| violated.property == self.property);
+        violated.map(|violated| violated.violation.sentence.clone()).or_else(|| {
+            match algorithm.progress(self.property, &global)? {
                 LivenessProgress::NotYet(why) => Some(why),
                 LivenessProgress::Reached | LivenessProgress::Blocked(_) => None,
             }
@@ -167,46 +170,47 @@ impl Case<'_> {
     }
 
     /// Events that the violation depends on.
-    fn spoken_of(&self) -> Vec<u32> {
-        let mut heard = vec![true; self.reports.len()];
-        let said = self.says(&heard, None);
+    fn decisive_events(&self) -> Vec<u32> {
+        let mut included = vec![true; self.reports.len()];
+        let sentence = self.violation_with(&included, None);
         let last = self.reports.len().saturating_sub(1);
         let is_safety = self.recording.head().has_violated(self.property);
         let mut found = if is_safety { vec![self.event] } else { Vec::new() };
-        if said.is_none() {
+        if sentence.is_none() {
             return found;
         }
         // Larger pieces first: most of a run says nothing to it.
         let mut size = last.max(1);
-        while size > 0 && self.work.get() < WORK {
+        while size > 0 && self.work.get() < MAX_WORK {
             for from in (0..last).step_by(size) {
                 let piece = from..(from + size).min(last);
-                if self.work.get() >= WORK || !heard[piece.clone()].contains(&true) {
+                if self.work.get() >= MAX_WORK || !included[piece.clone()].contains(&true) {
                     continue;
                 }
-                let mut fewer = heard.clone();
+                let mut fewer = included.clone();
                 fewer[piece].fill(false);
-                if self.says(&fewer, None) == said {
-                    heard = fewer;
+                if self.violation_with(&fewer, None) == sentence {
+                    included = fewer;
                 }
             }
             size /= 2;
         }
-        let told = |(report, heard): (&Report, &bool)| (*heard && report.event > 0).then_some(report.event);
-        found.extend(self.reports.iter().zip(&heard).filter_map(told));
+        let included_event =
+            |(report, included): (&Report, &bool)| (*included && report.event > 0).then_some(report.event);
+        found.extend(self.reports.iter().zip(&included).filter_map(included_event));
         // The event that made each other process what it is, as far as that matters.
         let touched = self.reports[last].process.filter(|_| is_safety);
         let count = self.reports[last].after.hosts().len() as u16;
         for process in ProcessId::all(count).filter(|process| Some(*process) != touched) {
-            if self.says(&heard, Some((process, 0))) == said {
+            if self.violation_with(&included, Some((process, 0))) == sentence {
                 continue;
             }
             let own = (1..=last).rev().filter(|place| self.reports[*place].process == Some(process));
             for place in own {
-                if self.work.get() >= WORK {
+                if self.work.get() >= MAX_WORK {
                     break;
                 }
-                if self.says(&heard, Some((process, place - 1))) != said {
+                if self.violation_with(&included, Some((process, place - 1))) != sentence {
                     found.push(self.reports[place].event);
                     break;
                 }
@@ -214,7 +218,7 @@ impl Case<'_> {
         }
         found.sort_unstable();
         found.dedup();
-        let more = found.len().saturating_sub(MOST);
+        let more = found.len().saturating_sub(MAX_EVIDENCE);
         found.drain(..more);
         found
     }

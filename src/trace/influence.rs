@@ -25,15 +25,15 @@ pub struct ReorderRange {
 impl Recording {
     /// Range in which an event could be moved. `None` for an event without a process.
     pub fn reorder_range(&self, event: u32) -> Option<ReorderRange> {
-        let history = self.causal_order();
-        let point = history.point(event)?;
-        let slack = history.slack(point)?;
-        let nobodys = |other: &u32| history.point(*other).is_none();
-        let reaches = |other: &u32| self.influence(*other).of(point.process) < history.nth(point);
-        let mut earlier = (slack.after.event + 1..event).rev().filter(nobodys);
+        let causal_order = self.causal_order();
+        let point = causal_order.point(event)?;
+        let slack = causal_order.slack(point)?;
+        let without_process = |other: &u32| causal_order.point(*other).is_none();
+        let reaches = |other: &u32| self.influence(*other).of(point.process) < causal_order.nth(point);
+        let mut earlier = (slack.after.event + 1..event).rev().filter(without_process);
         let after = earlier.find(|other| self.touches(*other, point) || reaches(other)).unwrap_or(slack.after.event);
         let end = slack.before.map_or(self.len(), |before| before.event);
-        let mut later = (event + 1..end).filter(nobodys);
+        let mut later = (event + 1..end).filter(without_process);
         let before = later.find(|other| self.touches(*other, point)).or(slack.before.map(|before| before.event));
         Some(ReorderRange { first: after + 1, last: before.map_or(self.last(), |before| before - 1), after, before })
     }
@@ -86,12 +86,12 @@ impl Recording {
         if event == 0 {
             return all();
         }
-        let history = self.causal_order();
-        if let Some(point) = history.point(event) {
+        let causal_order = self.causal_order();
+        if let Some(point) = causal_order.point(event) {
             return vec![point];
         }
         if let Some(message) = self.message(row.message) {
-            let lane = history.events_of(message.id.to);
+            let lane = causal_order.events_of(message.id.to);
             let later = lane.iter().copied().filter(|other| *other > event);
             let first = match row.kind {
                 kind if kind.is_lost_arrival() => None,
@@ -119,33 +119,33 @@ impl Recording {
 /// consequences too, and no recording shows them: an answer that never comes, since the question was dropped, leaves its
 /// receiver waiting. So a process that is reached in one of the runs counts as reached at the same place in the other.
 pub fn unaffected_by(whole: &Recording, fork: &Recording, event: u32) -> Frontier {
-    let histories = [fork.causal_order(), whole.causal_order()];
+    let causal_orders = [fork.causal_order(), whole.causal_order()];
     let mut common = vec![u32::MAX; usize::from(fork.plan().processes)];
     let mut seeds = fork.origins(event + 1);
     // A process to which something was done is reached from then on, also where it does nothing more in the fork.
     for seed in &seeds {
-        let earlier = histories[0].events_of(seed.process).partition_point(|own| *own < seed.event) as u32;
+        let earlier = causal_orders[0].events_of(seed.process).partition_point(|own| *own < seed.event) as u32;
         let limit = &mut common[seed.process.index()];
         *limit = earlier.min(*limit);
     }
     // What the fork did to a message, the other run did not: there it may have arrived.
     let spared = fork.row(event + 1).and_then(|row| whole.message(row.message)).map(|message| message.ended);
-    let spared = spared.and_then(|receipt| histories[1].point(receipt));
+    let spared = spared.and_then(|receipt| causal_orders[1].point(receipt));
     let (mut turn, mut settled) = (0, 0);
     // The runs take turns until neither one reaches further than is known already.
     while settled < 2 {
-        let history = &histories[turn];
-        let reached = history.future_of(&seeds);
+        let causal_order = &causal_orders[turn];
+        let reached = causal_order.future_of(&seeds);
         settled += 1;
-        for (process, limit) in ProcessId::all(history.processes()).zip(&mut common) {
-            if reached.of(process) < (*limit).min(history.events_of(process).len() as u32) {
+        for (process, limit) in ProcessId::all(causal_order.processes()).zip(&mut common) {
+            if reached.of(process) < (*limit).min(causal_order.events_of(process).len() as u32) {
                 *limit = reached.of(process);
                 settled = 0;
             }
         }
         turn = 1 - turn;
         let first_reached =
-            |(process, limit): (ProcessId, &u32)| histories[turn].nth_of(process, limit.checked_add(1)?);
+            |(process, limit): (ProcessId, &u32)| causal_orders[turn].nth_of(process, limit.checked_add(1)?);
         seeds = ProcessId::all(fork.plan().processes).zip(&common).filter_map(first_reached).collect();
         seeds.extend(spared.filter(|_| turn == 1));
     }

@@ -15,7 +15,7 @@ use crate::model::{MessageId, ProcessId, Time};
 use crate::sim::{Action, DeliveryStatus, Plan, Refusal, SentMessage, Step, World, flags};
 
 /// Greatest product of processes and events for which the age of knowledge is computed.
-const WORK: usize = 2_000_000;
+const MAX_WORK: usize = 2_000_000;
 
 /// Event that is replayed as given, without asking the world whether it could happen.
 #[derive(Clone, PartialEq)]
@@ -23,7 +23,7 @@ pub(super) struct GivenEvent {
     at: Time,
     action: Action,
     /// Actions before it that belong to no process: a forged content, a copy, a clock that was set.
-    quietly: Vec<Action>,
+    hidden_actions: Vec<Action>,
 }
 
 /// Last event of another process that a process can know of.
@@ -121,49 +121,51 @@ impl Recording {
     /// Knowledge of this process right after `event`: the causal past of its last event until then. It extends
     /// `earlier` where possible. `None` when the beginning of the run is forgotten.
     pub fn knowledge_of(&self, process: ProcessId, event: u32, earlier: Option<&KnownRun>) -> Option<KnownRun> {
-        let history = self.causal_order();
-        let lane = history.events_of(process);
+        let causal_order = self.causal_order();
+        let lane = causal_order.events_of(process);
         let last = *lane[..lane.partition_point(|own| *own <= event)].last().filter(|_| self.first() == 0)?;
-        let past = history.past(ProcessEvent { event: last, process });
+        let past = causal_order.past(ProcessEvent { event: last, process });
         let count = self.plan().processes;
-        let ends: Vec<Option<u32>> =
-            ProcessId::all(count).map(|other| history.nth_of(other, past.of(other)).map(|point| point.event)).collect();
+        let ends: Vec<Option<u32>> = ProcessId::all(count)
+            .map(|other| causal_order.nth_of(other, past.of(other)).map(|point| point.event))
+            .collect();
         let inside = |point: ProcessEvent| ends[point.process.index()].is_some_and(|end| point.event <= end);
         let mut events = vec![0];
-        events.extend((1..=last).filter(|event| history.point(*event).is_some_and(inside)));
-        let tale = self.tale_of(&history, &events, &ends, process);
+        events.extend((1..=last).filter(|event| causal_order.point(*event).is_some_and(inside)));
+        let given_events = self.given_events_of(&causal_order, &events, &ends, process);
         let common = earlier.and_then(|earlier| {
-            let old = earlier.recording.tale.as_ref()?;
+            let old = earlier.recording.given_events.as_ref()?;
             let same = Rc::ptr_eq(self.algorithm(), earlier.recording.algorithm());
-            same.then(|| old.iter().zip(&tale).take_while(|(old, new)| old == new).count() as u32)
+            same.then(|| old.iter().zip(&given_events).take_while(|(old, new)| old == new).count() as u32)
         });
         let mut recording = match (earlier, common) {
-            (Some(earlier), Some(common)) => earlier.recording.retold(Rc::new(tale), common),
+            (Some(earlier), Some(common)) => earlier.recording.with_given_events(Rc::new(given_events), common),
             _ => {
                 // What the script has in store is not known to anybody.
                 let plan = Plan { script: Vec::new(), ..(**self.plan()).clone() };
-                Recording::new(self.algorithm().clone(), Rc::new(plan), Vec::new()).retold(Rc::new(tale), 0)
+                Recording::new(self.algorithm().clone(), Rc::new(plan), Vec::new())
+                    .with_given_events(Rc::new(given_events), 0)
             }
         };
         let whole = recording.record_to(events.len() as u32);
         debug_assert!(whole, "event {} of the past does not happen again", recording.len());
         events.truncate(recording.len() as usize);
-        let counts = history.vector(&past);
-        drop(history);
-        let viewpoint = Rc::new(recording.eyes_of(process, &past.0, &counts));
+        let counts = causal_order.vector(&past);
+        drop(causal_order);
+        let viewpoint = Rc::new(recording.viewpoint_of(process, &past.0, &counts));
         Some(KnownRun { eyes: viewpoint, recording, events })
     }
 
-    fn tale_of(
+    fn given_events_of(
         &self,
-        history: &CausalOrder,
+        causal_order: &CausalOrder,
         events: &[u32],
         ends: &[Option<u32>],
         viewer: ProcessId,
     ) -> Vec<GivenEvent> {
         let last = events.last().copied().unwrap_or(0);
         let acts = self.acts(1, last);
-        let mut quiet = acts.iter().filter(|(event, _)| history.point(*event).is_none()).peekable();
+        let mut without_process = acts.iter().filter(|(event, _)| causal_order.point(*event).is_none()).peekable();
         let later = |process: ProcessId, event: u32| {
             ends.get(process.index()).copied().flatten().is_some_and(|end| end > event)
         };
@@ -184,44 +186,44 @@ impl Recording {
             }
             // A process that crashes in the middle of a handler tells nobody, until it is back.
             Action::Fault(Fault::CrashAfterSends { process, .. } | Fault::CrashAfterEffects { process, .. }) => {
-                let struck = self.crash_after(history, *process, event);
+                let struck = self.crash_after(causal_order, *process, event);
                 struck.is_some_and(|struck| *process == viewer || later(*process, struck))
             }
             Action::Fault(Fault::Forge { .. } | Fault::Impersonate { .. }) => arrives(event),
             Action::Fault(Fault::Duplicate { .. }) => copied(event),
             _ => false,
         };
-        let told = |&event: &u32| {
-            let mut quietly = Vec::new();
-            while let Some((at, action)) = quiet.next_if(|(at, _)| *at < event) {
+        let given = |&event: &u32| {
+            let mut hidden_actions = Vec::new();
+            while let Some((at, action)) = without_process.next_if(|(at, _)| *at < event) {
                 if matters(*at, action) {
-                    quietly.push(action.clone());
+                    hidden_actions.push(action.clone());
                 }
             }
-            Some(GivenEvent { at: self.row(event)?.at, action: self.action_of(event)?, quietly })
+            Some(GivenEvent { at: self.row(event)?.at, action: self.action_of(event)?, hidden_actions })
         };
-        events[1..].iter().filter_map(told).collect()
+        events[1..].iter().filter_map(given).collect()
     }
 
     /// Event in which a crash that was armed at `event` struck.
-    fn crash_after(&self, history: &CausalOrder, process: ProcessId, event: u32) -> Option<u32> {
-        let lane = history.events_of(process);
+    fn crash_after(&self, causal_order: &CausalOrder, process: ProcessId, event: u32) -> Option<u32> {
+        let lane = causal_order.events_of(process);
         let later = &lane[lane.partition_point(|own| *own <= event)..];
         later.iter().copied().find(|own| self.row(*own).is_some_and(|row| row.has(flags::CRASHED)))
     }
 
     /// Viewpoint of a process. `past` is how much of each lane is known, and `counts` how many events are in it.
-    fn eyes_of(&self, process: ProcessId, past: &[u32], counts: &VectorClock) -> Viewpoint {
-        let history = self.causal_order();
-        let affordable = past.len() * self.len() as usize <= WORK;
-        let own = history.events_of(process).last().copied().unwrap_or(0);
+    fn viewpoint_of(&self, process: ProcessId, past: &[u32], counts: &VectorClock) -> Viewpoint {
+        let causal_order = self.causal_order();
+        let affordable = past.len() * self.len() as usize <= MAX_WORK;
+        let own = causal_order.events_of(process).last().copied().unwrap_or(0);
         let clock = |event| self.clock(event, process).0;
         let heard = |other: ProcessId| {
             let places = past.get(other.index()).copied().filter(|places| *places > 0)?;
-            let at = history.nth_of(other, places)?;
+            let at = causal_order.nth_of(other, places)?;
             let learned = || {
-                let before = history.future(at).of(process);
-                history.nth_of(process, before + 1).map_or(own, |learned| learned.event)
+                let before = causal_order.future(at).of(process);
+                causal_order.nth_of(process, before + 1).map_or(own, |learned| learned.event)
             };
             let ago = affordable.then(|| clock(own).saturating_sub(clock(learned())));
             Some(LastHeard { event: at.event, events: counts.of(other), ago })
@@ -230,15 +232,15 @@ impl Recording {
     }
 
     /// First `common` events of this run with another list of given events, ready to be continued.
-    fn retold(&self, tale: Rc<Vec<GivenEvent>>, common: u32) -> Recording {
+    fn with_given_events(&self, given_events: Rc<Vec<GivenEvent>>, common: u32) -> Recording {
         let mut run = self.clone();
         run.cut_back(common, self.world_at(common));
-        let first = run.tale.replace(tale).is_none();
+        let first = run.given_events.replace(given_events).is_none();
         for serial in 0..run.messages() {
             if let Some(row) = run.messages.get_mut(serial as usize).filter(|row| first || row.forged || row.waited) {
                 // Of what was sent at the start nobody knows what became either.
                 if first {
-                    unsettle(row);
+                    reset_to_in_flight(row);
                 }
                 (row.forged, row.waited) = (false, false);
             }
@@ -253,31 +255,34 @@ impl Recording {
     }
 
     /// Replays the next given event. Returns false when it cannot happen, or there is none left.
-    pub(super) fn tell(&mut self) -> bool {
+    pub(super) fn record_given(&mut self) -> bool {
         let mut step = std::mem::take(&mut self.scratch);
-        let tale = self.tale.clone();
-        let told = tale.as_ref().and_then(|tale| tale.get(self.last() as usize)).is_some_and(|told| {
-            for action in &told.quietly {
-                quietly(Rc::make_mut(&mut self.head), told.at, action, &mut step);
-                self.file_quietly(&step);
-            }
-            happen(Rc::make_mut(&mut self.head), told, &mut step).is_ok()
-        });
+        let given_events = self.given_events.clone();
+        let happened = given_events
+            .as_ref()
+            .and_then(|given_events| given_events.get(self.last() as usize))
+            .is_some_and(|given| {
+                for action in &given.hidden_actions {
+                    apply_hidden(Rc::make_mut(&mut self.head), given.at, action, &mut step);
+                    self.record_hidden_action(&step);
+                }
+                apply_given(Rc::make_mut(&mut self.head), given, &mut step).is_ok()
+            });
         self.scratch = step;
-        if told {
-            self.note();
+        if happened {
+            self.record_step();
         }
-        told
+        happened
     }
 
     /// Records messages whose sending belongs to no event of the process: a copy counts as sent when its original was.
-    fn file_quietly(&mut self, step: &Step) {
+    fn record_hidden_action(&mut self, step: &Step) {
         for copy in &step.sent {
             let earlier = (0..self.messages()).rev().filter_map(|serial| self.message(serial));
             let original =
                 earlier.filter(|row| row.id.copy == 0).find(|row| MessageId { copy: 0, ..copy.id } == row.id);
             let mut row = MessageRow::new(copy, original.map_or(self.last(), |row| row.sent));
-            unsettle(&mut row);
+            reset_to_in_flight(&mut row);
             self.messages.push(row);
         }
         for (serial, kind, sign) in &step.forged {
@@ -289,29 +294,29 @@ impl Recording {
 }
 
 /// Replays a given event in a world that stands right before it.
-pub(super) fn replay_given(world: &mut World, told: &GivenEvent, step: &mut Step) {
-    for action in &told.quietly {
-        quietly(world, told.at, action, step);
+pub(super) fn replay_given(world: &mut World, given: &GivenEvent, step: &mut Step) {
+    for action in &given.hidden_actions {
+        apply_hidden(world, given.at, action, step);
     }
-    let done = happen(world, told, step);
+    let done = apply_given(world, given, step);
     debug_assert!(done.is_ok(), "{done:?}");
 }
 
 /// Applies an action that belongs to no process. If it is refused because other events are left out, it had no part in
 /// what follows.
-fn quietly(world: &mut World, at: Time, action: &Action, step: &mut Step) {
+fn apply_hidden(world: &mut World, at: Time, action: &Action, step: &mut Step) {
     if world.apply_at(at, action, step).is_err() {
         step.sent.clear();
         step.forged.clear();
     }
 }
 
-fn happen(world: &mut World, told: &GivenEvent, step: &mut Step) -> Result<(), Refusal> {
+fn apply_given(world: &mut World, given: &GivenEvent, step: &mut Step) -> Result<(), Refusal> {
     // A message that overtook none in the whole run may do so here, where what was lost is still on its way.
-    let mut done = world.apply_at(told.at, &told.action, step);
+    let mut done = world.apply_at(given.at, &given.action, step);
     while let Err(Refusal::Fifo(message)) = done {
-        world.apply_at(told.at, &Action::Fault(Fault::Drop { message }), step)?;
-        done = world.apply_at(told.at, &told.action, step);
+        world.apply_at(given.at, &Action::Fault(Fault::Drop { message }), step)?;
+        done = world.apply_at(given.at, &given.action, step);
     }
     done?;
     world.clear_violations();
@@ -322,6 +327,6 @@ fn happen(world: &mut World, told: &GivenEvent, step: &mut Step) -> Result<(), R
     Ok(())
 }
 
-pub(super) fn unsettle(row: &mut MessageRow) {
+pub(super) fn reset_to_in_flight(row: &mut MessageRow) {
     (row.fate, row.ended, row.forged) = (DeliveryStatus::InFlight, NEVER, false);
 }

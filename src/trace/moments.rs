@@ -28,7 +28,7 @@ pub struct Keyframe {
 
 /// Size of the states when they were measured last.
 #[derive(Clone, Copy, Default)]
-pub struct Measured {
+pub struct StateSize {
     bytes: usize,
     /// Event from which on they may be measured again.
     next: u32,
@@ -36,9 +36,9 @@ pub struct Measured {
 
 /// Cache of a few worlds by their last event. The one that was used last is at the end.
 #[derive(Clone, Default)]
-pub struct Recent(Vec<(u32, Rc<World>)>);
+pub struct WorldCache(Vec<(u32, Rc<World>)>);
 
-impl Recent {
+impl WorldCache {
     /// Greatest number of worlds: those that one frame asks for, at the playhead and where the picture begins.
     const MOST: usize = 8;
 
@@ -76,13 +76,13 @@ pub struct ReplayedEvent {
 
 impl Recording {
     /// Adds a keyframe for the newest moment.
-    pub(super) fn keep(&mut self) {
+    pub(super) fn add_keyframe(&mut self) {
         let event = self.last();
-        if event >= self.measured.next {
+        if event >= self.state_size.next {
             let (bytes, words) = self.head.state_size();
-            self.measured = Measured { bytes, next: event + (words / MEASURED_WORDS) as u32 };
+            self.state_size = StateSize { bytes, next: event + (words / MEASURED_WORDS) as u32 };
         }
-        self.keyframes.push(Keyframe { event, world: self.head.clone(), state_bytes: self.measured.bytes });
+        self.keyframes.push(Keyframe { event, world: self.head.clone(), state_bytes: self.state_size.bytes });
     }
 
     /// Event of the next keyframe. A keyframe holds all messages in flight and all states, so where there is much of
@@ -99,25 +99,25 @@ impl Recording {
         if event >= self.last() {
             return self.head.clone();
         }
-        let mut seen = self.seen.borrow_mut();
-        let (mut at, mut world) = match seen.last(self.first(), event) {
+        let mut recent_worlds = self.recent_worlds.borrow_mut();
+        let (mut at, mut world) = match recent_worlds.last(self.first(), event) {
             Some((at, world)) if at == event => return world,
             found => {
                 let (at, world) = self.keyframe_before(event);
-                found.filter(|(seen, _)| *seen > at).unwrap_or((at, world.clone()))
+                found.filter(|(cached, _)| *cached > at).unwrap_or((at, world.clone()))
             }
         };
         // A frame asks for many worlds that are close to each other, and must not begin at a far keyframe each time.
-        let station = event - event % self.spacing;
-        if at < station {
-            let mut stations = self.stations.borrow_mut();
-            (at, world) = stations.last(at, station).unwrap_or((at, world));
-            self.replay_to(&mut world, at, station);
-            stations.keep(station, world.clone());
-            at = station;
+        let intermediate = event - event % self.spacing;
+        if at < intermediate {
+            let mut intermediate_worlds = self.intermediate_worlds.borrow_mut();
+            (at, world) = intermediate_worlds.last(at, intermediate).unwrap_or((at, world));
+            self.replay_to(&mut world, at, intermediate);
+            intermediate_worlds.keep(intermediate, world.clone());
+            at = intermediate;
         }
         self.replay_to(&mut world, at, event);
-        seen.keep(event, world.clone());
+        recent_worlds.keep(event, world.clone());
         world
     }
 
@@ -142,14 +142,14 @@ impl Recording {
         let before = self.world_at(earlier);
         let mut after = before.clone();
         self.replay(Rc::make_mut(&mut after), earlier, &mut step);
-        self.seen.borrow_mut().keep(event, after.clone());
+        self.recent_worlds.borrow_mut().keep(event, after.clone());
         ReplayedEvent { before, after, step }
     }
 
     /// Replays event `at + 1` in a world that stands at event `at`.
     pub(super) fn replay(&self, world: &mut World, at: u32, step: &mut Step) {
-        if let Some(told) = self.tale.as_ref().and_then(|tale| tale.get(at as usize)) {
-            return replay_given(world, told, step);
+        if let Some(given) = self.given_events.as_ref().and_then(|given_events| given_events.get(at as usize)) {
+            return replay_given(world, given, step);
         }
         match self.decisions.binary_search_by_key(&at, |decision| decision.after) {
             Ok(place) => {

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::knowledge::unsettle;
+use super::knowledge::reset_to_in_flight;
 use super::recording::Recording;
 
 impl Recording {
@@ -17,9 +17,9 @@ impl Recording {
         };
         let open: Vec<u32> = (run.messages.first() as u32..run.messages()).filter(is_open).collect();
         for serial in open {
-            run.messages.get_mut(serial as usize).into_iter().for_each(unsettle);
+            run.messages.get_mut(serial as usize).into_iter().for_each(reset_to_in_flight);
         }
-        run.tale = Some(Rc::default());
+        run.given_events = Some(Rc::default());
         run
     }
 }

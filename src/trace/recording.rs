@@ -17,7 +17,7 @@ use serde::{Deserialize, Serialize};
 use super::chunks::ChunkedVec;
 use super::density::EventDensity;
 use super::knowledge::GivenEvent;
-use super::moments::{Keyframe, Measured, Recent};
+use super::moments::{Keyframe, StateSize, WorldCache};
 use crate::causality::CausalOrder;
 use crate::clocks::PhysicalClock;
 use crate::faults::When;
@@ -92,18 +92,18 @@ pub struct Recording {
     clocks: Map<ProcessId, Vec<(u32, PhysicalClock)>>,
     /// Least number of events from one keyframe to the next.
     pub(super) spacing: u32,
-    pub(super) measured: Measured,
+    pub(super) state_size: StateSize,
     /// Number of events at the end that stay seekable; `None` for all of them.
     window: Option<u32>,
     /// Cache of worlds that were asked for lately: to draw an event takes the world before it and the one after it,
     /// many times over.
-    pub(super) seen: RefCell<Recent>,
+    pub(super) recent_worlds: RefCell<WorldCache>,
     /// Cache of worlds from which those were found, where the next keyframe is far.
-    pub(super) stations: RefCell<Recent>,
+    pub(super) intermediate_worlds: RefCell<WorldCache>,
     /// Happened-before relation, computed up to where it was needed. Forks share it until they grow.
-    history: RefCell<Rc<CausalOrder>>,
+    causal_order: RefCell<Rc<CausalOrder>>,
     /// Given events that are replayed instead of chosen, in the run that a process knows.
-    pub(super) tale: Option<Rc<Vec<GivenEvent>>>,
+    pub(super) given_events: Option<Rc<Vec<GivenEvent>>>,
     /// Steps that the algorithm has taken for these events.
     steps: u64,
     /// Density of events, computed up to where it was needed. Forks share it until they grow.
@@ -114,21 +114,21 @@ pub struct Recording {
 impl Recording {
     /// Records event 0, the start. `decisions`, in the order of their events, are applied as the recording reaches
     /// them.
-    pub fn new(behaviour: Rc<dyn DynAlgorithm>, plan: Rc<Plan>, decisions: Vec<Decision>) -> Recording {
+    pub fn new(algorithm: Rc<dyn DynAlgorithm>, plan: Rc<Plan>, decisions: Vec<Decision>) -> Recording {
         debug_assert!(decisions.is_sorted_by_key(|decision| decision.after));
         let mut scratch = Step::default();
         // A keyframe copies what the processes have touched since the last one, so large systems get fewer.
         let spacing = 256u32.max(8 * u32::from(plan.processes));
-        let history = RefCell::new(Rc::new(CausalOrder::new(plan.processes)));
+        let causal_order = RefCell::new(Rc::new(CausalOrder::new(plan.processes)));
         let density = RefCell::new(Rc::new(EventDensity::new(plan.processes)));
-        let head = Rc::new(World::new(behaviour, plan, &mut scratch));
+        let head = Rc::new(World::new(algorithm, plan, &mut scratch));
         let mut recording = Recording {
             rows: ChunkedVec::default(),
             messages: ChunkedVec::default(),
             keyframes: vec![Keyframe { event: 0, world: head.clone(), state_bytes: 0 }],
-            seen: RefCell::default(),
-            stations: RefCell::default(),
-            history,
+            recent_worlds: RefCell::default(),
+            intermediate_worlds: RefCell::default(),
+            causal_order,
             density,
             head,
             acts: Vec::new(),
@@ -137,13 +137,13 @@ impl Recording {
             interesting: Vec::new(),
             clocks: Map::new(),
             spacing,
-            measured: Measured::default(),
+            state_size: StateSize::default(),
             window: None,
-            tale: None,
+            given_events: None,
             steps: 0,
             scratch,
         };
-        recording.note();
+        recording.record_step();
         recording
     }
 
@@ -182,17 +182,17 @@ impl Recording {
             return false;
         }
         if last >= self.next_keyframe() {
-            self.keep();
+            self.add_keyframe();
             self.forget();
         }
-        if self.tale.is_some() {
-            return self.tell();
+        if self.given_events.is_some() {
+            return self.record_given();
         }
         let head = Rc::make_mut(&mut self.head);
         while let Ok(place) = self.decisions.binary_search_by_key(&last, |decision| decision.after) {
             match head.apply(&self.decisions[place].action, Cause::User, &mut self.scratch) {
                 Ok(()) => {
-                    self.note();
+                    self.record_step();
                     return true;
                 }
                 Err(refusal) => {
@@ -204,7 +204,7 @@ impl Recording {
         if !head.advance(&mut self.scratch) {
             return false;
         }
-        self.note();
+        self.record_step();
         true
     }
 
@@ -235,8 +235,8 @@ impl Recording {
         self.messages.forget(first_sent as usize);
         self.acts.drain(..self.acts.partition_point(|(event, _)| *event < first));
         self.interesting.drain(..self.interesting.partition_point(|event| *event < first));
-        self.seen.get_mut().forget(first);
-        self.stations.get_mut().forget(first);
+        self.recent_worlds.get_mut().forget(first);
+        self.intermediate_worlds.get_mut().forget(first);
     }
 
     /// Number of events, the start included: at least 1.
@@ -311,10 +311,10 @@ impl Recording {
     /// Reading of the clock of this process at this event, before the event changes it. It needs no replay, and is the
     /// physical part of a hybrid timestamp.
     pub fn clock(&self, event: u32, process: ProcessId) -> Time {
-        let truth = self.row(event).map_or(Time::ZERO, |row| row.at).after(self.head.epoch().0);
+        let true_time = self.row(event).map_or(Time::ZERO, |row| row.at).after(self.head.epoch().0);
         let set = self.clocks.get(&process).map_or(&[][..], Vec::as_slice);
         let last = set[..set.partition_point(|(at, _)| *at < event.max(1))].last();
-        last.map_or(truth, |(_, clock)| clock.at(truth))
+        last.map_or(true_time, |(_, clock)| clock.at(true_time))
     }
 
     pub fn algorithm(&self) -> &Rc<dyn DynAlgorithm> {
@@ -381,15 +381,15 @@ impl Recording {
     /// Happened-before relation up to the newest event. Events that were forgotten before it was first needed count as
     /// events without a process.
     pub fn causal_order(&self) -> Ref<'_, CausalOrder> {
-        if self.history.borrow().len() < self.len() {
-            let mut history = self.history.borrow_mut();
-            let history = Rc::make_mut(&mut history);
-            history.skip_to(self.rows.first() as u32);
-            for (_, row) in self.rows(history.len(), self.last()) {
-                history.push(row, |serial| self.message(serial).map(|message| (message.id.from, message.sent)));
+        if self.causal_order.borrow().len() < self.len() {
+            let mut causal_order = self.causal_order.borrow_mut();
+            let causal_order = Rc::make_mut(&mut causal_order);
+            causal_order.skip_to(self.rows.first() as u32);
+            for (_, row) in self.rows(causal_order.len(), self.last()) {
+                causal_order.push(row, |serial| self.message(serial).map(|message| (message.id.from, message.sent)));
             }
         }
-        Ref::map(self.history.borrow(), |history| &**history)
+        Ref::map(self.causal_order.borrow(), |causal_order| &**causal_order)
     }
 
     /// Runs the plan again with another script, as far as this recording goes. Returns the new recording, and the last
@@ -419,11 +419,11 @@ impl Recording {
     pub fn with_script(&self, script: Vec<ScriptEntry>, decisions: &[Decision]) -> (Recording, u32) {
         let old = &self.plan().script;
         let common = old.iter().zip(&script).take_while(|(old, new)| old == new).count();
-        let base = if old[common..].iter().chain(&script[common..]).any(|cue| matches!(cue.when, When::Once(_))) {
+        let base = if old[common..].iter().chain(&script[common..]).any(|entry| matches!(entry.when, When::Once(_))) {
             0
         } else {
             // Entries are taken in order, so nothing beyond the first that differs can have happened before it.
-            let first = |script: &[ScriptEntry]| match script.get(common).map(|cue| cue.when) {
+            let first = |script: &[ScriptEntry]| match script.get(common).map(|entry| entry.when) {
                 Some(When::At(at)) => self.before(at),
                 Some(When::After(events)) => events,
                 Some(When::Once(_)) | None => self.last(),
@@ -456,8 +456,8 @@ impl Recording {
     pub fn bytes(&self) -> usize {
         let rows = self.rows.held() * size_of::<EventRow>() + self.messages.held() * size_of::<MessageRow>();
         let kept = |Keyframe { world, state_bytes, .. }: &Keyframe| {
-            let slots = world.hosts().len() * size_of::<Host>();
-            size_of::<World>() + world.pending().len() * size_of::<crate::sim::Pending>() + slots + state_bytes
+            let host_bytes = world.hosts().len() * size_of::<Host>();
+            size_of::<World>() + world.pending().len() * size_of::<crate::sim::Pending>() + host_bytes + state_bytes
         };
         rows + self.keyframes.iter().map(kept).sum::<usize>()
             + self.interesting.len() * 4
@@ -478,10 +478,10 @@ impl Recording {
         }
         self.decisions.retain(|decision| decision.after < event);
         self.refused.retain(|(decision, _)| decision.after < event);
-        (*self.seen.get_mut(), *self.stations.get_mut()) = Default::default();
-        self.measured = Measured::default();
-        if self.history.get_mut().len() > event + 1 {
-            Rc::make_mut(self.history.get_mut()).truncate(event + 1);
+        (*self.recent_worlds.get_mut(), *self.intermediate_worlds.get_mut()) = Default::default();
+        self.state_size = StateSize::default();
+        if self.causal_order.get_mut().len() > event + 1 {
+            Rc::make_mut(self.causal_order.get_mut()).truncate(event + 1);
         }
         if self.density.get_mut().len() > event + 1 {
             Rc::make_mut(self.density.get_mut()).truncate(event + 1);
@@ -506,7 +506,7 @@ impl Recording {
     }
 
     /// Records the event that the scratch step reports.
-    pub(super) fn note(&mut self) {
+    pub(super) fn record_step(&mut self) {
         let event = self.len();
         let step = &mut self.scratch;
         for sent in &step.sent {

@@ -39,9 +39,11 @@ impl Recording {
     /// Global state of each cut of a lattice.
     pub fn states_of(&self, lattice: &CutLattice) -> Vec<Rc<World>> {
         let mut states: Vec<Rc<World>> = Vec::with_capacity(lattice.len());
-        let history = self.causal_order();
+        let causal_order = self.causal_order();
         let newest = |cut: &Frontier| {
-            ProcessId::all(history.processes()).filter_map(|process| history.nth_of(process, cut.of(process))).max()
+            ProcessId::all(causal_order.processes())
+                .filter_map(|process| causal_order.nth_of(process, cut.of(process)))
+                .max()
         };
         let mut step = Step::default();
         for cut in &lattice.cuts {
@@ -56,7 +58,7 @@ impl Recording {
                 Some((place, event, below)) => {
                     let mut state = states[place].clone();
                     let last = newest(&below).map_or(0, |last| last.event);
-                    let missed = (last + 1..event).filter(|between| history.point(*between).is_none());
+                    let missed = (last + 1..event).filter(|between| causal_order.point(*between).is_none());
                     for event in missed.chain([event]) {
                         self.redo(Rc::make_mut(&mut state), event, &mut step);
                     }
@@ -119,17 +121,18 @@ impl Recording {
     /// Newest event up to which the cut contains everything, and the events that it contains beyond. Events without a
     /// process between them are included.
     fn beyond(&self, cut: &Frontier) -> (u32, Vec<u32>) {
-        let history = self.causal_order();
+        let causal_order = self.causal_order();
         let (mut from, mut newest) = (self.last(), 0);
-        for process in ProcessId::all(history.processes()) {
-            if let Some(outside) = history.nth_of(process, cut.of(process) + 1) {
+        for process in ProcessId::all(causal_order.processes()) {
+            if let Some(outside) = causal_order.nth_of(process, cut.of(process) + 1) {
                 from = from.min(outside.event.saturating_sub(1));
             }
-            let last = cut.of(process).min(history.events_of(process).len() as u32);
-            newest = newest.max(history.nth_of(process, last).map_or(0, |last| last.event));
+            let last = cut.of(process).min(causal_order.events_of(process).len() as u32);
+            newest = newest.max(causal_order.nth_of(process, last).map_or(0, |last| last.event));
         }
         let from = from.min(newest);
-        let inside = |event: &u32| history.point(*event).is_none_or(|at| history.nth(at) <= cut.of(at.process));
+        let inside =
+            |event: &u32| causal_order.point(*event).is_none_or(|at| causal_order.nth(at) <= cut.of(at.process));
         (from, (from + 1..=newest).filter(inside).collect())
     }
 
@@ -141,10 +144,10 @@ impl Recording {
         if row.kind == EventKind::LostAtCrashed && world.host(row.process).is_some_and(|host| host.state.is_some()) {
             return;
         }
-        let nobodys = self.causal_order().point(event).is_none();
-        let before = (nobodys && !lost).then(|| world.clone());
+        let without_process = self.causal_order().point(event).is_none();
+        let before = (without_process && !lost).then(|| world.clone());
         let done = world.apply_at(row.at, &action, step);
-        debug_assert!(done.is_ok() || nobodys, "event {event}: {done:?}");
+        debug_assert!(done.is_ok() || without_process, "event {event}: {done:?}");
         // Of what is under way here, a cut destroys only what it did destroy: the rest had been received by then.
         if let Some(before) = before.filter(|_| done.is_ok() && !step.fates.is_empty()) {
             let fates = self.replayed(event).step.fates;

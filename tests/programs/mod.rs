@@ -13,7 +13,7 @@ mod twins;
 use std::rc::Rc;
 
 use orrery::program::{Program, read};
-use orrery::program_run::{behaviour, first_plan, validate};
+use orrery::program_run::{algorithm, first_plan, validate};
 use orrery::session::{EXAMPLE_PROGRAMS, ExampleProgram, OTHER_TWINS};
 use orrery::sim::{Plan, PropertyStatus, Step, World};
 
@@ -39,7 +39,7 @@ fn program(text: &str) -> (Rc<Program>, Plan) {
 
 fn run((program, plan): &(Rc<Program>, Plan)) -> Run {
     let mut step = Step::default();
-    let world = World::new(behaviour(program, plan), Rc::new(plan.clone()), &mut step);
+    let world = World::new(algorithm(program, plan), Rc::new(plan.clone()), &mut step);
     Run { world, step }
 }
 

@@ -9,7 +9,7 @@ use std::path::Path;
 use std::thread;
 
 use orrery::model::ProcessId;
-use orrery::program::{Datum, Deed, Handler, Interpreter, Outcome, Program, Surroundings, read};
+use orrery::program::{Datum, Handler, Interpreter, Outcome, Program, ProgramEffect, Surroundings, read};
 
 use crate::support::golden;
 
@@ -18,7 +18,7 @@ const NASTY: &str = include_str!("nasty.txt");
 /// Steps of one event. The last piece of work may go beyond by what one value holds.
 const STEPS: u32 = 20_000 + 5_000;
 /// Messages, timers and indications of one event.
-const DEEDS: usize = 1_000;
+const EFFECTS: usize = 1_000;
 /// Numbers, words and processes in one value.
 const SIZE: u32 = 5_000;
 /// Events after which a program that has done nothing wrong is left alone.
@@ -80,26 +80,26 @@ impl Process {
         program: &'p Program,
         sees_all: bool,
         work: impl FnOnce(&mut Interpreter<'p, '_>) -> Outcome<()>,
-    ) -> Outcome<Vec<Deed>> {
+    ) -> Outcome<Vec<ProgramEffect>> {
         let parameters: Vec<i64> = program.parameters.iter().map(|parameter| parameter.default).collect();
         let all = self.variables.clone();
         let mut around = Around { parameters: &parameters, all: sees_all.then_some(&all), drawn: 0 };
         let mut run = Interpreter::new(program, &mut around, &mut self.variables, &mut self.observed);
         let done = work(&mut run);
-        let (steps, deeds) = (run.steps, std::mem::take(&mut run.deeds));
+        let (steps, effects) = (run.steps, std::mem::take(&mut run.effects));
         let largest = self.variables.iter().chain(&self.observed).map(Datum::size).max().unwrap_or(0);
         assert!(
-            steps <= STEPS && deeds.len() <= DEEDS && largest <= SIZE,
+            steps <= STEPS && effects.len() <= EFFECTS && largest <= SIZE,
             "{steps} steps, {} messages, a value of {largest}:\n{}",
-            deeds.len(),
+            effects.len(),
             program.text
         );
-        done.map(|()| deeds)
+        done.map(|()| effects)
     }
 
     /// One event, as the simulator lets it happen: then the observer looks, and the properties are asked.
-    fn event<'p>(&mut self, program: &'p Program, event: &Happening<'p>) -> Outcome<Vec<Deed>> {
-        let deeds = self.within(program, false, |run| match event {
+    fn event<'p>(&mut self, program: &'p Program, event: &Happening<'p>) -> Outcome<Vec<ProgramEffect>> {
+        let effects = self.within(program, false, |run| match event {
             Happening::Start => run.begin(None),
             Happening::Handle(handler, brings) => run.handle(handler, brings).map(|_| ()),
         })?;
@@ -107,7 +107,7 @@ impl Process {
         for promise in &program.promises {
             self.within(program, true, |run| run.holds(promise).map(|_| ()))?;
         }
-        Ok(deeds)
+        Ok(effects)
     }
 }
 
@@ -126,15 +126,17 @@ fn play(program: &Program) -> Outcome<()> {
     let mut next: VecDeque<Happening<'_>> = [Happening::Start].into_iter().chain(requests).collect();
     for _ in 0..EVENTS {
         let Some(event) = next.pop_front() else { break };
-        for deed in process.event(program, &event)? {
-            next.extend(match &deed {
+        for effect in process.event(program, &event)? {
+            next.extend(match &effect {
                 // What it sends to others comes back to it.
-                Deed::Send { message, to, .. } => program.messages.get(usize::from(message.kind)).map(|known| {
-                    let sender = Datum::Process(*to);
-                    let brings = message.fields.iter().cloned().chain([sender]).take(known.handler.brings.len());
-                    Happening::Handle(&known.handler, brings.collect())
-                }),
-                Deed::SetTimer { timer, .. } => {
+                ProgramEffect::Send { message, to, .. } => {
+                    program.messages.get(usize::from(message.kind)).map(|known| {
+                        let sender = Datum::Process(*to);
+                        let brings = message.fields.iter().cloned().chain([sender]).take(known.handler.brings.len());
+                        Happening::Handle(&known.handler, brings.collect())
+                    })
+                }
+                ProgramEffect::SetTimer { timer, .. } => {
                     program.timers.get(usize::from(*timer)).map(|known| Happening::Handle(&known.handler, Vec::new()))
                 }
                 _ => None,

@@ -55,7 +55,7 @@ on request count:
 fn a_step_names_its_lines_and_what_they_left() {
     let loaded = program(example("mutual-exclusion"));
     let mut recording =
-        Recording::new(orrery::program_run::behaviour(&loaded.0, &loaded.1), loaded.1.clone().into(), Vec::new());
+        Recording::new(orrery::program_run::algorithm(&loaded.0, &loaded.1), loaded.1.clone().into(), Vec::new());
     recording.record_to(12);
     assert_eq!(sentence::event(&recording, 8), "A receives REPLY from C.");
     assert_eq!(telling::told(&recording, 8), "A gets REPLY from C, is now held, and adds C to “granted”.");
@@ -69,8 +69,8 @@ fn a_step_names_its_lines_and_what_they_left() {
 #[test]
 fn a_step_can_be_run_again_for_its_values() {
     let loaded = program(example("majority-election"));
-    let behaviour = orrery::program_run::behaviour(&loaded.0, &loaded.1);
-    let mut recording = Recording::new(behaviour, loaded.1.clone().into(), Vec::new());
+    let algorithm = orrery::program_run::algorithm(&loaded.0, &loaded.1);
+    let mut recording = Recording::new(algorithm, loaded.1.clone().into(), Vec::new());
     recording.record_to(3);
     let replayed = recording.replayed(1);
     let row = recording.row(1).unwrap();

@@ -4,7 +4,7 @@ use std::thread;
 
 use super::support::{EXAMPLES, Process};
 use crate::model::{ProcessId, digest_of};
-use crate::program::limits::{MAX_DEEDS, MAX_MISTAKES, MAX_TEXT};
+use crate::program::limits::{MAX_EFFECTS, MAX_MISTAKES, MAX_TEXT};
 use crate::program::{Datum, Problem, read};
 
 /// Stack of the page's program, in bytes.
@@ -42,7 +42,7 @@ fn play(text: &str, dice: &mut Dice) -> bool {
         if process.event(&program, |run| run.handle(handler, &brings)).is_err() {
             break;
         }
-        assert!(process.deeds.len() <= MAX_DEEDS);
+        assert!(process.effects.len() <= MAX_EFFECTS);
     }
     true
 }

@@ -5,7 +5,7 @@ mod sentences;
 mod support;
 mod values;
 
-use super::{Datum, Deed, LANGUAGE, Problem, ProgramText, read};
+use super::{Datum, LANGUAGE, Problem, ProgramEffect, ProgramText, read};
 use crate::model::ProcessId;
 use support::{EXAMPLES, Process};
 
@@ -23,15 +23,17 @@ fn the_examples_and_the_programs_of_the_documentation_have_no_mistake() {
 
 /// Deeds as a few words each.
 fn told(process: &Process) -> Vec<String> {
-    let deed = |deed: &Deed| match deed {
-        Deed::Send { to, message, line } => format!("{line}: {} to {to}", message.kind),
-        Deed::SetTimer { timer, micros } => format!("timer {timer} in {micros}"),
-        Deed::CancelTimer { timer } => format!("cancel {timer}"),
-        Deed::Store(record) => format!("store {}", record.iter().map(|value| value.written(&[])).collect::<String>()),
-        Deed::Indicate(note) => format!("indicate {}", note.kind),
-        Deed::Answer(value) => format!("answer {}", value.written(&[])),
+    let effect = |effect: &ProgramEffect| match effect {
+        ProgramEffect::Send { to, message, line } => format!("{line}: {} to {to}", message.kind),
+        ProgramEffect::SetTimer { timer, micros } => format!("timer {timer} in {micros}"),
+        ProgramEffect::CancelTimer { timer } => format!("cancel {timer}"),
+        ProgramEffect::Store(record) => {
+            format!("store {}", record.iter().map(|value| value.written(&[])).collect::<String>())
+        }
+        ProgramEffect::Indicate(note) => format!("indicate {}", note.kind),
+        ProgramEffect::Answer(value) => format!("answer {}", value.written(&[])),
     };
-    process.deeds.iter().map(deed).collect()
+    process.effects.iter().map(effect).collect()
 }
 
 #[test]
@@ -156,8 +158,8 @@ on LOG(theirs):
 ";
     let mut process = Process::start(text).expect("it starts");
     process.request(&[]).expect("it ends");
-    let sent = process.deeds.iter().filter_map(|deed| match deed {
-        Deed::Send { to: ProcessId(1), message, .. } => message.fields.first().map(|field| field.written(&[])),
+    let sent = process.effects.iter().filter_map(|effect| match effect {
+        ProgramEffect::Send { to: ProcessId(1), message, .. } => message.fields.first().map(|field| field.written(&[])),
         _ => None,
     });
     assert_eq!(sent.collect::<Vec<_>>(), ["[]", "[1]"]);

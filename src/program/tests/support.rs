@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use crate::model::ProcessId;
-use crate::program::{Datum, Deed, Interpreter, Mistake, Outcome, Program, Surroundings, read};
+use crate::program::{Datum, Interpreter, Mistake, Outcome, Program, ProgramEffect, Surroundings, read};
 
 macro_rules! examples {
     ($($name:literal)*) => {
@@ -61,7 +61,7 @@ impl Surroundings for Lone {
 pub struct Process {
     pub program: Rc<Program>,
     pub variables: Vec<Datum>,
-    pub deeds: Vec<Deed>,
+    pub effects: Vec<ProgramEffect>,
     /// Lines of the last event.
     pub lines: Vec<u16>,
 }
@@ -70,7 +70,7 @@ impl Process {
     pub fn start(text: &str) -> Outcome<Process> {
         let program = read(text).unwrap_or_else(|mistakes| panic!("{text}\n{}", told(&mistakes)));
         let mut process =
-            Process { program: Rc::new(program), variables: Vec::new(), deeds: Vec::new(), lines: Vec::new() };
+            Process { program: Rc::new(program), variables: Vec::new(), effects: Vec::new(), lines: Vec::new() };
         process.event(&process.program.clone(), |run| run.begin(None))?;
         Ok(process)
     }
@@ -90,7 +90,7 @@ impl Process {
         let (mut around, mut observed) = (Lone { drawn: 0 }, Vec::new());
         let mut run = Interpreter::new(program, &mut around, &mut self.variables, &mut observed);
         let found = event(&mut run);
-        (self.deeds, self.lines) = (std::mem::take(&mut run.deeds), std::mem::take(&mut run.lines));
+        (self.effects, self.lines) = (std::mem::take(&mut run.effects), std::mem::take(&mut run.lines));
         found
     }
 
