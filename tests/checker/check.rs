@@ -26,7 +26,7 @@ pub(super) fn limits(states: u32) -> SearchLimits {
     SearchLimits { depth: 1_000, states, bytes: 1 << 30, cycles: true, sleep: false }
 }
 
-pub(super) fn wish(goals: Vec<(u8, SearchGoal)>, budget: Option<Budget>, states: u32) -> CheckRequest {
+pub(super) fn request(goals: Vec<(u8, SearchGoal)>, budget: Option<Budget>, states: u32) -> CheckRequest {
     CheckRequest {
         goals,
         pace: None,
@@ -42,9 +42,9 @@ pub(super) fn property(world: &World, name: &str) -> u8 {
     world.algorithm().properties().iter().position(|info| info.name == name).unwrap() as u8
 }
 
-pub(super) fn settled(mut inquiry: StagedCheck) -> StagedCheck {
-    while !inquiry.run_for(10_000) {}
-    inquiry
+pub(super) fn settled(mut staged: StagedCheck) -> StagedCheck {
+    while !staged.run_for(10_000) {}
+    staged
 }
 
 /// Of these no search within the limit shows that nothing is shorter.
@@ -85,13 +85,13 @@ fn every_variant_falls_and_what_is_found_can_be_played() {
             let is_vast = matches!(entry.card.id, "pbft" | "hotstuff");
             let is_open = OPEN.contains(&place.as_str()) && !plays_all();
             // It goes on until all that may be asked and go wrong is seen; what is of interest here is known before.
-            let mut inquiry = StagedCheck::new(world.clone(), wish(vec![goal], None, 500_000));
+            let mut staged = StagedCheck::new(world.clone(), request(vec![goal], None, 500_000));
             let is_enough = |answer: &PropertyResult| match answer {
                 PropertyResult::Found(found) => found.shortest.is_some() || is_open && (found.minimal || is_vast),
                 _ => false,
             };
-            while !inquiry.run_for(1_000) && !is_enough(&inquiry.answer(0)) {}
-            let PropertyResult::Found(Counterexample { schedule, shortest, minimal, used, .. }) = inquiry.answer(0)
+            while !staged.run_for(1_000) && !is_enough(&staged.answer(0)) {}
+            let PropertyResult::Found(Counterexample { schedule, shortest, minimal, used, .. }) = staged.answer(0)
             else {
                 panic!("{place}: {name} was not found violated");
             };
@@ -104,7 +104,7 @@ fn every_variant_falls_and_what_is_found_can_be_played() {
                 let mut less = schedule.clone();
                 less.choices.remove(step);
                 let (after, _) = less.replay_possible(&world);
-                let broken = after.violations().iter().any(|breach| breach.property == goal.0);
+                let broken = after.violations().iter().any(|violated| violated.property == goal.0);
                 assert!(!broken, "{place}: step {step} of {} can be left out", schedule.choices.len());
             }
             if shortest.is_none() {
@@ -134,10 +134,10 @@ fn every_algorithm_survives_when_all_its_rules_are_kept() {
         if goals.is_empty() {
             continue;
         }
-        let mut inquiry = settled(StagedCheck::new(world.clone(), wish(goals.clone(), Some(budget), 300_000)));
+        let mut staged = settled(StagedCheck::new(world.clone(), request(goals.clone(), Some(budget), 300_000)));
         for (place, goal) in goals.iter().enumerate() {
             let name = infos[usize::from(goal.0)].name;
-            let answer = inquiry.answer(place);
+            let answer = staged.answer(place);
             let is_whole = matches!(answer, PropertyResult::Nothing(_));
             // So many messages are not searched to the end.
             let is_vast = entry.card.id == "pbft" && matches!(answer, PropertyResult::Unknown(_));
@@ -211,7 +211,7 @@ fn successors(world: &World, budget: Budget, requests: &[(ProcessId, u8, u32)]) 
     }
     let mut faults = Vec::new();
     for process in ProcessId::all(world.plan().processes) {
-        match world.host(process).map(|slot| slot.status()) {
+        match world.host(process).map(|host| host.status()) {
             Some(ProcessStatus::Crashed) if budget.allows(BudgetItem::Recoveries) => {
                 faults.push((Fault::Recover { process }, BudgetItem::Recoveries));
             }
@@ -271,7 +271,7 @@ fn enumerate(start: World, question: &SearchQuery) -> (usize, Option<u32>) {
     let mut queue = VecDeque::from([(start, question.budget, 0)]);
     let mut violated = None;
     while let Some((world, budget, depth)) = queue.pop_front() {
-        if violated.is_none() && world.violations().iter().any(|breach| question.goals[0].0 == breach.property) {
+        if violated.is_none() && world.violations().iter().any(|first| question.goals[0].0 == first.property) {
             violated = Some(depth);
         }
         for (next, left) in successors(&world, budget, &question.requests) {
@@ -369,10 +369,10 @@ fn several_properties_neither_hide_nor_lengthen_each_others_counterexamples() {
     let safe = all.into_iter().filter(|&place| world.progress(place).is_none());
     let goals: Vec<(u8, SearchGoal)> = safe.map(|place| (place, SearchGoal::Violation)).collect();
     let budget = Some(Budget::default().read("timers=2,requests=1").unwrap());
-    let mut together = settled(StagedCheck::new(world.clone(), wish(goals.clone(), budget, 60_000)));
+    let mut together = settled(StagedCheck::new(world.clone(), request(goals.clone(), budget, 60_000)));
     let mut found = 0;
     for (place, goal) in goals.iter().enumerate() {
-        let mut alone = settled(StagedCheck::new(world.clone(), wish(vec![*goal], budget, 60_000)));
+        let mut alone = settled(StagedCheck::new(world.clone(), request(vec![*goal], budget, 60_000)));
         let (one, other) = (together.answer(place), alone.answer(0));
         let steps = |answer: &PropertyResult| match answer {
             PropertyResult::Found(finding) => Some(finding.schedule.choices.len()),
@@ -389,10 +389,10 @@ fn a_witness_shows_how_what_is_promised_comes_about() {
     let raft = catalog::find("raft").unwrap();
     let world = world(raft, Plan::new(raft.card).processes(3));
     let goal = (property(&world, "a leader exists"), SearchGoal::Witness);
-    let mut asked = wish(vec![goal], Some(Budget::default().set(BudgetItem::Timers, 1)), 10_000);
+    let mut asked = request(vec![goal], Some(Budget::default().set(BudgetItem::Timers, 1)), 10_000);
     asked.pace = Some(SchedulingMode::Free);
-    let mut inquiry = settled(StagedCheck::new(world.clone(), asked));
-    let PropertyResult::Found(Counterexample { schedule, .. }) = inquiry.answer(0) else {
+    let mut staged = settled(StagedCheck::new(world.clone(), asked));
+    let PropertyResult::Found(Counterexample { schedule, .. }) = staged.answer(0) else {
         panic!("no leader was found")
     };
     // A timer, a request for a vote, the vote, and a majority that follows.
@@ -407,11 +407,11 @@ fn what_chance_finds_is_cut_down_to_what_it_needs() {
     let world = world(raft, Plan::new(raft.card).processes(4).variant("half-majority"));
     let goal = (property(&world, "election safety"), SearchGoal::Violation);
     let budget = Some(Budget::default().read("timers=4,requests=2,crashes=1,recoveries=1").unwrap());
-    let mut asked = wish(vec![goal], budget, 200_000);
+    let mut asked = request(vec![goal], budget, 200_000);
     asked.order = SearchOrder::Random { seed: 7 };
     asked.limits.depth = 60;
-    let mut inquiry = settled(StagedCheck::new(world.clone(), asked));
-    let PropertyResult::Found(Counterexample { schedule, shortest, .. }) = inquiry.answer(0) else {
+    let mut staged = settled(StagedCheck::new(world.clone(), asked));
+    let PropertyResult::Found(Counterexample { schedule, shortest, .. }) = staged.answer(0) else {
         panic!("chance found nothing")
     };
     assert_eq!(shortest, None);
@@ -437,7 +437,7 @@ fn what_goes_wrong_without_need_is_left_out() {
     let milder = harsh.with_fewest_faults(&world, SchedulingMode::Clock, goal.0, goal.1);
     assert_eq!((milder.faults(), milder.choices.len()), (0, 7));
     assert!(milder.shows(&world, goal.0, goal.1));
-    let mut asked = wish(vec![goal], None, 50_000);
+    let mut asked = request(vec![goal], None, 50_000);
     asked.repeats = true;
     let PropertyResult::Found(Counterexample { schedule, .. }) =
         settled(StagedCheck::new(world.clone(), asked)).answer(0)
@@ -455,8 +455,8 @@ fn with_the_rule_restored_the_same_schedule_breaks_nothing() {
     let shipped = entry.scenario("no-tiebreak").unwrap();
     let broken = world(entry, shipped.plan.clone());
     let goal = (property(&broken, "mutual exclusion"), SearchGoal::Violation);
-    let mut inquiry = settled(StagedCheck::new(broken, wish(vec![goal], None, 50_000)));
-    let PropertyResult::Found(Counterexample { schedule, .. }) = inquiry.answer(0) else { panic!("nothing found") };
+    let mut staged = settled(StagedCheck::new(broken, request(vec![goal], None, 50_000)));
+    let PropertyResult::Found(Counterexample { schedule, .. }) = staged.answer(0) else { panic!("nothing found") };
     let mut plan = shipped.plan;
     plan.variants.clear();
     let (after, made) = schedule.replay_possible(&world(entry, plan));
@@ -471,12 +471,12 @@ fn a_limit_ends_the_search_with_what_it_has() {
     let goal = (property(&world, "log matching"), SearchGoal::Violation);
     let budget = Budget::default().read("timers=any,requests=any").unwrap();
     for (states, bytes) in [(5_000, 1 << 30), (u32::MAX, 4 << 20)] {
-        let mut asked = wish(vec![goal], Some(budget), states);
+        let mut asked = request(vec![goal], Some(budget), states);
         asked.limits.bytes = bytes;
-        let mut inquiry = settled(StagedCheck::new(world.clone(), asked));
-        let PropertyResult::Unknown(Some(searched)) = inquiry.answer(0) else { panic!("{:?}", inquiry.answer(0)) };
+        let mut staged = settled(StagedCheck::new(world.clone(), asked));
+        let PropertyResult::Unknown(Some(searched)) = staged.answer(0) else { panic!("{:?}", staged.answer(0)) };
         assert!(!searched.whole && searched.budget == budget);
-        assert!(inquiry.stop().is_some() && searched.states >= 1_000);
+        assert!(staged.stop().is_some() && searched.states >= 1_000);
     }
 }
 
@@ -490,19 +490,19 @@ fn an_answer_tells_what_was_searched_for_its_own_property() {
         let infos = world.algorithm().properties();
         let goals: Vec<(u8, SearchGoal)> = (0..infos.len() as u8).map(|place| (place, SearchGoal::Violation)).collect();
         let usual: Vec<SearchQuery> = goals.iter().map(|goal| SearchQuery::usual(&world, goal.0)).collect();
-        let mut inquiry = StagedCheck::new(world.clone(), wish(goals.clone(), None, 500));
+        let mut staged = StagedCheck::new(world.clone(), request(goals.clone(), None, 500));
         let mut over = false;
         while !over {
-            over = inquiry.run_for(100);
+            over = staged.run_for(100);
             for (place, usual) in usual.iter().enumerate() {
                 let name = infos[place].name;
-                match inquiry.answer(place) {
+                match staged.answer(place) {
                     PropertyResult::Nothing(searched) => {
                         assert!(searched.whole && searched.stop.is_none(), "{}: {name}", entry.card.id);
                         assert_eq!((searched.pace, searched.budget), (usual.pace, usual.budget), "{name}");
                     }
                     PropertyResult::Unknown(Some(searched)) => {
-                        assert!(u64::from(searched.states) <= inquiry.totals().0);
+                        assert!(u64::from(searched.states) <= staged.totals().0);
                         assert!(!searched.whole || searched.budget != usual.budget, "{}: {name}", entry.card.id);
                         *(if searched.whole { &mut whole } else { &mut parts }) += 1;
                     }
@@ -511,8 +511,8 @@ fn an_answer_tells_what_was_searched_for_its_own_property() {
             }
         }
         for (place, &goal) in goals.iter().enumerate() {
-            let (name, together) = (infos[place].name, inquiry.answer(place));
-            match settled(StagedCheck::new(world.clone(), wish(vec![goal], None, 500))).answer(0) {
+            let (name, together) = (infos[place].name, staged.answer(place));
+            match settled(StagedCheck::new(world.clone(), request(vec![goal], None, 500))).answer(0) {
                 PropertyResult::Nothing(_) => {
                     assert!(matches!(together, PropertyResult::Nothing(_)), "{}: {name}", entry.card.id)
                 }

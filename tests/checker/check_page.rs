@@ -43,7 +43,7 @@ fn the_page_opens_what_was_found_as_a_fork_and_replays_it_with_the_rule_restored
     assert_eq!(check.told[0].len(), events as usize);
     session.update(CheckMessage::Open(0));
     assert_eq!((session.run.branch, session.playback.event), (1, events));
-    assert!(session.recording().head().violations().iter().any(|breach| usize::from(breach.property) == safe));
+    assert!(session.recording().head().violations().iter().any(|violated| usize::from(violated.property) == safe));
     session.update(CheckMessage::Restore(0));
     assert!(session.recording().plan().variants.is_empty());
     assert!(session.recording().head().violations().is_empty(), "the rule makes the difference");
@@ -98,9 +98,9 @@ fn the_plan_is_followed_only_where_nothing_else_is_asked_for() {
     let world = world(entry, entry.scenario("half-majority").unwrap().plan);
     let goal = (property(&world, "election safety"), SearchGoal::Violation);
     let first = |pace: Option<SchedulingMode>, order: SearchOrder| {
-        let asked = CheckRequest { pace, order, ..wish(vec![goal], None, 1_000) };
-        let inquiry = StagedCheck::new(world.clone(), asked);
-        (inquiry.question().pace, inquiry.round().1)
+        let asked = CheckRequest { pace, order, ..request(vec![goal], None, 1_000) };
+        let staged = StagedCheck::new(world.clone(), asked);
+        (staged.question().pace, staged.round().1)
     };
     assert_eq!(first(None, SearchOrder::Breadth), (SchedulingMode::Clock, 2));
     assert_eq!(first(Some(SchedulingMode::Free), SearchOrder::Breadth), (SchedulingMode::Free, 1));
@@ -146,7 +146,7 @@ fn a_script_asks_with_the_words_of_the_command_and_is_told_the_verdict() {
             .world_at(found.playback.event)
             .violations()
             .iter()
-            .any(|breach| breach.event == found.playback.event)
+            .any(|violated| violated.event == found.playback.event)
     );
     // Up to renaming the same is found, and it is said up to renaming of whom; elsewhere it is refused.
     assert_eq!(

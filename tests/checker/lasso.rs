@@ -23,7 +23,7 @@ fn asked(algorithm: &str, property: &str, budget: &str) -> (World, u8, PropertyR
     let mut world = World::new(entry.algorithm(&plan), plan, &mut Step::default());
     apply_initial_faults(&mut world);
     let place = world.algorithm().properties().iter().position(|info| info.name == property).unwrap() as u8;
-    let wish = CheckRequest {
+    let request = CheckRequest {
         goals: vec![(place, SearchGoal::Violation)],
         pace: Some(SchedulingMode::Free),
         budget: Some(Budget::default().read(budget).unwrap()),
@@ -33,9 +33,9 @@ fn asked(algorithm: &str, property: &str, budget: &str) -> (World, u8, PropertyR
         order: SearchOrder::Breadth,
         limits: SearchLimits { depth: 1_000, states: 5_000, bytes: 1 << 30, cycles: true, sleep: false },
     };
-    let mut inquiry = StagedCheck::new(world.clone(), wish);
-    while !inquiry.run_for(1_000) {}
-    let answer = inquiry.answer(0);
+    let mut staged = StagedCheck::new(world.clone(), request);
+    while !staged.run_for(1_000) {}
+    let answer = staged.answer(0);
     (world, place, answer)
 }
 

@@ -158,7 +158,7 @@ fn key(world: &World, renaming: &Renaming, budget: Budget, repeats: bool) -> Key
 fn verdicts(world: &World) -> Vec<u8> {
     let properties = world.algorithm().properties();
     let verdict = |(place, info): (u8, &orrery::sim::PropertyInfo<&str>)| match info.kind {
-        PropertyKind::Always => u8::from(world.violations().iter().any(|breach| breach.property == place)),
+        PropertyKind::Always => u8::from(world.violations().iter().any(|violated| violated.property == place)),
         PropertyKind::Eventually => match world.progress(place) {
             Some(LivenessProgress::Reached) => 2,
             Some(LivenessProgress::NotYet(_)) => 3,
@@ -431,7 +431,7 @@ fn is_real(setting: &Setting, question: SearchQuery, way: &[SearchChoice], prope
         node = worlds.after(&node, choice).unwrap();
     }
     match goal {
-        SearchGoal::Violation => world.violations().iter().any(|breach| breach.property == property),
+        SearchGoal::Violation => world.violations().iter().any(|violated| violated.property == property),
         SearchGoal::Witness => world.progress(property) == Some(LivenessProgress::Reached),
     }
 }

@@ -30,9 +30,9 @@ fn histories(recording: &Recording) -> Vec<History> {
             Some(Action::Request { offer, argument, .. }) => Some((*offer, *argument)),
             _ => None,
         };
-        let slot = replayed.after.host(process).expect("a process");
-        let state = slot.state.as_ref().map(|state| state.digest());
-        let stable = slot.stable.as_ref().map(|stable| stable.digest());
+        let host = replayed.after.host(process).expect("a process");
+        let state = host.state.as_ref().map(|state| state.digest());
+        let stable = host.stable.as_ref().map(|stable| stable.digest());
         let noticed = (row.kind, id.map(|id| id.from), content, row.timer, asked, state, stable);
         all[process.index()].push((event, noticed));
     }
@@ -154,7 +154,7 @@ fn what_an_act_cannot_have_reached_is_tied() {
         let mut dice = Dice::new(23);
         for _ in 0..FORKS {
             let Some((whole, fork, event)) = forked(entry, &mut dice) else { continue };
-            let by_time = |plan: &Plan| plan.script.iter().all(|cue| matches!(cue.when, When::At(_)));
+            let by_time = |plan: &Plan| plan.script.iter().all(|scripted| matches!(scripted.when, When::At(_)));
             if !by_time(whole.plan()) {
                 continue;
             }

@@ -23,10 +23,10 @@ fn counted(recording: &Recording, event: u32) -> Vec<(ClassCounts, ProcessCondit
     let start = recording.world_at(0);
     let condition = |process: usize| {
         let process = ProcessId(process as u16);
-        let badge = |slot: &orrery::sim::Host| slot.state.as_ref().and_then(|state| start.algorithm().badge(&**state));
-        let slot = start.host(process).expect("a process");
-        let badge = badge(slot).map_or(0, |badge| badge.number);
-        ProcessCondition { status: slot.status(), role: start.style(process), badge }
+        let badge = |host: &orrery::sim::Host| host.state.as_ref().and_then(|state| start.algorithm().badge(&**state));
+        let host = start.host(process).expect("a process");
+        let badge = badge(host).map_or(0, |badge| badge.number);
+        ProcessCondition { status: host.status(), role: start.style(process), badge }
     };
     let mut groups: Vec<_> = (0..density.groups())
         .map(|group| {
@@ -36,11 +36,11 @@ fn counted(recording: &Recording, event: u32) -> Vec<(ClassCounts, ProcessCondit
             )
         })
         .collect();
-    let behaviour = recording.algorithm().clone();
+    let algorithm = recording.algorithm().clone();
     for number in 0..event {
         let row = recording.row(number).expect("recorded");
         let Some(process) = row.at_process() else { continue };
-        let family = recording.message(row.message).map(|message| behaviour.kinds()[usize::from(message.kind)].family);
+        let family = recording.message(row.message).map(|message| algorithm.kinds()[usize::from(message.kind)].family);
         let (counts, condition) = &mut groups[density.group(process)];
         if let Some(class) = class_of(row, family) {
             counts[class as usize] += 1;

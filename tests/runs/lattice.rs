@@ -126,8 +126,8 @@ fn possibly_and_definitely_are_some_and_all_observations() {
 }
 
 fn holdings(world: &World, process: ProcessId) -> (Option<u64>, Option<u64>) {
-    let slot = world.host(process).expect("there");
-    (slot.state.as_ref().map(|state| state.digest()), slot.stable.as_ref().map(|stable| stable.digest()))
+    let host = world.host(process).expect("there");
+    (host.state.as_ref().map(|state| state.digest()), host.stable.as_ref().map(|stable| stable.digest()))
 }
 
 /// The messages under way, by name.
@@ -281,24 +281,24 @@ fn a_violation_is_explained_by_the_least_that_brings_it_about() {
         let mut recording = Recording::new(entry.algorithm(&scenario.plan), Rc::new(scenario.plan.clone()), Vec::new());
         recording.record_to(scenario.events);
         let world = recording.head().clone();
-        let broken = |breach: &&orrery::sim::FirstViolation| {
-            world.algorithm().properties()[usize::from(breach.property)].name == promise
+        let broken = |violated: &&orrery::sim::FirstViolation| {
+            world.algorithm().properties()[usize::from(violated.property)].name == promise
         };
         // A promise about the end is broken by nothing in particular.
-        let Some(breach) = world.violations().iter().find(broken) else { return };
-        let needed = recording.needed_for(breach.event, breach.property);
+        let Some(violated) = world.violations().iter().find(broken) else { return };
+        let needed = recording.needed_for(violated.event, violated.property);
         let history = recording.causal_order();
-        let whole = history.at(breach.event);
+        let whole = history.at(violated.event);
         assert!(history.is_consistent(&needed), "{}", scenario.id);
         assert!(needed.0.iter().zip(&whole.0).all(|(needed, whole)| needed <= whole), "{}", scenario.id);
         let again = recording.state_of(&needed);
         assert!(
-            again.violations().iter().any(|other| other.property == breach.property),
+            again.violations().iter().any(|other| other.property == violated.property),
             "{}: {needed:?}",
             scenario.id
         );
         // Nothing at the edge can be left out.
-        let Some(point) = history.point(breach.event) else { return };
+        let Some(point) = history.point(violated.event) else { return };
         for process in ProcessId::all(history.processes()).filter(|process| *process != point.process) {
             let mut fewer = needed.clone();
             fewer.0[process.index()] = fewer.of(process).saturating_sub(1);
@@ -308,7 +308,7 @@ fn a_violation_is_explained_by_the_least_that_brings_it_about() {
             }
             let without = recording.state_of(&fewer);
             assert!(
-                without.violations().iter().all(|other| other.property != breach.property),
+                without.violations().iter().all(|other| other.property != violated.property),
                 "{}: it takes less than {needed:?} of {process}",
                 scenario.id
             );

@@ -51,8 +51,8 @@ fn an_outcome_is_what_the_recording_says() {
         let first = recorded.rows(0, recorded.last()).find(|(_, row)| row.mark.is_some_and(deciding));
         let decided = outcome.decided.map(|moment| (moment.event, moment.at));
         assert_eq!(decided, first.map(|(event, row)| (event, row.at)), "{place}");
-        for (verdict, lamp) in outcome.verdicts.iter().zip(head.property_statuses()) {
-            match lamp {
+        for (verdict, status) in outcome.verdicts.iter().zip(head.property_statuses()) {
+            match status {
                 PropertyStatus::Holds => {
                     assert_eq!((verdict.standing, verdict.since), (FinalStatus::Holds, None), "{place}")
                 }
@@ -62,9 +62,9 @@ fn an_outcome_is_what_the_recording_says() {
                 PropertyStatus::Reached => assert_eq!(verdict.standing, FinalStatus::Reached, "{place}"),
             }
         }
-        for breach in head.violations() {
-            let since = outcome.verdicts[usize::from(breach.property)].since.expect("a violation has a moment");
-            assert_eq!((since.event, Some(since.at)), (breach.event, recorded.row(breach.event).map(|row| row.at)));
+        for violated in head.violations() {
+            let since = outcome.verdicts[usize::from(violated.property)].since.expect("a violation has a moment");
+            assert_eq!((since.event, Some(since.at)), (violated.event, recorded.row(violated.event).map(|row| row.at)));
         }
         if let ExpectedOutcome::Violates(_) = shipped.expected {
             assert_eq!(outcome.standing(), FinalStatus::Violated, "{place}");

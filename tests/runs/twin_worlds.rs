@@ -14,7 +14,7 @@ const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/examples/twin-worlds.or
 fn built() -> Session {
     let entry = catalog::find("two-phase-commit").expect("in the catalogue");
     let mut plan = entry.scenario("coordinator-crash").expect("shipped").plan;
-    plan.script.retain(|cue| !matches!(cue.act, Action::Fault(_)));
+    plan.script.retain(|scripted| !matches!(scripted.act, Action::Fault(_)));
     let mut session = Session::with_plan(entry, plan, 40, 0);
     session.run.title = "Crashed, or only slow?".to_owned();
     let coordinator = ProcessId(0);

@@ -206,10 +206,10 @@ struct Story {
 
 const A: ProcessId = ProcessId(0);
 
-fn story(behaviour: fn(&Plan) -> Rc<dyn DynAlgorithm>) -> Story {
+fn story(algorithm: fn(&Plan) -> Rc<dyn DynAlgorithm>) -> Story {
     let plan = Plan::new(&probe::CARD);
     let mut step = Step::default();
-    let world = World::new(behaviour(&plan), Rc::new(plan), &mut step);
+    let world = World::new(algorithm(&plan), Rc::new(plan), &mut step);
     let mut story = Story { world, steps: vec![step] };
     for process in ProcessId::all(3) {
         for (offer, argument) in [(SAY, 7), (KEEP, 5), (ALARM, 3), (ALARM, 4), (KEEP_AND_SAY, 9)] {
@@ -244,7 +244,7 @@ impl Story {
 
     /// The value of a variable of `A` in this layer.
     fn variable(&self, name: &str, layer: u8) -> String {
-        let state = self.world.host(A).and_then(|slot| slot.state.as_deref()).expect("A is up");
+        let state = self.world.host(A).and_then(|host| host.state.as_deref()).expect("A is up");
         let variables = self.world.algorithm().variables(state).into_iter();
         let mut found = variables.filter(|variable| variable.name == name && variable.layer == layer);
         found.next().expect("it has the variable").value.to_string()
@@ -256,11 +256,11 @@ fn what_stands_below_does_what_it_does_alone() {
     let alone = story(AlgorithmAdapter::<Probe>::behaviour);
     assert!(alone.steps.iter().any(|step| step.row.has(flags::CRASHED)), "the armed crash strikes");
     assert_eq!(alone.variable("kept", 0), "20", "stored before the crash in the middle of the handler");
-    for (depth, behaviour) in [
+    for (depth, algorithm) in [
         (1, AlgorithmAdapter::<Carrier<Probe>>::behaviour as fn(&Plan) -> _),
         (2, AlgorithmAdapter::<Carrier<Carrier<Probe>>>::behaviour),
     ] {
-        let carried = story(behaviour);
+        let carried = story(algorithm);
         assert_eq!(alone.steps.len(), carried.steps.len());
         for (alone, carried) in alone.steps.iter().zip(&carried.steps) {
             // Only the key of the timer, the carrier's own writes and the layer are different.

@@ -58,8 +58,8 @@ fn the_smallest_algorithm_runs_forks_and_recovers() {
     let mut run = Recording::new(AlgorithmAdapter::<greeting::Greeting>::from_plan(&plan), Rc::new(plan), Vec::new());
     run.record_to(100);
     let shown = |run: &Recording, process: ProcessId| {
-        let slot = run.head().host(process).expect("the process takes part").clone();
-        let state = slot.state.as_deref().expect("the process is up");
+        let host = run.head().host(process).expect("the process takes part").clone();
+        let state = host.state.as_deref().expect("the process is up");
         (run.algorithm().variables(state), run.algorithm().summary(state, 3).notes)
     };
     // B has lost what it knew in the crash, and asked again when it came back.
@@ -67,7 +67,7 @@ fn the_smallest_algorithm_runs_forks_and_recovers() {
     assert_eq!(variables, [Variable::volatile("answered", Value::Processes(vec![A, C]))]);
     assert_eq!(notes, [("answered", Value::Processes(vec![A, C]))]);
     let fork = run.fork(0, &Action::Fault(Fault::Crash { process: C })).expect("it is up");
-    assert!(fork.head().host(C).is_some_and(|slot| slot.state.is_none()));
+    assert!(fork.head().host(C).is_some_and(|host| host.state.is_none()));
 }
 
 #[test]
@@ -77,10 +77,10 @@ fn a_search_without_properties_says_so() {
     let world = World::new(algorithm, Rc::new(plan), &mut Step::default());
     let limits = SearchLimits { depth: 100, states: 1_000, bytes: 1 << 20, cycles: true, sleep: false };
     let (order, goals) = (SearchOrder::Breadth, Vec::new());
-    let wish = CheckRequest { goals, pace: None, budget: None, repeats: false, symmetry: false, order, limits };
-    let why = StagedCheck::pointless(&world, &wish).expect("there is nothing to find");
+    let request = CheckRequest { goals, pace: None, budget: None, repeats: false, symmetry: false, order, limits };
+    let why = StagedCheck::pointless(&world, &request).expect("there is nothing to find");
     assert_eq!(why.to_string(), "Greeting promises nothing that could be searched for: a search needs a property");
-    let mut search = StagedCheck::new(world, wish);
+    let mut search = StagedCheck::new(world, request);
     assert!(search.run_for(1_000) && search.totals().0 < 10, "it is over at once: {:?}", search.totals());
 }
 
@@ -320,7 +320,7 @@ fn options_are_read_from_the_plan() {
     let read = |plan: Plan| {
         let algorithm = AlgorithmAdapter::<settings::Reader>::from_plan(&plan);
         let world = World::new(algorithm, Rc::new(plan), &mut Step::default());
-        let state = world.host(A).and_then(|slot| slot.state.clone()).expect("the process is up");
+        let state = world.host(A).and_then(|host| host.state.clone()).expect("the process is up");
         world.algorithm().variables(&*state)[0].value.to_string()
     };
     assert_eq!(read(Plan::new(&settings::CARD)), "5000 2 false 2 false");

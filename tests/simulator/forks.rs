@@ -35,7 +35,7 @@ fn local(recording: &Recording, event: u32, process: ProcessId) -> Local {
     let replayed = recording.replayed(event);
     let row: EventRow = replayed.step.row;
     let sent = replayed.step.sent.iter().filter(|sent| sent.id.from == process).copied().collect();
-    let state = replayed.after.host(process).and_then(|slot| slot.state.as_ref()).map(|state| state.digest());
+    let state = replayed.after.host(process).and_then(|host| host.state.as_ref()).map(|state| state.digest());
     Local {
         at: row.at,
         kind: row.kind,
@@ -53,7 +53,7 @@ fn local(recording: &Recording, event: u32, process: ProcessId) -> Local {
 fn random_plan(entry: &CatalogEntry, scenarios: &[BuiltinScenario], dice: &mut Dice) -> Plan {
     let small: Vec<&BuiltinScenario> = scenarios.iter().filter(|scenario| scenario.plan.processes <= 100).collect();
     let mut plan = dice.pick(&small).map_or_else(|| Plan::new(entry.card), |scenario| scenario.plan.clone());
-    plan.script.retain(|cue| matches!(cue.when, When::At(_)));
+    plan.script.retain(|scripted| matches!(scripted.when, When::At(_)));
     plan.seed = dice.next() >> 12;
     let usual = plan.network;
     if let Some(preset) = dice.pick(PRESETS) {
@@ -128,7 +128,7 @@ fn dropping_one_message_changes_only_what_it_could_have_influenced() {
                 .plan()
                 .script
                 .iter()
-                .any(|cue| matches!(&cue.act, Action::Fault(fault) if fault.message() == Some(message.id)))
+                .any(|scripted| matches!(&scripted.act, Action::Fault(fault) if fault.message() == Some(message.id)))
             {
                 continue;
             }

@@ -48,9 +48,9 @@ fn an_event_takes_as_much_memory_in_a_long_run_as_in_a_short_one() {
 #[test]
 fn every_moment_of_a_run_whose_states_grow_is_found_again() {
     let recording = recorded(60);
-    let (behaviour, plan) = (recording.algorithm().clone(), recording.plan().clone());
+    let (algorithm, plan) = (recording.algorithm().clone(), recording.plan().clone());
     let mut step = Default::default();
-    let mut world = World::new(behaviour, plan, &mut step);
+    let mut world = World::new(algorithm, plan, &mut step);
     let mut digests = vec![world.digest()];
     while world.advance(&mut step) {
         digests.push(if world.events() % 397 == 1 { world.digest() } else { 0 });

@@ -74,7 +74,7 @@ impl Lab {
 
     #[track_caller]
     fn at(&self, process: ProcessId) -> &Probe {
-        let state = self.world.host(process).and_then(|slot| slot.state.as_deref()).expect("it is up");
+        let state = self.world.host(process).and_then(|host| host.state.as_deref()).expect("it is up");
         state.as_any().downcast_ref().expect("it is a probe")
     }
 
@@ -83,7 +83,7 @@ impl Lab {
     }
 
     fn kept(&self, process: ProcessId) -> u32 {
-        let stable = self.world.host(process).and_then(|slot| slot.stable.as_deref());
+        let stable = self.world.host(process).and_then(|host| host.stable.as_deref());
         stable.map_or(0, |stable| *stable.as_any().downcast_ref().expect("a number is stored"))
     }
 }
@@ -149,7 +149,7 @@ fn a_crash_keeps_exactly_what_is_stored() {
     lab.ask(A, SAY, 1);
     lab.ask(A, ALARM, 5);
     lab.fault(Fault::Crash { process: A });
-    assert_eq!(lab.world.host(A).map(|slot| slot.status()), Some(ProcessStatus::Crashed));
+    assert_eq!(lab.world.host(A).map(|host| host.status()), Some(ProcessStatus::Crashed));
     lab.run();
     assert_eq!(lab.heard(B), [1], "what was sent is on its way");
     lab.ask(B, SAY, 2);
@@ -209,7 +209,7 @@ fn an_armed_crash_strikes_in_the_middle_of_a_broadcast() {
     assert_eq!(heard, [1, 1, 0, 0]);
     lab.fault(Fault::Recover { process: A });
     lab.ask(A, SAY, 5);
-    assert!(lab.world.host(A).is_some_and(|slot| slot.state.is_some()), "the crash strikes once");
+    assert!(lab.world.host(A).is_some_and(|host| host.state.is_some()), "the crash strikes once");
 }
 
 #[test]
@@ -426,8 +426,8 @@ fn nonsense_is_refused_with_a_reason() {
 
 #[test]
 fn a_refused_cue_is_skipped_and_moves_nothing() {
-    let cue = Action::Fault(Fault::Recover { process: A });
-    let mut lab = Lab::with(Plan::new(&CARD).then(When::At(ms(500)), cue));
+    let scripted = Action::Fault(Fault::Recover { process: A });
+    let mut lab = Lab::with(Plan::new(&CARD).then(When::At(ms(500)), scripted));
     assert!(!lab.advance());
     assert_eq!((lab.world.now(), lab.world.events()), (Time::ZERO, 1));
     assert!(lab.world.is_over());

@@ -523,9 +523,9 @@ fn a_perfect_link_costs_an_acknowledgement_a_message() {
             layers.push(lab.step.row.layer);
         }
         assert_eq!(kinds, [count, 0, count], "parcels, retransmissions, acknowledgements");
-        let behaviour = lab.world.algorithm();
-        assert_eq!(behaviour.layers(), ["Courier", "Perfect links"]);
-        let below: Vec<u8> = behaviour.kinds().iter().map(|kind| kind.layer).collect();
+        let algorithm = lab.world.algorithm();
+        assert_eq!(algorithm.layers(), ["Courier", "Perfect links"]);
+        let below: Vec<u8> = algorithm.kinds().iter().map(|kind| kind.layer).collect();
         assert_eq!(below, [0, 1, 1]);
         assert_eq!(lab.world.now(), Time(2 * MILLISECOND));
         assert!(layers.iter().all(|layer| *layer == 1), "the courier itself does nothing but remember");

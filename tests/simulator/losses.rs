@@ -27,8 +27,8 @@ fn plan(algorithm: &str, scenario: &str) -> Plan {
 }
 
 #[track_caller]
-fn assert_blocked(lamp: &PropertyStatus, because: &str) {
-    assert!(matches!(lamp, PropertyStatus::Blocked(why) if why.contains(because)), "{lamp:?}");
+fn assert_blocked(status: &PropertyStatus, because: &str) {
+    assert!(matches!(status, PropertyStatus::Blocked(why) if why.contains(because)), "{status:?}");
 }
 
 /// The client asks once, and its user would have to ask again.
@@ -68,8 +68,8 @@ fn a_loss_that_is_assumed_away_breaks_no_promise() {
     while run.apply(&Action::Fault(Fault::Drop { message: first })).is_err() {
         assert!(run.advance(), "A sends nothing to B");
     }
-    let lamp = ended(run, "every request enters");
-    assert_blocked(&lamp, "a message was lost, and Ricart–Agrawala mutual exclusion assumes that none is");
+    let status = ended(run, "every request enters");
+    assert_blocked(&status, "a message was lost, and Ricart–Agrawala mutual exclusion assumes that none is");
     // Where a layer of links sends again what is lost, nothing is excused, and nothing has to be.
     let mut mended = plan;
     mended.network.loss = 300;
@@ -81,6 +81,6 @@ fn a_loss_that_is_assumed_away_breaks_no_promise() {
 #[test]
 fn what_a_crashed_process_sent_excuses_nobody() {
     let plan = plan("uniform-reliable-broadcast", "deliver-first");
-    let lamp = at_the_end("uniform-reliable-broadcast", &plan, "uniform agreement");
-    assert!(matches!(lamp, PropertyStatus::Broken { .. }), "{lamp:?}");
+    let status = at_the_end("uniform-reliable-broadcast", &plan, "uniform agreement");
+    assert!(matches!(status, PropertyStatus::Broken { .. }), "{status:?}");
 }

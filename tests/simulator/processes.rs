@@ -59,7 +59,7 @@ impl Lab {
 
     #[track_caller]
     fn at(&self, process: ProcessId) -> &Probe {
-        let state = self.world.host(process).and_then(|slot| slot.state.as_deref()).expect("it is up");
+        let state = self.world.host(process).and_then(|host| host.state.as_deref()).expect("it is up");
         state.as_any().downcast_ref().expect("it is a probe")
     }
 
@@ -68,7 +68,7 @@ impl Lab {
     }
 
     fn kept(&self, process: ProcessId) -> u32 {
-        let stable = self.world.host(process).and_then(|slot| slot.stable.as_deref());
+        let stable = self.world.host(process).and_then(|host| host.stable.as_deref());
         stable.map_or(0, |stable| *stable.as_any().downcast_ref().expect("a number is stored"))
     }
 
@@ -93,7 +93,7 @@ fn a_plan_without_clocks_has_perfect_ones() {
     lab.ask(A, ALARM, 30);
     assert!(lab.advance());
     assert_eq!((lab.at(A).set, lab.at(A).rang, lab.clock(A)), (Time(0), Time(30_000), Time(30_000)));
-    assert!(lab.world.hosts().iter().all(|slot| slot.faults().is_none()));
+    assert!(lab.world.hosts().iter().all(|host| host.faults().is_none()));
     assert!(!serde_json::to_string(&Plan::new(&CARD)).expect("plain data").contains("clocks"));
 }
 
@@ -135,8 +135,8 @@ proptest! {
             Decision { after: after * 2, action }
         });
         let plan = Plan::new(&CARD).clock(A, 7, 300);
-        let behaviour = AlgorithmAdapter::<Probe>::behaviour(&plan);
-        let mut recording = Recording::new(behaviour, Rc::new(plan), decisions.collect());
+        let algorithm = AlgorithmAdapter::<Probe>::behaviour(&plan);
+        let mut recording = Recording::new(algorithm, Rc::new(plan), decisions.collect());
         recording.record_to(200);
         let mut last = Time::ZERO;
         for event in 1..=recording.last() {
@@ -222,7 +222,7 @@ fn a_byzantine_process_tells_each_receiver_what_its_strategy_says() {
     lab.ask(A, SAY, 4);
     lab.run();
     assert_eq!((lab.heard(B, A)[3], lab.heard(C, A)[1]), (4, 4));
-    assert!(lab.world.host(A).is_some_and(|slot| slot.is_byzantine()) && !lab.world.hosts()[1].is_byzantine());
+    assert!(lab.world.host(A).is_some_and(|host| host.is_byzantine()) && !lab.world.hosts()[1].is_byzantine());
 }
 
 #[test]

@@ -56,13 +56,13 @@ fn shipped_algorithms_run_by_their_own_types() {
 
 #[test]
 fn the_example_keeps_its_promise_until_its_rule_is_broken() {
-    let lamp = |variant: &[&str]| {
+    let status = |variant: &[&str]| {
         let mut scenario = greeting::scenarios().remove(0);
         scenario.plan = variant.iter().fold(scenario.plan, |plan, id| plan.variant(id));
         Session::shipped(&greeting::ENTRY, scenario).recording().head().property_status(0)
     };
-    assert_eq!(lamp(&[]), PropertyStatus::Reached);
-    assert!(matches!(lamp(&["greet-once"]), PropertyStatus::Broken { .. }));
+    assert_eq!(status(&[]), PropertyStatus::Reached);
+    assert!(matches!(status(&["greet-once"]), PropertyStatus::Broken { .. }));
 }
 
 #[test]

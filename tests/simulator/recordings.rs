@@ -15,8 +15,8 @@ fn scenarios() -> impl Iterator<Item = (&'static CatalogEntry, BuiltinScenario)>
 }
 
 fn recorded(entry: &CatalogEntry, scenario: &BuiltinScenario, events: u32) -> Recording {
-    let behaviour = entry.algorithm(&scenario.plan);
-    let mut recording = Recording::new(behaviour, Rc::new(scenario.plan.clone()), Vec::new());
+    let algorithm = entry.algorithm(&scenario.plan);
+    let mut recording = Recording::new(algorithm, Rc::new(scenario.plan.clone()), Vec::new());
     recording.record_to(events);
     recording
 }
@@ -122,8 +122,8 @@ fn acting_in_the_past_forks_and_leaves_the_old_future_as_it_was() {
                 assert_eq!(main.world_at(old).digest(), forward[old as usize], "{} at {old}", scenario.id);
             }
             // The fork, made again from its decisions alone, is the same run.
-            let behaviour = entry.algorithm(&scenario.plan);
-            let mut again = Recording::new(behaviour, main.plan().clone(), fork.decisions().to_vec());
+            let algorithm = entry.algorithm(&scenario.plan);
+            let mut again = Recording::new(algorithm, main.plan().clone(), fork.decisions().to_vec());
             again.record_to(300);
             assert_eq!(again.head().digest(), fork.head().digest(), "{} from {event}", scenario.id);
         }

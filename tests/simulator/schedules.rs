@@ -232,7 +232,7 @@ fn dropping_one_message_leaves_the_delay_of_every_other() {
     let reordering = Network::preset("reordering").expect("the preset is listed");
     let mut compared = 0;
     // What arrives at a slow process takes longer, whenever it was slowed.
-    let slows = |cue: &ScriptEntry| matches!(cue.act, Action::Fault(Fault::Slow { .. }));
+    let slows = |scripted: &ScriptEntry| matches!(scripted.act, Action::Fault(Fault::Slow { .. }));
     for (entry, scenario) in sample("dropping", |scenario| !scenario.plan.script.iter().any(slows)) {
         let plan = scenario.plan.clone().network(reordering);
         let events = scenario.events.min(150);

@@ -84,8 +84,8 @@ trait KindOf {
 
 impl KindOf for CatalogEntry {
     fn behaviour_kind(&self, name: &str) -> u16 {
-        let behaviour = self.algorithm(&Plan::new(self.card));
-        behaviour.kinds().iter().position(|kind| kind.name == name).expect("a kind of message") as u16
+        let algorithm = self.algorithm(&Plan::new(self.card));
+        algorithm.kinds().iter().position(|kind| kind.name == name).expect("a kind of message") as u16
     }
 }
 

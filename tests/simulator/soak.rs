@@ -110,7 +110,7 @@ fn soak(events: u32) {
             *resident as f64 / 1e6
         );
     }
-    let up = recording.head().hosts().iter().filter_map(|slot| slot.state.as_ref());
+    let up = recording.head().hosts().iter().filter_map(|host| host.state.as_ref());
     println!("{} messages, {} servers up, virtual time {}", recording.messages(), up.count(), recording.head().now());
     let (first, last) = (samples[0], samples[4]);
     assert!(samples.iter().all(|sample| sample.0 <= MOST), "by its own count: {samples:?}");
