@@ -25,9 +25,9 @@ use orrery::sim::{Action, AlgorithmAdapter, Plan};
 use orrery::trace::Recording;
 
 const A: ProcessId = ProcessId(0);
-/// Recorded once per sample.
+/// Number of events that one sample records.
 const RUN: u32 = 100_000;
-/// The longest recording there is.
+/// Number of events in the longest recording.
 const LONG: u32 = 1_000_000;
 const WRITES: u64 = 50_000;
 

@@ -1,5 +1,5 @@
 //! What a run costs as its requests grow in number: `cargo bench --bench requests`, or `cargo bench --bench requests --
-//! uniform 1500` for the algorithms with that in their id and so many requests.
+//! uniform 1500` for the algorithms with that in their id, with 1,500 requests.
 //!
 //! Each algorithm gets 400 requests and then four times as many, one every 100 ms, at each process in turn. A run costs what
 //! its events cost, so the time and the memory of an event should be the same in both. Memory is that of the recording. To seek is to make the world of

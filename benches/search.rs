@@ -82,7 +82,7 @@ fn measure<S: TransitionSystem>(name: &str, times: u32, states: u32, system: imp
     );
 }
 
-/// Of the thread if the system tells it, else of the day.
+/// Stopwatch: processor time of the thread if the system tells it, else wall-clock time.
 struct Clock {
     began: Instant,
     spent: Option<Duration>,

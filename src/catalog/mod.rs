@@ -66,7 +66,8 @@ const RECORDED: CatalogEntry = CatalogEntry {
     fits: |plan| plan.validate(&recorded::CARD),
 };
 
-/// Entry for algorithms that people write as a text, which the plan carries. Each has a card of its own: that of its behaviour.
+/// Entry for algorithms that people write as a text, which the plan carries. Each has a card of its own: that of its
+/// algorithm.
 const PROGRAM: CatalogEntry = CatalogEntry {
     card: &program_run::CARD,
     behaviour: program_run::algorithm_of,

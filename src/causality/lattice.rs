@@ -21,7 +21,7 @@ impl CausalOrder {
     /// Lattice of the cuts from `from` to `to`, with at most `limit` of them. A level that would exceed the limit is
     /// left out, and so are those above.
     pub fn lattice(&self, from: &Frontier, to: &Frontier, limit: usize) -> CutLattice {
-        // For each process and event in between, what it waits for: so many events of another process.
+        // For each process and event in between, what it waits for: another process, and the number of its events.
         let waits = |process: ProcessId| {
             let wait = move |nth| {
                 let cause = self.cause(self.nth_of(process, nth)?)?;

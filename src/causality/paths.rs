@@ -27,7 +27,7 @@ impl CausalOrder {
         if !self.precedes(a, b) {
             return None;
         }
-        // Per round, the earliest event of each process that so many messages can reach, and the message that does.
+        // In round n: the earliest event of each process that n messages can reach, and the message that does.
         let nobody: Vec<Option<ProcessEvent>> = vec![None; usize::from(self.processes())];
         let mut reached = nobody.clone();
         reached[a.process.index()] = Some(a);

@@ -10,7 +10,7 @@ use crate::sim::{Action, Cause, Step, World};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum SearchChoice {
     Run(HandlerTrigger),
-    /// Crashes the process whose handler runs next, right after so many of its effects.
+    /// Crashes the process whose handler runs next, once `after` of its effects have taken place.
     CrashAmid {
         process: ProcessId,
         after: u16,

@@ -17,7 +17,7 @@ use crate::sim::{DynValue, Effect, EventKind, Host, flags};
 /// Number of places of each cache.
 const PLACES: usize = 1 << 14;
 
-/// What a handler did.
+/// Result of one call of a handler.
 pub struct LocalStep {
     pub process: ProcessId,
     /// The process afterwards, and its fingerprint.
@@ -50,7 +50,7 @@ impl<T: Clone> Cache<T> {
     }
 }
 
-/// What a search remembers of handlers and properties.
+/// Caches of a search, for the results of handlers and of properties.
 #[derive(Default)]
 pub struct Memo {
     steps: Cache<Rc<LocalStep>>,

@@ -34,6 +34,7 @@ pub enum SearchGoal {
 /// Query of a search: its goals, and the choices that it may make.
 #[derive(Clone, Debug)]
 pub struct SearchQuery {
+    /// Scheduling mode of the search.
     pub pace: SchedulingMode,
     /// Whether a message that has arrived stays in flight and can arrive again. Equal messages then count as one.
     pub repeats: bool,

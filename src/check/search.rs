@@ -128,7 +128,7 @@ pub struct Search<S: TransitionSystem> {
 impl<S: TransitionSystem> Search<S> {
     pub fn new(mut system: S, order: SearchOrder, limits: SearchLimits) -> Search<S> {
         let starts = system.starts();
-        // Whether a way round puts somebody off shows only where all edges are kept.
+        // The fairness of a cycle can be judged only if all edges are kept.
         let limits = SearchLimits { sleep: limits.sleep && !limits.cycles, ..limits };
         let found = (0..system.properties()).map(|_| None).collect();
         let mut search = Search {
@@ -159,7 +159,7 @@ impl<S: TransitionSystem> Search<S> {
         search
     }
 
-    /// Expands at most so many states. Returns whether the search is over.
+    /// Expands at most `states` states. Returns whether the search is over.
     pub fn run_for(&mut self, states: u32) -> bool {
         for _ in 0..states {
             if self.over {
@@ -180,6 +180,7 @@ impl<S: TransitionSystem> Search<S> {
         self.over
     }
 
+    /// Progress of the search so far.
     pub fn tally(&self) -> SearchProgress {
         let Search { generated, depth, .. } = *self;
         let waiting = self.queue.len() + self.stack.len();

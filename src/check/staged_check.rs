@@ -189,7 +189,7 @@ impl StagedCheck {
         }
     }
 
-    /// Expands at most so many states. Returns whether the search is over.
+    /// Expands at most `states` states. Returns whether the search is over.
     pub fn run_for(&mut self, states: u32) -> bool {
         if !self.search.run_for(states) {
             return false;
@@ -271,7 +271,7 @@ impl StagedCheck {
                 continue;
             }
             let used = used(&way, SchedulingMode::Free);
-            // A fault that nobody has asked for is not asked for here either.
+            // The shortening round allows no more faults than the usual round.
             let own = BUDGET_FAULTS
                 .iter()
                 .fold(used, |own, &kind| own.set(kind, own.of(kind).min(usual.query.budget.of(kind))));
@@ -306,6 +306,7 @@ impl StagedCheck {
         (self.round + 1, self.rounds.len())
     }
 
+    /// Query of the current round.
     pub fn question(&self) -> &SearchQuery {
         &self.rounds[self.round].query
     }
@@ -399,7 +400,7 @@ impl StagedCheck {
             } else if self.search.is_finished()
                 && let Some(counterexample) = &mut self.found[goal]
             {
-                // Nothing is nearer.
+                // No counterexample is shorter.
                 if counterexample.used.fits(query.budget) {
                     counterexample.shortest = within;
                 }
@@ -512,7 +513,7 @@ fn begin(
     }
     limits.depth = bound.map_or(limits.depth, |bound| limits.depth.min(bound));
     limits.cycles = seeks_cycles(world, round, request);
-    // Who is put off on a way round is not told by states that stand for others.
+    // Symmetry reduction hides which process a cycle treats unfairly.
     if request.symmetry && round.query.pace == SchedulingMode::Free && !limits.cycles {
         round.query.symmetry = Symmetry::of(world, &round.query.requests).ok();
     }

@@ -69,6 +69,7 @@ pub trait TransitionSystem {
     /// initial state.
     fn keep(&self, from: Option<(&Self::State, Self::Choice)>, state: Self::State) -> Self::Kept;
 
+    /// Restores a state that [`TransitionSystem::keep`] has stored.
     fn wake(&mut self, kept: &Self::Kept) -> Self::State;
 
     /// Rough size of a stored state, in bytes.

@@ -89,7 +89,7 @@ impl WorldSystem {
         if let Some((_, unobserved)) = self.unobserved.1.iter().find(|(known, _)| *known == choice) {
             return *unobserved;
         }
-        // To tell them again what they know already changes nothing here, but would after something else.
+        // An indication that leaves the observers unchanged here may change them after another choice.
         let unseen = self.after(state, choice).is_some_and(|next| next.surroundings == state.surroundings);
         let tells = |layered: &LayeredEffect| matches!(layered.effect, Effect::Indicate { .. });
         let unobserved = unseen && !self.step.effects.list.iter().any(tells);
@@ -212,7 +212,7 @@ impl TransitionSystem for WorldSystem {
         Self::combined_fingerprint(digest, state.surroundings, state.budget, pending)
     }
 
-    /// Only where all goals are about safety: the others are judged by the whole world.
+    /// Predicts a successor from memoized steps, if all goals are about safety. Other goals need the whole world.
     fn predict(&mut self, state: &Rc<SearchState>, choice: SearchChoice) -> Option<Prediction<StoredState>> {
         let properties = state.world.algorithm().properties();
         let mut goals = self.query.goals.iter().filter_map(|(property, _)| properties.get(usize::from(*property)));

@@ -46,7 +46,7 @@ pub enum ClockError {
     Drift(ProcessId),
 }
 
-/// Checks that these can be the clocks of so many processes.
+/// Checks that each setting is for a different process of the run, and is within the limits.
 pub fn validate(settings: &[ClockSetting], processes: u16) -> Result<(), ClockError> {
     for (index, ClockSetting { process, offset, drift }) in settings.iter().enumerate() {
         if process.0 >= processes {

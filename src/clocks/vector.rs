@@ -7,8 +7,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::model::ProcessId;
 
-/// Vector clock. Entry p counts the events of p that are known. The clock of an event is also its causal past: so many
-/// of the first events of each process could have influenced it.
+/// Vector clock. Entry p counts the events of p that are known. The clock of an event is also its causal past: with n
+/// in entry p, the first n events of p could have influenced it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct VectorClock(pub Vec<u32>);

@@ -26,7 +26,8 @@ const TOLD: u8 = INTERNAL + 1;
 const RECORD: u8 = INTERNAL + 2;
 const RECORDED: u8 = INTERNAL + 3;
 
-/// Is there room for all messages? Either phase of an operation has one for each other server, and each client one of its own.
+/// Whether the network has room for all messages. Either phase of an operation has one for each other server, and each
+/// client one of its own.
 pub fn fits(clients: u32, servers: u32) -> bool {
     clients * (4 * (servers - 1) + 1) <= ROOM as u32
 }

@@ -12,7 +12,7 @@ pub struct AlternatingBit;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct State {
-    /// Of the value under way, or of the last one.
+    /// Bit of the value under way, or of the last one.
     bit: u8,
     acknowledged: u8,
     received_bit: u8,
@@ -130,7 +130,7 @@ impl Model for AlternatingBit {
         !under_way || state.received_bit != state.bit || state.received == state.sent
     }
 
-    /// One is the sender's, the other the receiver's: what one appends to a link stands behind what the other takes.
+    /// A choice of the sender commutes with one of the receiver: one appends to a link, the other takes from its front.
     fn commute(&self, _: &State, one: Choice, other: Choice) -> bool {
         let side = |choice| match choice {
             Choice::SendNew(_) | Choice::SendAgain | Choice::ReceiveAnswer => Some(0),

@@ -93,7 +93,8 @@ impl Model for ChangRoberts {
         state.won & !smallest.map_or(0, |process| 1 << process) == 0
     }
 
-    /// Made by different processes, unless one sends what the other receives: in a set it would be there only once.
+    /// Choices of different processes commute, unless one sends the message that the other receives. An inbox is a set,
+    /// so then the order decides whether the message is left in it.
     fn commute(&self, _: &State, one: Choice, other: Choice) -> bool {
         let (a, b) = (one.process(), other.process());
         let meets = |one: Choice, other: Choice| match (one, other) {

@@ -135,7 +135,8 @@ impl Model for Echo {
         Some(next)
     }
 
-    /// Only whose parent one is, is one's child, and in the end all of these are; then every process comes from the initiator.
+    /// Whether the links form a spanning tree: each child of a process has it as its parent, a process that is done
+    /// knows all its children, and in the end no chain of parents is a cycle.
     fn holds(&self, state: &State) -> bool {
         let nodes = &state.nodes[..usize::from(self.processes)];
         let parent = |of: u8| nodes[usize::from(of)].parent.checked_sub(1);
@@ -148,7 +149,8 @@ impl Model for Echo {
         kept && (!self.is_over(state) || (0..self.processes).all(rooted))
     }
 
-    /// Made by different processes, unless one sends what the other receives: in a set it would be there only once.
+    /// Choices of different processes commute, unless one sends the message that the other receives. An inbox is a set,
+    /// so then the order decides whether the message is left in it.
     fn commute(&self, state: &State, one: Choice, other: Choice) -> bool {
         let sends_what = |sender: Choice, receiver: Choice| match (sender, receiver) {
             (Choice::Report(from), Choice::Receive(to, ECHO, sent)) => {

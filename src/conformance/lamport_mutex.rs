@@ -42,7 +42,7 @@ pub enum Choice {
 
 const ACKNOWLEDGE: u32 = 1;
 const RELEASE: u32 = 2;
-/// A request with stamp n is this and n.
+/// Code of a request, to which its stamp is added.
 const REQUEST: u32 = 3;
 
 impl LamportMutex {
@@ -147,7 +147,7 @@ impl Model for LamportMutex {
         state.inside.count_ones() <= 1
     }
 
-    /// Made by different processes: one sends behind what the other receives.
+    /// Choices of different processes commute: a send appends to a link, and a receipt takes from its front.
     fn commute(&self, _: &State, one: Choice, other: Choice) -> bool {
         one.process() != other.process()
     }

@@ -44,7 +44,7 @@ pub struct ModelReport {
 pub enum ModelVerdict {
     /// The property holds in every state.
     Holds,
-    /// Violated after so many steps. In a breadth-first search no violation has fewer.
+    /// Violated, with the number of steps that lead there. In a breadth-first search no violation has fewer.
     Violated { steps: usize },
     /// Not violated in any state that was seen before a limit was reached.
     Unknown(Option<StopReason>),

@@ -5,7 +5,7 @@
 
 use super::model::{Model, members, scatter};
 
-/// Counts and messages fit into one word of the fingerprint.
+/// Greatest count for which counts and messages fit into one word of the fingerprint.
 pub const MOST: u32 = 20;
 
 pub struct PingPong {
@@ -82,7 +82,8 @@ impl Model for PingPong {
         state.counts[0].abs_diff(state.counts[1]) <= 1
     }
 
-    /// Losses of different messages do. Of two deliveries one is the last; and what is lost may be what is being sent.
+    /// Only losses of different messages commute. The order of deliveries shows in the state, and a delivery may send
+    /// the message that is lost.
     fn commute(&self, _: &State, one: Choice, other: Choice) -> bool {
         match (one, other) {
             (Choice::Lose(..), Choice::Lose(..)) => one != other,

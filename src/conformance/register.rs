@@ -123,7 +123,7 @@ pub struct State<T, const SERVERS: usize, const ROOM: usize> {
     servers: [T; SERVERS],
     clients: [Client; MOST_CLIENTS],
     letters: Envelopes<ROOM>,
-    /// No order explains what the clients saw. Worked out only where that changes.
+    /// Whether no order explains what the clients saw. Worked out only where that changes.
     is_not_linearizable: bool,
 }
 
@@ -141,7 +141,7 @@ pub struct RegisterOptions {
     pub elide: bool,
     /// A message that arrived can arrive again.
     pub repeats: bool,
-    /// Clients do not look which request an answer answers.
+    /// Whether clients take an answer without checking which request it belongs to.
     pub accepts_any_answer: bool,
 }
 
@@ -258,8 +258,8 @@ pub fn own_value(client: u8, servers: u8) -> u8 {
     client - servers + 1
 }
 
-/// Is there an order of the operations that respects which were over before others began, and in which every read returns
-/// what was written last?
+/// Whether the operations have an order that respects real time, and in which every read returns the last value
+/// written.
 fn is_linearizable(clients: &[Client]) -> bool {
     // Two bits for each client: its write, its read. Writes all begin at once, so nothing need come before them.
     let write = |place: usize| 1u16 << (2 * place);

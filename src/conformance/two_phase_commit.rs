@@ -8,12 +8,12 @@
 
 use super::model::{Model, members, scatter};
 
-/// All resource managers fit into one word of the fingerprint.
+/// Greatest number of resource managers that fit into one word of the fingerprint.
 pub const MOST: u32 = 15;
 
 pub struct TwoPhaseCommit {
     managers: u8,
-    /// Are states that differ only in who is who one state?
+    /// Whether states that differ only by renaming resource managers count as one.
     symmetry: bool,
 }
 

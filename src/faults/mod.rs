@@ -60,8 +60,8 @@ pub enum Fault {
         process: ProcessId,
         ppm: i32,
     },
-    /// Sets the rates of omission: of a thousand messages the process omits to send, and to receive, so many. With 0
-    /// for both it is cured.
+    /// Sets the rates of omission on sending and on receiving, in messages per thousand. With 0 for both the fault
+    /// ends.
     Omit {
         process: ProcessId,
         #[serde(default, skip_serializing_if = "is_default")]

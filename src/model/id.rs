@@ -19,7 +19,8 @@ use super::is_default;
 #[serde(transparent)]
 pub struct ProcessId(pub u16);
 
-/// Hashes a marker with the number, so that a process can be hashed under another name: see [`StateHasher`](super::Print).
+/// Hashes a marker with the number, so that a process can be hashed under another name: see
+/// [`StateHasher`](super::StateHasher).
 impl Hash for ProcessId {
     fn hash<H: Hasher>(&self, state: &mut H) {
         state.write_u128(PROCESS | u128::from(self.0));

@@ -10,7 +10,8 @@ use std::rc::Rc;
 
 use super::digest_of;
 
-/// Whoever appends to a shared log copies its newest chunk, and the list of all others when that is full.
+/// Number of entries in a chunk. Appending to a shared log copies its newest chunk, and the list of all others when
+/// that is full.
 const CHUNK: usize = 64;
 
 /// Entry of a log. The first has index 1, as in the papers.

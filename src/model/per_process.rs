@@ -6,7 +6,7 @@ use std::ops::{Deref, DerefMut};
 use super::digest::EACH;
 
 /// Vector with one number for each process, in their order. It has a type of its own because its elements change places
-/// when the processes are renamed ([`StateHasher`](super::Print)).
+/// when the processes are renamed ([`StateHasher`](super::StateHasher)).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PerProcess(pub Vec<u32>);
 

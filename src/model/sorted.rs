@@ -29,7 +29,7 @@ pub struct Map<K, V> {
 }
 
 /// Hashes as a vector does, with markers between the elements so that processes can be renamed: see
-/// [`StateHasher`](super::Print).
+/// [`StateHasher`](super::StateHasher).
 impl<T: Hash + 'static> Hash for Set<T> {
     fn hash<H: Hasher>(&self, state: &mut H) {
         if TypeId::of::<T>() == TypeId::of::<u32>() {

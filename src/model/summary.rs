@@ -1,4 +1,4 @@
-//! ProcessSummary of a process: its state as the pictures show it, at a glance.
+//! Summary of a process: its state as the pictures show it, at a glance.
 
 use super::{ProcessId, Value};
 
@@ -78,6 +78,7 @@ pub struct KeyRing {
 /// State of a process that the arena draws beside its name, role and badge.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ProcessSummary {
+    /// Progress towards quorums, each drawn as a row of dots.
     pub pips: Vec<QuorumProgress>,
     pub cells: Vec<LogCell>,
     /// Index of the first cell if the cells are a log, from 1; 0 if they are a set, where no cell has a place.

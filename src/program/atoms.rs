@@ -42,7 +42,7 @@ impl Contents {
     }
 }
 
-/// Says so unless a call has as many values as it takes.
+/// Reports a mistake unless a call has as many values as it takes.
 fn check_count(name: &Name, given: usize, least: u16, most: u16) -> Read<()> {
     let given = u16::try_from(given).unwrap_or(u16::MAX);
     if (least..=most).contains(&given) {

@@ -68,7 +68,7 @@ impl Datum {
         Datum::Set(Rc::new(Measured { items: Set::new(), size: 1, depth: 1 }))
     }
 
-    /// Set of processes. There are never so many that it grows too large.
+    /// Set of processes. A run has too few of them to exceed the limit of size.
     pub fn processes(processes: impl Iterator<Item = ProcessId>) -> Datum {
         Datum::set(processes.map(Datum::Process).collect()).unwrap_or(Datum::Nothing)
     }

@@ -38,7 +38,7 @@ pub struct Note {
     pub fields: Vec<Datum>,
 }
 
-/// Deed that a process asks for. They take place after the event, in their order.
+/// Effect that a process asks for. Effects take place after the event, in their order.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ProgramEffect {
     Send {

@@ -156,7 +156,7 @@ impl<'a> LineReader<'a> {
         Place { line: self.line, column: self.column, length: u16::try_from(length).unwrap_or(u16::MAX) }
     }
 
-    /// Takes so many bytes, which end with a character.
+    /// Takes the next `bytes` bytes. They must end at a character boundary.
     fn take(&mut self, bytes: usize) -> (&'a str, Place) {
         let (taken, rest) = self.rest.split_at_checked(bytes).unwrap_or((self.rest, ""));
         let place = self.place(taken.chars().count());

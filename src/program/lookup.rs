@@ -105,7 +105,7 @@ impl Scope<'_> {
         self.loops -= 1;
     }
 
-    /// Notes that something happens here, and says so where nothing may.
+    /// Notes that this line has an effect, and reports a mistake where none is allowed.
     fn acts(&mut self, what: &str) -> Read<()> {
         self.needs.to_act = true;
         match self.region {
@@ -169,7 +169,7 @@ impl Scope<'_> {
         }
     }
 
-    /// Says so where a variable is set to a word that it can never be.
+    /// Reports a mistake where a variable is set to a word that it can never be.
     fn check_word(&self, target: &Target, value: &Node) -> Read<()> {
         match (target.owner, &value.kind) {
             (Owner::Process(variable), NodeKind::Constant(Datum::Word(word))) if target.path.is_empty() => {
@@ -294,7 +294,7 @@ impl Scope<'_> {
         Ok(function)
     }
 
-    /// Says so where a variable is compared with a word that it can never be.
+    /// Reports a mistake where a variable is compared with a word that it can never be.
     fn check_comparison(&self, first: &Node, rest: &[(Comparison, Node)]) -> Read<()> {
         let [(Comparison::Equal | Comparison::Unequal, second)] = rest else { return Ok(()) };
         let (variable, word) = match (&first.kind, &second.kind) {
@@ -311,7 +311,7 @@ impl Scope<'_> {
     }
 }
 
-/// Says so unless a message or a function gets as many values as it takes.
+/// Reports a mistake unless a message or a function gets as many values as it takes.
 fn check_count(name: &Name, wanted: u16, given: usize) -> Read<()> {
     let given = u16::try_from(given).unwrap_or(u16::MAX);
     if wanted == given {

@@ -9,7 +9,7 @@ use super::phrases::{ChangingMethod, ReadingMethod};
 use super::syntax::{Node, Target};
 
 impl<'p> Interpreter<'p, '_> {
-    /// Calls a method that only looks.
+    /// Calls a method that changes nothing.
     pub fn asked(&mut self, place: Place, object: &Datum, method: ReadingMethod, given: &[Datum]) -> Outcome<Datum> {
         self.work(place, object.size() / 8)?;
         let pairs: Vec<(&Datum, &Datum)> = match object {

@@ -148,7 +148,7 @@ impl Builtin {
     }
 }
 
-/// Method that only looks at a collection.
+/// Method that reads a collection and changes nothing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReadingMethod {
     Get,

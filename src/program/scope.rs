@@ -124,7 +124,7 @@ pub struct Needs {
     pub to_act: bool,
 }
 
-/// Name of a handler.
+/// Local name of a handler.
 struct Known {
     local: Local,
     is_read: bool,

@@ -71,7 +71,7 @@ pub struct ParameterDeclaration {
 }
 
 impl ParameterDeclaration {
-    /// What a user sets by 1: a millisecond, or the number itself.
+    /// Unit in which a user sets the parameter: a millisecond in µs, or 1 for a plain number.
     pub fn unit(&self) -> i64 {
         if self.has_unit { 1_000 } else { 1 }
     }
@@ -94,7 +94,7 @@ pub struct Handler {
     pub place: Place,
     /// Names for what the event brings.
     pub brings: Vec<Local>,
-    /// Without it the event is always handled.
+    /// Condition after `when`. Without one the event is always handled.
     pub condition: Option<Node>,
     pub body: Vec<Line>,
     /// Number of local names.
@@ -206,7 +206,7 @@ pub enum Owner {
     Observer(u16),
 }
 
-/// Value, as it is to be worked out.
+/// Expression: a node of the syntax tree.
 #[derive(Clone, Debug)]
 pub struct Node {
     pub place: Place,

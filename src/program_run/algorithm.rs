@@ -128,7 +128,7 @@ impl ProgramAlgorithm {
     }
 }
 
-/// Runs an event. The answer is false if its condition is.
+/// Runs the handler of an event. Returns false if its condition does not hold.
 fn call_handler<'p>(
     program: &'p Program,
     event: &HandlerCall<'_>,

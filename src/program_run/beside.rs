@@ -13,7 +13,7 @@ const MAX_CELLS: usize = 3;
 const MAX_CELL_LENGTH: usize = 14;
 
 impl ProgramAlgorithm {
-    /// The word that a process is, and variables that no longer have their first value.
+    /// Role of a process, and its variables that no longer have their first value.
     pub fn held_by(&self, state: &ProcessState) -> Held {
         let (program, role) = (self.program(), self.names.role_place());
         let first =
@@ -37,7 +37,8 @@ impl ProgramAlgorithm {
         }
     }
 
-    /// Two processes that are not what they are at first, where a broken promise reads one variable that is a word: both are inside.
+    /// Evidence for a violated property. If it reads one variable of words, and exactly two processes have left the
+    /// first word, they contradict each other: both are inside, for example.
     pub fn evidence_of(&self, property: u8, global: &DynGlobalState<'_>) -> Option<Evidence> {
         let program = self.program();
         let promise = program.promises.get(usize::from(property.checked_sub(1)?))?;

@@ -28,7 +28,7 @@ pub trait Appearance: Algorithm {
     /// Logical clock that the algorithm is about: its timestamps stand at the events when one of its runs is opened.
     const CLOCK: Option<ClockKind> = None;
 
-    /// What somebody has learnt who has seen a few runs: one sentence of at most 90 characters, true to the sources on the card.
+    /// Lesson that a few runs teach: one sentence of at most 90 characters, true to the sources on the card.
     const LEARNT: &'static str = "";
 
     /// The id of the algorithm to look at next.
@@ -44,15 +44,15 @@ pub trait Appearance: Algorithm {
         None
     }
 
-    /// ProcessSummary of the process for the arena. By default its first three variables.
+    /// Summary of the process for the arena. By default its first three variables.
     fn summary(&self, processes: u16) -> ProcessSummary {
         let _ = processes;
         let first = self.variables().into_iter().take(3).map(|variable| (variable.name, variable.value));
         ProcessSummary { notes: first.collect(), ..ProcessSummary::default() }
     }
 
-    /// What the process holds, as it stands right of now while a run is watched. By default its next timer stands there, and
-    /// its last row of dots or the values of its summary.
+    /// State of the process, as drawn to the right of the playhead while a run is watched. By default its next timer
+    /// stands there, and its last row of dots or the values of its summary.
     fn held(&self, own: &Own, options: &Self::Options) -> Option<Held> {
         let _ = (own, options);
         None
@@ -187,19 +187,19 @@ impl World {
         self.algorithm().shape(&self.global_state(acted))
     }
 
-    /// What this process holds, right of now.
+    /// State of this process, as drawn to the right of the playhead.
     pub fn held(&self, process: ProcessId) -> Option<Held> {
         let state = self.host(process)?.state.as_ref()?;
         let own = Own { me: process, processes: self.plan().processes, clock: self.clock(process)? };
         self.algorithm().held(&**state, &own)
     }
 
-    /// What a property has read that a step of this process has violated.
+    /// Evidence for a property that a step of this process has violated.
     pub fn evidence(&self, property: u8, acted: Option<ProcessId>) -> Evidence {
         self.algorithm().evidence(property, &self.global_state(acted)).unwrap_or_default()
     }
 
-    /// What a process holds: what its algorithm says, else what its summary does. `None` while it is down.
+    /// State of a process for the pictures: from [`World::held`], else from its summary. `None` while it is down.
     pub fn held_or_summed_up(&self, process: ProcessId) -> Option<Held> {
         let state = self.host(process)?.state.as_ref()?;
         Some(self.held(process).unwrap_or_else(|| Held::of(&self.algorithm().summary(&**state, self.plan().processes))))

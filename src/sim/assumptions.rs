@@ -3,12 +3,12 @@
 //! To run an algorithm with less than it assumes is allowed, and often the point: each [`UnmetAssumption`] says so in one
 //! sentence. A plan that contradicts itself cannot be run at all: a [`PlanContradiction`] says why.
 //!
-//! **When is there a bound?** A timing model promises one. Without it, the law of delays decides: if it has a longest
-//! delay, and nothing is lost, damaged, queued or stopped on the way, then every message arrives within that delay, and
-//! the run is synchronous without being told. On a link that loses, a message that arrives does so in time, but one
-//! that must arrive has to be sent again and again, for no bounded number of times: so loss takes the bound away from
-//! whoever needs the message, whether the law has a longest delay or not. What somebody does by hand or by script (cut,
-//! hold, delay, slow down) is outside every promise of the links.
+//! **When is there a bound?** A timing model promises one. Without it, the distribution of delays decides: if it has a
+//! longest delay, and nothing is lost, damaged, queued or stopped on the way, then every message arrives within that
+//! delay, and the run is synchronous without being told. On a link that loses, a message that arrives does so in time,
+//! but one that must arrive has to be sent again and again, for no bounded number of times: so loss takes the bound
+//! away from whoever needs the message, whether the distribution has a longest delay or not. What somebody does by hand
+//! or by script (cut, hold, delay, slow down) is outside every promise of the links.
 
 use std::fmt;
 
@@ -71,7 +71,11 @@ pub enum UnmetAssumption {
     #[error("assumes bounded delays; here the bound holds from {gst} on")]
     LateBound { gst: Time },
     #[error("assumes bounded delays; the script, entry {entry}, {deed}")]
-    Interference { entry: usize, deed: &'static str },
+    Interference {
+        entry: usize,
+        /// Clause that says what the entry does.
+        deed: &'static str,
+    },
     #[error("assumes that no message is lost; {which} loses {share} in a thousand")]
     Loss { which: AffectedLinks, share: u16 },
     #[error("assumes that a message which is sent again and again arrives at last; {which} loses everything")]
@@ -81,7 +85,11 @@ pub enum UnmetAssumption {
     #[error("assumes that no message is lost; {which} is down for {share} thousandths of the time")]
     Flapping { which: AffectedLinks, share: u16 },
     #[error("assumes that no message is lost; the script, entry {entry}, {deed}")]
-    LossByHand { entry: usize, deed: &'static str },
+    LossByHand {
+        entry: usize,
+        /// Clause that says what the entry does.
+        deed: &'static str,
+    },
     #[error("assumes that no message arrives twice; {which} doubles {share} in a thousand")]
     Duplication { which: AffectedLinks, share: u16 },
     #[error("assumes that no message arrives twice; stubborn links deliver every message again and again")]
@@ -147,7 +155,7 @@ impl Plan {
     pub fn bound(&self) -> Option<(Time, u64)> {
         let longest_delay = self.networks().try_fold(0, |longest: u64, (_, network)| {
             let whole = network.loss == 0 && !network.is_unusual();
-            // A timing model is kept whatever the law says.
+            // A timing model is kept whatever the distribution of delays is.
             let own = network.delay.bounds().1.or(self.timing.bound());
             own.filter(|_| whole).map(|own| longest.max(own))
         })?;

@@ -213,7 +213,7 @@ impl World {
     }
 }
 
-/// Whether chance strikes this message, at a rate of so many in a thousand.
+/// Whether chance strikes this message, at a rate of `per_mille` in a thousand.
 fn happens(seed: u64, purpose: RandomPurpose, id: MessageId, per_mille: u16) -> bool {
     per_mille > 0 && keyed_random_below(seed, purpose, id, 1000) < u64::from(per_mille)
 }

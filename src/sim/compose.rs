@@ -58,7 +58,7 @@ impl PlanSettings<'_> {
     }
 }
 
-/// Effects at the moment when the context was lent.
+/// Extent of a handler's effects before it calls the algorithm below.
 struct Checkpoint {
     effects: usize,
     steps: usize,

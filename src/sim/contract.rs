@@ -137,7 +137,7 @@ pub trait Algorithm: Variables + Clone + Eq + Hash + 'static {
     /// **Invariant:** if two such processes change places in any state, names included, the same steps are possible as
     /// before, with the places changed, and they violate the same properties. That is not so where the order of the
     /// names matters, as in a ring or as a tie-break, nor where a name hides in a number, such as a timer's key. A list
-    /// with an element for each process must be an [`PerProcess`](crate::model::PerProcess) or a map.
+    /// with an element for each process must be a [`PerProcess`](crate::model::PerProcess) or a map.
     ///
     /// `asked` tells whether the layer above may make requests of the process. `false` is always right.
     /// `tests/checker/symmetry.rs` tests the answers.

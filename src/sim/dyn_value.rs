@@ -12,6 +12,7 @@ use crate::model::StateHasher;
 /// Every method here is compiled once for each such type, so there are no more than it takes.
 pub trait DynValue: Any {
     fn copy(&self) -> Rc<dyn DynValue>;
+    /// Feeds the value to a hasher.
     fn print(&self, hasher: &mut StateHasher<'_>);
 }
 

@@ -23,7 +23,7 @@ impl World {
         self.next_up(usize::MAX, usize::MAX)
     }
 
-    /// First actions of that list: at most so many that can happen, and so many that cannot.
+    /// First actions of [`World::enabled`]: up to `most` that can happen, and up to `most_refused` that cannot.
     pub fn next_up(&self, most: usize, most_refused: usize) -> Vec<NextAction> {
         let (mut possible, mut refused) = (Vec::new(), Vec::new());
         for pending in self.pending.iter().rev() {
@@ -62,7 +62,7 @@ impl World {
         self.requests_up_to(usize::MAX, usize::MAX)
     }
 
-    /// First requests of that list: at most so many that can be made, and so many that cannot.
+    /// First of [`World::requests`]: up to `most` that can be made, and up to `most_refused` that cannot.
     pub fn requests_up_to(&self, most: usize, most_refused: usize) -> Vec<NextAction> {
         let (mut choices, mut left, mut left_refused) = (Vec::new(), most, most_refused);
         for process in ProcessId::all(self.plan.processes) {

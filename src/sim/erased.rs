@@ -118,7 +118,8 @@ pub trait DynAlgorithm {
             carried.check(global, event, violations);
         }
     }
-    /// Does both after an event, and returns what the observer knows then if that is new.
+    /// Updates the observer and evaluates the safety properties after an event. Returns the observer's state if it has
+    /// changed.
     fn watch_and_check(
         &self,
         global: &DynGlobalState<'_>,
@@ -153,12 +154,12 @@ pub trait DynAlgorithm {
     fn among_many(&self, state: &dyn DynValue) -> Role {
         self.role_and_badge(state).0
     }
-    /// What the process holds, right of now.
+    /// State of the process, as drawn to the right of the playhead.
     fn held(&self, state: &dyn DynValue, own: &Own) -> Option<Held> {
         let _ = (state, own);
         None
     }
-    /// What a violated property has read.
+    /// Evidence for a violated property: the values that it has read.
     fn evidence(&self, property: u8, global: &DynGlobalState<'_>) -> Option<Evidence> {
         self.carried()?.evidence(property, global)
     }
@@ -336,7 +337,7 @@ pub(super) fn typed_mut<T: 'static>(object: &mut dyn DynValue) -> &mut T {
     any.downcast_mut().unwrap_or_else(|| wrong_type())
 }
 
-/// Takes an object out of its box, which nobody else holds once a message has arrived, save a recording.
+/// Casts a shared object to its type and takes it. It is copied only if a recording holds it too.
 fn into_typed<T: Clone + 'static>(object: Rc<dyn DynValue>) -> T {
     let any: Rc<dyn Any> = object;
     any.downcast::<T>().map_or_else(|_| wrong_type(), Rc::unwrap_or_clone)

@@ -39,7 +39,7 @@ pub struct AlgorithmFacts<'a> {
     /// Whether each process sends only to the next one.
     pub in_ring: bool,
     pub has_leader: bool,
-    /// What somebody has learnt who has seen a few runs, in one sentence; empty if nothing is said.
+    /// Lesson that a few runs teach, in one sentence; empty if nothing is said.
     pub learnt: &'a str,
     /// The id of the algorithm to look at next; empty if there is none.
     pub next: &'a str,

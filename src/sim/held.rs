@@ -4,7 +4,7 @@ use super::contract::Algorithm;
 use super::property::GlobalState;
 use crate::model::{ProcessId, ProcessSummary, QuorumProgress, Time};
 
-/// What a process can read of itself besides its state.
+/// Identity and clock of a process: all that it can read of itself besides its state.
 #[derive(Clone, Copy, Debug)]
 pub struct Own {
     pub me: ProcessId,
@@ -13,7 +13,7 @@ pub struct Own {
     pub clock: Time,
 }
 
-/// What one process holds, as it stands right of now while a run is watched.
+/// State of one process, as drawn to the right of the playhead while a run is watched.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Held {
     pub cells: Vec<HeldCell>,
@@ -88,10 +88,10 @@ impl Held {
 /// Value in a box.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct HeldCell {
-    /// What it is, or whose; may be empty.
+    /// Name of the value, or of its owner; may be empty.
     pub name: String,
     pub value: String,
-    /// Whether it stands: drawn solid, otherwise dashed.
+    /// Whether the value is final: drawn solid, otherwise dashed.
     pub settled: bool,
     /// Colour of its ground, from 1; 0 for none.
     pub tint: u32,
@@ -118,7 +118,7 @@ pub struct HeldCount {
     pub of: u16,
     /// Number that is enough; 0 where none is.
     pub enough: u16,
-    /// Those who are in it, if they are known.
+    /// Processes that are counted, if they are known.
     pub members: Vec<ProcessId>,
     /// Members that are in another count too, and should not be.
     pub lit: Vec<ProcessId>,
@@ -142,12 +142,13 @@ impl HeldCount {
     }
 }
 
-/// What a property has read that is violated.
+/// Evidence for a violation: the values that the property has read, and the processes that contradict each other.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Evidence {
     /// Property in a few words: “only one may lead a term”.
     pub words: &'static str,
-    /// What stands right of now: “who voted for each in term 1”. Empty where the usual heading says it.
+    /// Heading over the values to the right of the playhead: “who voted for each in term 1”. Empty where the usual
+    /// heading says it.
     pub heading: String,
     /// Processes that contradict each other; none where one process alone breaks the property.
     pub between: Option<(ProcessId, ProcessId)>,
@@ -159,7 +160,7 @@ pub struct Evidence {
 pub type FindEvidence<A> = fn(&GlobalState<'_, A>) -> Evidence;
 
 impl Evidence {
-    /// These two contradict each other.
+    /// Evidence that two processes contradict each other.
     pub fn between(pair: Option<(ProcessId, ProcessId)>) -> Evidence {
         Evidence { between: pair, ..Evidence::default() }
     }
@@ -173,7 +174,7 @@ impl Evidence {
         Evidence::between(pair)
     }
 
-    /// What stands at each process that is up.
+    /// Adds the values that the property has read at each process that is up.
     pub fn read<A: Algorithm>(
         self,
         view: &GlobalState<'_, A>,

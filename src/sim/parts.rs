@@ -98,7 +98,7 @@ pub struct UnsyncedWrite {
     pub synced: Option<Rc<dyn DynValue>>,
 }
 
-/// Faults of one process: clock error, omission, lies, unsynced disk.
+/// Faults of one process: clock error, omission, byzantine rules, unsynced disk.
 #[derive(Clone, Default)]
 pub struct FaultState {
     /// Clock of the process; `None` for one that shows the true time.

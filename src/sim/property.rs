@@ -158,7 +158,7 @@ pub struct FirstViolation {
     pub violation: Violation,
 }
 
-/// Status of a property, shown as a lamp.
+/// Status of a property at one moment of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum PropertyStatus {
     /// Safety: not violated up to here.

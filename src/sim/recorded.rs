@@ -50,17 +50,17 @@ const PROPERTIES: [PropertyInfo; 1] = [PropertyInfo {
     failures: FailureModel::Byzantine,
 }];
 
-/// So many texts of messages are kinds of their own; the others share the last kind.
+/// Greatest number of message texts that are kinds of their own; the others share the last kind.
 const MAX_KINDS: usize = 200;
 /// Longest name of a kind, in characters.
 const MAX_KIND_NAME: usize = 60;
-/// So many remarks are violations at their events. All moments of a run keep those before them, and nobody steps through more.
+/// Greatest number of remarks that become violations. Each world keeps all earlier ones, so they cost memory.
 const MAX_VIOLATIONS: usize = 1_000;
 
 /// Delivery of a message as it was recorded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Delivery {
-    /// So many microseconds after it was sent.
+    /// Delay from sending to arrival, µs.
     After(u64),
     Lost,
     /// Nobody has seen it arrive.
@@ -106,7 +106,7 @@ impl Plan {
     }
 }
 
-/// Behaviour of the processes of this plan.
+/// Algorithm whose processes follow the record in this plan.
 pub fn algorithm(plan: &Plan) -> Rc<dyn DynAlgorithm> {
     let run = plan.recorded.as_ref().map_or_else(Arc::default, |recorded| recorded.0.clone());
     let mut remarks: BTreeMap<u32, Vec<u32>> = BTreeMap::new();
@@ -155,7 +155,7 @@ fn kinds(run: &RecordedRun) -> (Vec<MessageKind<&str>>, Vec<u16>) {
     (kinds, kind_of)
 }
 
-/// What holds of a process after an event, until another one changes it.
+/// Span and logged variables of a process after an event. They hold until another event changes them.
 #[derive(Clone, Copy, Default)]
 struct RecordedState {
     /// Last span of the record that goes on.
@@ -164,7 +164,7 @@ struct RecordedState {
     logged: Option<u32>,
 }
 
-/// Standing of the process after each event.
+/// Recorded state of the process after each event.
 fn states(run: &RecordedRun) -> Vec<RecordedState> {
     let mut states = vec![RecordedState::default(); run.events.len()];
     // Spans by process and number of events before their beginning.
@@ -255,7 +255,7 @@ impl Replay {
         self.run().lane(state.process).get(state.done as usize).copied()
     }
 
-    /// What holds after the last event that has happened.
+    /// Recorded state after the last event that has happened.
     fn recorded_state(&self, state: &Progress) -> RecordedState {
         let last = state.done.checked_sub(1).and_then(|last| self.run().lane(state.process).get(last as usize));
         last.and_then(|event| self.states.get(*event as usize)).copied().unwrap_or_default()

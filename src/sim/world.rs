@@ -27,6 +27,7 @@ pub struct World {
     epoch: Time,
     /// Number of events so far; event 0 is the start.
     events: u32,
+    /// Number of messages sent, copies included.
     pub(super) serials: u32,
     order: u32,
     /// Index of the first entry of the script that has not had its turn, among those that are taken in order.
@@ -48,6 +49,7 @@ pub struct World {
     pub(super) has_unusual_links: bool,
     /// Whether the processes follow a record.
     pub(super) recorded: bool,
+    /// State of the omniscient observer.
     pub(super) ghost: Rc<dyn DynValue>,
     pub(super) violations: Rc<Vec<FirstViolation>>,
     /// Number of lost messages that the algorithm assumes to arrive, by link.
@@ -128,7 +130,7 @@ impl World {
                 step.act = Some(action.clone());
             }
         }
-        // That a message is quicker than its link promises disturbs nothing that is promised.
+        // An early delivery does not postpone the bound of a liveness property.
         let until = match action {
             Action::Deliver { .. } => return Ok(()),
             // Nobody waits for a second copy.
@@ -163,7 +165,7 @@ impl World {
         &self.plan
     }
 
-    /// The same moment, from which chance takes another way. What is on its way arrives as it would have.
+    /// Copy of this world that goes on with another seed. Messages in flight keep their times of arrival.
     pub fn with_seed(&self, seed: u64) -> World {
         let plan = Rc::new(Plan::clone(&self.plan).seed(seed));
         World { plan, ..self.clone() }
@@ -438,7 +440,7 @@ impl World {
         if let Some(host) = step.row.at_process().and_then(|process| self.hosts.get(process.index())) {
             step.row.lamport = host.lamport;
             match &host.state {
-                // The handler has said it.
+                // `run_handler` has set the role already.
                 Some(_) if touched.is_some() && !step.row.kind.is_fault() => {}
                 Some(state) => {
                     let (role, badge) = self.algorithm.role_and_badge(&**state);

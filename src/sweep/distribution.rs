@@ -2,7 +2,7 @@
 
 use crate::model::Map;
 
-/// A histogram has at most so many bins.
+/// Greatest number of bins in a histogram.
 pub const BINS: u64 = 24;
 
 /// Values as they come, and how often each.
@@ -32,7 +32,7 @@ impl ValueCounts {
         self.total += 1;
     }
 
-    /// `None` while there are no values.
+    /// Distribution of the values; `None` while there are none.
     pub fn distribution(&self) -> Option<Distribution> {
         let (min, max) = (*self.counts.keys().next()?, *self.counts.keys().next_back()?);
         let width = width(min, max);

@@ -8,7 +8,7 @@ use crate::document::{Document, DocumentError, MAX_EVENTS};
 use crate::model::{IndicationKind, Time};
 use crate::sim::{EventKind, Plan, PropertyStatus, Step, World};
 
-/// More seeds than this at a time are refused.
+/// Greatest number of seeds in one sweep.
 pub const MAX_SEEDS: u64 = 100_000;
 
 /// Settings of a sweep: everything but the seed.
@@ -16,13 +16,13 @@ pub const MAX_SEEDS: u64 = 100_000;
 pub struct SweepPlan {
     pub entry: &'static CatalogEntry,
     pub plan: Plan,
-    /// A run ends after so many events, if nothing ends it before.
+    /// Greatest number of events in a run.
     pub events: u32,
-    /// No event is later than this.
+    /// Latest time of an event.
     pub until: Time,
 }
 
-/// Seed under way.
+/// Run of one seed, in progress.
 pub struct SeedRun {
     seed: u64,
     world: World,
@@ -34,7 +34,7 @@ pub struct SeedRun {
     verdicts: Vec<PropertyOutcome>,
 }
 
-/// Among so many processes the properties are looked at after every event, so that "since" is exact.
+/// Greatest number of processes for which the properties are evaluated after every event, so that "since" is exact.
 pub const FEW: usize = 16;
 
 /// No bound on the time.
@@ -74,7 +74,7 @@ impl SweepPlan {
 }
 
 impl SeedRun {
-    /// Goes on by at most so many events. Returns whether the run has ended.
+    /// Runs at most `events` more events. Returns whether the run has ended.
     pub fn advance(&mut self, events: u32) -> bool {
         for _ in 0..events {
             if self.world.events() >= self.events {
@@ -113,22 +113,22 @@ impl SeedRun {
         EventTime { event: self.world.events() - 1, at: self.world.now() }
     }
 
-    /// Takes down what the last step says.
+    /// Counts the messages of the last step, and notes the first decision.
     fn count_step(&mut self) {
         let row = &self.step.row;
         self.messages += self.step.sent.iter().filter(|message| message.id.copy == 0).count() as u32;
         if self.decided.is_none() && row.mark.is_some_and(|mark| mark >= IndicationKind::Learn) {
             self.decided = Some(self.moment());
         }
-        // Among many processes to look costs more than to run. What was promised comes about, or is undone, mostly by
-        // something that is told to the layer above or done from there.
+        // With many processes, evaluating the properties costs more than the event. Their status changes mostly with an
+        // indication or a request.
         let few = self.world.hosts().len() <= FEW;
         if few || row.mark.is_some() || row.is_interesting() || row.kind == EventKind::Request {
             self.update_verdicts();
         }
     }
 
-    /// Looks at the properties, and notes since when they are as they are.
+    /// Evaluates the properties, and notes the moment at which a status changes.
     fn update_verdicts(&mut self) {
         let now = self.moment();
         for (verdict, status) in self.verdicts.iter_mut().zip(self.world.property_statuses()) {

@@ -7,13 +7,13 @@ use std::rc::Rc;
 
 use crate::sim::{PropertyStatus, Step, World};
 
-/// Evenly spaced points of a sampled curve, at most.
+/// Greatest number of evenly spaced points of a sampled curve.
 const POINTS: u32 = 36;
-/// Events that may be run for them: half a second in a browser.
+/// Number of events that may be run for all points together: half a second in a browser.
 const WORK: u32 = 200_000;
-/// Events that a run gets beyond the violation, at least.
+/// Least number of events that a run gets beyond the violation.
 const LEAST_GRACE: u32 = 20;
-/// Runs at each point.
+/// Least and greatest number of runs at each point.
 const FEWEST_RUNS: u32 = 12;
 const MOST_RUNS: u32 = 200;
 /// Height of a curve that still counts as flat, in per cent: where delays have no bound, it never reaches 0.
@@ -35,7 +35,7 @@ pub struct LateCurve {
     pub points: Vec<LatePoint>,
 }
 
-/// What a curve says.
+/// Moment from which a violation was likely, as a curve shows it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Lateness {
     /// Every run ends like this.
@@ -44,7 +44,7 @@ pub enum Lateness {
     FromStart,
     /// From this event on it was likely.
     From(u32),
-    /// Before it happened it was never likely: at most so many of all runs came to it.
+    /// The violation was never likely before it happened. `most` is the greatest number of violating runs at a point.
     Never { most: u32 },
 }
 
@@ -71,7 +71,7 @@ impl LateCurve {
         LateCurve { runs, points }
     }
 
-    /// So many of the runs at a point, as a rounded share of a hundred.
+    /// Share that `broke` runs are of all runs at a point, in per cent, rounded.
     pub fn percent(&self, broke: u32) -> u32 {
         (100 * broke + self.runs / 2) / self.runs.max(1)
     }
@@ -86,7 +86,7 @@ impl LateCurve {
         self.percent(self.most()) <= FLAT
     }
 
-    /// What it says, where the last point is that of the violation.
+    /// Moment from which the violation was likely. The last point must be that of the violation.
     pub fn lateness(&self) -> Lateness {
         let is_likely = |point: &LatePoint| 2 * point.broke > self.runs;
         let before = self.points.split_last().map_or(&[][..], |(_, before)| before);
@@ -104,7 +104,7 @@ impl LateCurve {
     }
 }
 
-/// Goes on from a world with this seed instead of its own, up to so many events in all. Is the property broken by then?
+/// Whether the property is violated when the world goes on with another seed, up to `events` events in all.
 pub fn breaks(world: &World, seed: u64, property: u8, events: u32) -> bool {
     let is_broken = |world: &World| matches!(world.property_status(property), PropertyStatus::Broken { .. });
     let (mut world, mut step) = (world.with_seed(seed), Step::default());

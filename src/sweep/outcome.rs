@@ -44,6 +44,7 @@ pub struct EventTime {
 /// Status of one property at the end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct PropertyOutcome {
+    /// Status at the end of the run.
     pub standing: FinalStatus,
     /// Since when it is reached for good, or violated.
     pub since: Option<EventTime>,
@@ -53,7 +54,7 @@ pub struct PropertyOutcome {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RunOutcome {
     pub seed: u64,
-    /// One one for each property, in the algorithm's order.
+    /// Outcome of each property, in the algorithm's order.
     pub verdicts: Vec<PropertyOutcome>,
     /// Number of messages sent, without the copies that a link makes.
     pub messages: u32,
@@ -63,7 +64,7 @@ pub struct RunOutcome {
     pub decided: Option<EventTime>,
     /// Time of the last event.
     pub end: Time,
-    /// Nothing could happen any more. Otherwise the run was stopped at its bound.
+    /// Whether nothing could happen any more. Otherwise the run was stopped at its bound.
     pub over: bool,
     pub digest: u64,
 }
@@ -72,12 +73,12 @@ pub struct RunOutcome {
 const NEVER: u64 = u64::MAX;
 
 impl RunOutcome {
-    /// That of its worst property.
+    /// Status of the run: that of its worst property.
     pub fn standing(&self) -> FinalStatus {
         self.verdicts.iter().map(|verdict| verdict.standing).max().unwrap_or(FinalStatus::Holds)
     }
 
-    /// As numbers, to be read by [`RunOutcome::of_row`].
+    /// Outcome as a row of numbers, to be read by [`RunOutcome::of_row`].
     pub fn row(&self) -> Vec<u64> {
         let moment = |moment: Option<EventTime>| moment.map_or([NEVER, 0], |moment| [moment.event.into(), moment.at.0]);
         let [event, at] = moment(self.decided);
@@ -90,7 +91,7 @@ impl RunOutcome {
         row
     }
 
-    /// `None` when these numbers are no outcome.
+    /// Outcome that a row of numbers stands for; `None` if the row is malformed.
     pub fn of_row(row: &[u64]) -> Option<RunOutcome> {
         let (&[seed, messages, events, event, at, end, over, digest], rest) = row.split_first_chunk::<8>()?;
         let moment = |event: u64, at: u64| match event {

@@ -99,8 +99,9 @@ struct Run {
     /// World after the last event that was added.
     world: Rc<World>,
     entries: Vec<Entry>,
-    /// Events of each lane, and below the event of each trigger.
+    /// Events of each lane.
     lanes: Vec<Vec<u32>>,
+    /// Event of each trigger, by lane.
     triggers: Vec<Map<u64, u32>>,
     counts: Map<u64, u32>,
     histories: Vec<u64>,
@@ -178,7 +179,7 @@ impl RunComparison {
         let lane = usize::from(entry.lane);
         let Some(&event) = self.runs[1 - side].triggers[lane].get(&entry.trigger) else { return EventMatch::Only };
         match self.entry(1 - side, event) {
-            // What is nobody's has no history.
+            // An event without a process has no local history.
             _ if lane + 1 == self.runs[side].lanes.len() => EventMatch::Same(event),
             // It was taken for another one there: the process cannot tell them apart.
             Some(it) if self.same_event(1 - side, it).is_some() => EventMatch::Only,

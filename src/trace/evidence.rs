@@ -179,7 +179,7 @@ impl EvidenceSearch<'_> {
         if sentence.is_none() {
             return found;
         }
-        // Larger pieces first: most of a run says nothing to it.
+        // Larger pieces first: most of a run has no bearing on the violation.
         let mut size = last.max(1);
         while size > 0 && self.work.get() < MAX_WORK {
             for from in (0..last).step_by(size) {

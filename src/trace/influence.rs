@@ -70,7 +70,7 @@ impl Recording {
         self.causal_order().future_of(&self.origins(event))
     }
 
-    /// Sender of this message, and whether it left: the data that [`crate::causality::StampScan`] asks for.
+    /// Sender of this message, and whether it left: the data that [`crate::causality::TimestampScan`] asks for.
     pub fn carries(&self, serial: u32) -> Option<SentMessageInfo> {
         let message = self.message(serial)?;
         Some(SentMessageInfo {
@@ -113,7 +113,7 @@ impl Recording {
 
 /// Number of first events of each process that cannot have been influenced by what happened to `fork` right after
 /// `event`, the last event that the two runs share; [`u32::MAX`] for a process that it cannot have reached at all.
-/// These events are the same in both runs, unless the script has cues that wait for something else than a time.
+/// These events are the same in both runs, unless the script has entries that wait for something else than a time.
 ///
 /// That is less than what lies outside the act's future in either run, for something that does not happen has
 /// consequences too, and no recording shows them: an answer that never comes, since the question was dropped, leaves its

@@ -238,7 +238,7 @@ impl Recording {
         let first = run.given_events.replace(given_events).is_none();
         for serial in 0..run.messages() {
             if let Some(row) = run.messages.get_mut(serial as usize).filter(|row| first || row.forged || row.waited) {
-                // Of what was sent at the start nobody knows what became either.
+                // The fate of messages sent at the start is unknown to the process too.
                 if first {
                     reset_to_in_flight(row);
                 }
@@ -246,7 +246,7 @@ impl Recording {
             }
         }
         if first {
-            // Nor that others sent anything then.
+            // The process does not know that others sent anything at the start.
             if let Some(start) = run.rows.get_mut(0) {
                 start.sent = 0;
             }

@@ -92,8 +92,8 @@ impl Recording {
         event + self.spacing.max(self.head.pending().len() as u32 / 4).max((bytes / KEYFRAME_BYTES) as u32)
     }
 
-    /// World after this event: the newest one when there are not so many events, the oldest when this event is
-    /// forgotten. It is replayed from the nearest keyframe.
+    /// World after this event: the newest one when the run is shorter, the oldest when this event is forgotten. It is
+    /// replayed from the nearest keyframe.
     pub fn world_at(&self, event: u32) -> Rc<World> {
         let event = event.max(self.first());
         if event >= self.last() {

@@ -98,7 +98,7 @@ pub struct Recording {
     /// Cache of worlds that were asked for lately: to draw an event takes the world before it and the one after it,
     /// many times over.
     pub(super) recent_worlds: RefCell<WorldCache>,
-    /// Cache of worlds from which those were found, where the next keyframe is far.
+    /// Cache of worlds between keyframes that are far apart. Replay starts from them.
     pub(super) intermediate_worlds: RefCell<WorldCache>,
     /// Happened-before relation, computed up to where it was needed. Forks share it until they grow.
     causal_order: RefCell<Rc<CausalOrder>>,
@@ -466,7 +466,7 @@ impl Recording {
 
     /// Removes everything after `event`, whose world is `world`.
     pub(super) fn cut_back(&mut self, event: u32, world: Rc<World>) {
-        // Nobody counts the steps of single events.
+        // Steps are not kept by event, so the share that remains is estimated.
         self.steps = self.steps * u64::from(event + 1) / u64::from(self.len().max(1));
         self.rows.truncate(event as usize + 1);
         self.messages.truncate(world.serials() as usize);

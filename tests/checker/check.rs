@@ -139,7 +139,7 @@ fn every_algorithm_survives_when_all_its_rules_are_kept() {
             let name = infos[usize::from(goal.0)].name;
             let answer = staged.answer(place);
             let is_whole = matches!(answer, PropertyResult::Nothing(_));
-            // So many messages are not searched to the end.
+            // There are too many messages for a complete search.
             let is_vast = entry.card.id == "pbft" && matches!(answer, PropertyResult::Unknown(_));
             assert!(is_whole || is_vast, "{}: {name}: {answer:?}", entry.card.id);
         }

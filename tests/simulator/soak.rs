@@ -14,7 +14,7 @@ use orrery::sim::{Action, Cause, Plan, Step, World};
 use orrery::trace::Recording;
 
 const SERVERS: u16 = 5;
-/// So many events at the end can be looked at.
+/// Number of events at the end that stay seekable.
 const WINDOW: u32 = 20_000;
 
 /// Five servers on bad links. About every 150 events something breaks or is mended, or a client writes, whatever of it
@@ -87,7 +87,7 @@ const MOST: u64 = 6_000_000;
 /// down, and the servers' logs, which hold every write. A recording that forgets nothing grows by 90 MB a million events.
 const MORE: u64 = 8_000_000;
 
-/// Records so many events, and asserts that memory is flat from the first fifth on and that the run is the same again.
+/// Records a long run, and asserts that memory is flat from the first fifth on and that the run is the same again.
 fn soak(events: u32) {
     let (plan, digest) = random_faults(events);
     let entry = catalog::find("raft").expect("in the catalogue");

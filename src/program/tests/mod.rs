@@ -21,7 +21,7 @@ fn the_examples_and_the_programs_of_the_documentation_have_no_mistake() {
     }
 }
 
-/// Deeds as a few words each.
+/// Effects as a few words each.
 fn told(process: &Process) -> Vec<String> {
     let effect = |effect: &ProgramEffect| match effect {
         ProgramEffect::Send { to, message, line } => format!("{line}: {} to {to}", message.kind),
