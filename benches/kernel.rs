@@ -25,9 +25,9 @@ use orrery::sim::{Action, AlgorithmAdapter, Plan};
 use orrery::trace::Recording;
 
 const A: ProcessId = ProcessId(0);
-/// Recorded once per sample.
+/// Number of events that one sample records.
 const RUN: u32 = 100_000;
-/// The longest recording there is.
+/// Number of events in the longest recording.
 const LONG: u32 = 1_000_000;
 const WRITES: u64 = 50_000;
 
@@ -57,7 +57,7 @@ fn gossip() -> Plan {
 }
 
 fn empty(entry: &CatalogEntry, plan: &Rc<Plan>) -> Recording {
-    Recording::new((entry.behaviour)(plan), plan.clone(), Vec::new())
+    Recording::new(entry.algorithm(plan), plan.clone(), Vec::new())
 }
 
 fn record(c: &mut Criterion) {
@@ -181,9 +181,9 @@ fn draw(c: &mut Criterion) {
     group.bench_function("100,000 events of 20: a cone and the diagram", |b| {
         b.iter(|| {
             event = RUN / 2 - 40 + (event + 1) % 60;
-            let look = session.scene_input((RUN / 2) as f32, Some(HitTarget::Event(event)), 1.0);
-            let view = session.viewport(&look, 1046.0, 384.0);
-            space_time(&look, view, 1046.0, 384.0).items.len()
+            let input = session.scene_input((RUN / 2) as f32, Some(HitTarget::Event(event)), 1.0);
+            let view = session.viewport(&input, 1046.0, 384.0);
+            space_time(&input, view, 1046.0, 384.0).items.len()
         });
     });
     // From far away: what a frame costs while a long run is shifted.

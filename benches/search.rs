@@ -33,11 +33,11 @@ fn main() {
     for id in ["paxos", "raft"] {
         let entry = catalog::find(id).expect("it ships");
         let plan = Plan::new(entry.card);
-        worlds(format!("shipped {id}"), (entry.behaviour)(&plan), plan);
+        worlds(format!("shipped {id}"), entry.algorithm(&plan), plan);
     }
     let program = Rc::new(program::read(include_str!("../examples/programs/paxos.orr")).expect("it is a program"));
     let plan = program_run::first_plan(&program);
-    worlds("program paxos".to_owned(), program_run::behaviour(&program, &plan), plan);
+    worlds("program paxos".to_owned(), program_run::algorithm(&program, &plan), plan);
 }
 
 struct Measured {
@@ -82,7 +82,7 @@ fn measure<S: TransitionSystem>(name: &str, times: u32, states: u32, system: imp
     );
 }
 
-/// Of the thread if the system tells it, else of the day.
+/// Stopwatch: processor time of the thread if the system tells it, else wall-clock time.
 struct Clock {
     began: Instant,
     spent: Option<Duration>,

@@ -20,6 +20,8 @@ pub use atlas::*;
 #[derive(Clone, Copy)]
 pub struct CatalogEntry {
     pub card: &'static Card,
+    /// Constructor of the algorithm: see [`CatalogEntry::algorithm`].
+    #[doc(hidden)]
     pub behaviour: fn(&Plan) -> Rc<dyn DynAlgorithm>,
     pub scenarios: fn() -> Vec<BuiltinScenario>,
     /// See [`CatalogEntry::validate`].
@@ -27,6 +29,11 @@ pub struct CatalogEntry {
 }
 
 impl CatalogEntry {
+    /// Algorithm with the parameters and variants of this plan, on the links that the plan asks for.
+    pub fn algorithm(&self, plan: &Plan) -> Rc<dyn DynAlgorithm> {
+        (self.behaviour)(plan)
+    }
+
     /// Scenario with this id.
     pub fn scenario(&self, id: &str) -> Option<BuiltinScenario> {
         (self.scenarios)().into_iter().find(|scenario| scenario.id == id)
@@ -54,15 +61,16 @@ fn fits<A: Appearance>(plan: &Plan) -> Result<(), PlanError> {
 /// Entry for runs that somebody recorded. It is no algorithm, so no list has it.
 const RECORDED: CatalogEntry = CatalogEntry {
     card: &recorded::CARD,
-    behaviour: recorded::behaviour,
+    behaviour: recorded::algorithm,
     scenarios: Vec::new,
     fits: |plan| plan.validate(&recorded::CARD),
 };
 
-/// Entry for algorithms that people write as a text, which the plan carries. Each has a card of its own: that of its behaviour.
+/// Entry for algorithms that people write as a text, which the plan carries. Each has a card of its own: that of its
+/// algorithm.
 const PROGRAM: CatalogEntry = CatalogEntry {
     card: &program_run::CARD,
-    behaviour: program_run::behaviour_of,
+    behaviour: program_run::algorithm_of,
     scenarios: Vec::new,
     fits: program_run::validate_plan,
 };

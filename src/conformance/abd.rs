@@ -26,7 +26,8 @@ const TOLD: u8 = INTERNAL + 1;
 const RECORD: u8 = INTERNAL + 2;
 const RECORDED: u8 = INTERNAL + 3;
 
-/// Is there room for all messages? Either phase of an operation has one for each other server, and each client one of its own.
+/// Whether the network has room for all messages. Either phase of an operation has one for each other server, and each
+/// client one of its own.
 pub fn fits(clients: u32, servers: u32) -> bool {
     clients * (4 * (servers - 1) + 1) <= ROOM as u32
 }
@@ -68,7 +69,7 @@ impl RegisterService for Abd {
     type Server = Server;
 
     fn upon(&self, me: u8, server: &mut Server, letter: Envelope, out: &mut Outbox) {
-        let (from, request, rest) = (letter.from(), (letter.says() & 31) as u8, (letter.says() >> 5) as Stamped);
+        let (from, request, rest) = (letter.from(), (letter.content() & 31) as u8, (letter.content() >> 5) as Stamped);
         let majority = usize::from(self.servers / 2 + 1);
         let answer =
             |kind, stamped: Stamped| Envelope::new(me, from, kind, u32::from(request) | u32::from(stamped) << 5);
@@ -105,8 +106,8 @@ impl RegisterService for Abd {
             RECORDED if server.phase == Phase::Recording && server.request == request => {
                 server.recorded |= 1 << from;
                 if server.recorded.count_ones() as usize == majority {
-                    let (kind, says) = if request & 1 == 1 { (GET_OK, server.read) } else { (PUT_OK, 0) };
-                    out.send(Envelope::new(me, request >> 1, kind, says.into()));
+                    let (kind, content) = if request & 1 == 1 { (GET_OK, server.read) } else { (PUT_OK, 0) };
+                    out.send(Envelope::new(me, request >> 1, kind, content.into()));
                     *server = Server { newest: server.newest, ..Server::default() };
                 }
             }

@@ -10,7 +10,8 @@ use std::rc::Rc;
 
 use super::digest_of;
 
-/// Whoever appends to a shared log copies its newest chunk, and the list of all others when that is full.
+/// Number of entries in a chunk. Appending to a shared log copies its newest chunk, and the list of all others when
+/// that is full.
 const CHUNK: usize = 64;
 
 /// Entry of a log. The first has index 1, as in the papers.
@@ -47,7 +48,7 @@ impl Log {
     }
 
     pub fn get(&self, index: u32) -> Option<LogEntry> {
-        self.slot(index).map(|(entry, _)| *entry)
+        self.entry_with_digest(index).map(|(entry, _)| *entry)
     }
 
     /// Term of the entry at `index`; 0 for index 0 and beyond the end.
@@ -57,7 +58,7 @@ impl Log {
 
     /// Digest of the first `index` entries.
     pub fn prefix(&self, index: u32) -> u64 {
-        self.slot(index).map_or(0, |(_, prefix)| *prefix)
+        self.entry_with_digest(index).map_or(0, |(_, prefix)| *prefix)
     }
 
     pub fn push(&mut self, entry: LogEntry) {
@@ -104,7 +105,7 @@ impl Log {
         (self.prefix(agreed) != other.prefix(agreed)).then_some(agreed)
     }
 
-    fn slot(&self, index: u32) -> Option<&(LogEntry, u64)> {
+    fn entry_with_digest(&self, index: u32) -> Option<&(LogEntry, u64)> {
         let at = (index as usize).checked_sub(1)?;
         match self.full.get(at / CHUNK) {
             Some(chunk) => chunk.get(at % CHUNK),

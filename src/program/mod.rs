@@ -39,12 +39,14 @@ mod tests;
 
 pub use datum::Datum;
 pub use form::is_program;
-pub use interpreter::{Deed, Interpreter, Note, Outcome, Passage, Surroundings};
+pub use interpreter::{Interpreter, Note, Outcome, Passage, ProgramEffect, Surroundings};
 pub use limits::MAX_TEXT;
 pub use mistake::{Mistake, Place, Problem};
 pub use phrases::ClientsObject;
 pub use suggestion::nearest;
-pub use syntax::{Handler, MessageHandler, ParameterDeclaration, Program, Promise, PromiseKind, RequestHandler};
+pub use syntax::{
+    Handler, MessageHandler, ParameterDeclaration, Program, Promise, PromiseKind, RequestHandler, VariableDeclaration,
+};
 
 use serde::{Deserialize, Serialize};
 

@@ -2,25 +2,22 @@
 
 use super::algorithm::ProgramAlgorithm;
 use super::kept::kept;
-use super::process::{Event, ProcessState};
-use crate::model::{ProcessId, Time};
-use crate::program::{Datum, Interpreter};
-use crate::sim::{DynGlobalState, Evidence, HandlerEnv, Held, HeldCell};
+use super::process::{ProcessState, first_values};
+use crate::model::ProcessId;
+use crate::program::Datum;
+use crate::sim::{DynGlobalState, Evidence, Held, HeldCell};
 
 /// Most variables beside a process.
-const MOST: usize = 3;
+const MAX_CELLS: usize = 3;
 /// Longest value there, in characters.
-const LONGEST: usize = 14;
+const MAX_CELL_LENGTH: usize = 14;
 
 impl ProgramAlgorithm {
-    /// The word that a process is, and variables that no longer have their first value.
+    /// Role of a process, and its variables that no longer have their first value.
     pub fn held_by(&self, state: &ProcessState) -> Held {
         let (program, role) = (self.program(), self.names.role_place());
-        let env = HandlerEnv { me: state.me, count: state.count, now: Time::ZERO, seed: 0, is_former: false };
-        let mut around = Event { env: &env, parameters: &self.parameters, draws: 0 };
-        let (mut variables, mut observed) = (Vec::new(), Vec::new());
-        let mut run = Interpreter::new(program, &mut around, &mut variables, &mut observed);
-        let first = run.first_values(&program.variables).unwrap_or_default();
+        let first =
+            first_values(program, &program.variables, &self.parameters, state.me, state.count).unwrap_or_default();
         let known = program.variables.iter().zip(&state.variables).enumerate();
         let changed = known.filter(|(place, (_, value))| Some(*place) != role && first.get(*place) != Some(*value));
         // What properties read comes first.
@@ -35,24 +32,25 @@ impl ProgramAlgorithm {
         let word = role.and_then(|role| state.variables.get(role)).map(|word| word.written(&program.words));
         Held {
             words: word.unwrap_or_default(),
-            cells: cells.filter(|cell| cell.value.chars().count() <= LONGEST).take(MOST).collect(),
+            cells: cells.filter(|cell| cell.value.chars().count() <= MAX_CELL_LENGTH).take(MAX_CELLS).collect(),
             ..Held::default()
         }
     }
 
-    /// Two processes that are not what they are at first, where a broken promise reads one variable that is a word: both are inside.
-    pub fn evidence_of(&self, property: u8, moment: &DynGlobalState<'_>) -> Option<Evidence> {
+    /// Evidence for a violated property. If it reads one variable of words, and exactly two processes have left the
+    /// first word, they contradict each other: both are inside, for example.
+    pub fn evidence_of(&self, property: u8, global: &DynGlobalState<'_>) -> Option<Evidence> {
         let program = self.program();
         let promise = program.promises.get(usize::from(property.checked_sub(1)?))?;
         let named = Evidence { words: kept(&promise.name.name), ..Evidence::default() };
         let [variable] = promise.reads.as_slice() else { return Some(named) };
         let Some(first) = program.variables.get(usize::from(*variable))?.words.first() else { return Some(named) };
         let differs = |process: &ProcessId| {
-            let state = moment.slots.get(process.index()).and_then(|host| ProcessState::at(host));
+            let state = global.hosts().get(process.index()).and_then(|host| ProcessState::at(host));
             let value = state.and_then(|state| state.variables.get(usize::from(*variable)));
             matches!(value, Some(Datum::Word(word)) if word != first)
         };
-        let mut others = ProcessId::all(moment.slots.len() as u16).filter(differs);
+        let mut others = ProcessId::all(global.hosts().len() as u16).filter(differs);
         let pair = others.next().zip(others.next()).filter(|_| others.next().is_none());
         Some(Evidence { words: named.words, ..Evidence::between(pair) })
     }

@@ -137,7 +137,7 @@ pub trait Algorithm: Variables + Clone + Eq + Hash + 'static {
     /// **Invariant:** if two such processes change places in any state, names included, the same steps are possible as
     /// before, with the places changed, and they violate the same properties. That is not so where the order of the
     /// names matters, as in a ring or as a tie-break, nor where a name hides in a number, such as a timer's key. A list
-    /// with an element for each process must be an [`PerProcess`](crate::model::PerProcess) or a map.
+    /// with an element for each process must be a [`PerProcess`](crate::model::PerProcess) or a map.
     ///
     /// `asked` tells whether the layer above may make requests of the process. `false` is always right.
     /// `tests/checker/symmetry.rs` tests the answers.
@@ -408,7 +408,7 @@ impl PlanSettings<'_> {
             Fault::Byzantine { processes, .. } => processes.clone(),
             _ => Vec::new(),
         };
-        let faults = self.plan.script.iter().filter_map(|cue| match &cue.act {
+        let faults = self.plan.script.iter().filter_map(|entry| match &entry.act {
             Action::Fault(fault) => Some(fault),
             _ => None,
         });
@@ -430,8 +430,8 @@ impl PlanSettings<'_> {
             }
             let mut error = offset;
             worst = error.unsigned_abs().max(worst);
-            for cue in &self.plan.script {
-                match cue.act {
+            for entry in &self.plan.script {
+                match entry.act {
                     Action::Fault(Fault::StepClock { process: whose, micros }) if whose == process => {
                         error = error.saturating_add(micros);
                         worst = error.unsigned_abs().max(worst);
@@ -457,7 +457,7 @@ impl PlanSettings<'_> {
         let mut drifts = ProcessId::all(self.plan.processes).map(drift);
         let first = drifts.next();
         drifts.all(|other| Some(other) == first)
-            && !self.plan.script.iter().any(|cue| matches!(&cue.act, Action::Fault(fault) if changes(fault)))
+            && !self.plan.script.iter().any(|entry| matches!(&entry.act, Action::Fault(fault) if changes(fault)))
     }
 
     /// Version of documents whose rules the run keeps: an algorithm that was corrected since then

@@ -30,9 +30,9 @@ fn histories(recording: &Recording) -> Vec<History> {
             Some(Action::Request { offer, argument, .. }) => Some((*offer, *argument)),
             _ => None,
         };
-        let slot = replayed.after.host(process).expect("a process");
-        let state = slot.state.as_ref().map(|state| state.digest());
-        let stable = slot.stable.as_ref().map(|stable| stable.digest());
+        let host = replayed.after.host(process).expect("a process");
+        let state = host.state.as_ref().map(|state| state.digest());
+        let stable = host.stable.as_ref().map(|stable| stable.digest());
         let noticed = (row.kind, id.map(|id| id.from), content, row.timer, asked, state, stable);
         all[process.index()].push((event, noticed));
     }
@@ -51,7 +51,7 @@ fn random_plan(entry: &CatalogEntry, dice: &mut Dice) -> Plan {
 fn forked(entry: &CatalogEntry, dice: &mut Dice) -> Option<(Recording, Recording, u32)> {
     let plan = random_plan(entry, dice);
     let processes = plan.processes;
-    let mut whole = Recording::new((entry.behaviour)(&plan), Rc::new(plan), Vec::new());
+    let mut whole = Recording::new(entry.algorithm(&plan), Rc::new(plan), Vec::new());
     whole.record_to(EVENTS);
     let (event, fault) = if dice.below(4) == 0 {
         let process = ProcessId(dice.below(usize::from(processes)) as u16);
@@ -154,7 +154,7 @@ fn what_an_act_cannot_have_reached_is_tied() {
         let mut dice = Dice::new(23);
         for _ in 0..FORKS {
             let Some((whole, fork, event)) = forked(entry, &mut dice) else { continue };
-            let by_time = |plan: &Plan| plan.script.iter().all(|cue| matches!(cue.when, When::At(_)));
+            let by_time = |plan: &Plan| plan.script.iter().all(|scripted| matches!(scripted.when, When::At(_)));
             if !by_time(whole.plan()) {
                 continue;
             }

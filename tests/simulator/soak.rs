@@ -14,7 +14,7 @@ use orrery::sim::{Action, Cause, Plan, Step, World};
 use orrery::trace::Recording;
 
 const SERVERS: u16 = 5;
-/// So many events at the end can be looked at.
+/// Number of events at the end that stay seekable.
 const WINDOW: u32 = 20_000;
 
 /// Five servers on bad links. About every 150 events something breaks or is mended, or a client writes, whatever of it
@@ -25,7 +25,7 @@ fn random_faults(events: u32) -> (Rc<Plan>, u64) {
     let network = Network::preset("bad-wifi").expect("a preset");
     let mut plan = Plan::new(entry.card).processes(SERVERS).seed(2_026).network(network);
     let mut step = Step::default();
-    let mut world = World::new((entry.behaviour)(&plan), Rc::new(plan.clone()), &mut step);
+    let mut world = World::new(entry.algorithm(&plan), Rc::new(plan.clone()), &mut step);
     let mut mend = None;
     while world.events() < events {
         let after = world.events() - 1;
@@ -87,12 +87,12 @@ const MOST: u64 = 6_000_000;
 /// down, and the servers' logs, which hold every write. A recording that forgets nothing grows by 90 MB a million events.
 const MORE: u64 = 8_000_000;
 
-/// Records so many events, and asserts that memory is flat from the first fifth on and that the run is the same again.
+/// Records a long run, and asserts that memory is flat from the first fifth on and that the run is the same again.
 fn soak(events: u32) {
     let (plan, digest) = random_faults(events);
     let entry = catalog::find("raft").expect("in the catalogue");
     let began = Instant::now();
-    let mut recording = Recording::new((entry.behaviour)(&plan), plan.clone(), Vec::new());
+    let mut recording = Recording::new(entry.algorithm(&plan), plan.clone(), Vec::new());
     recording.keep_last(WINDOW);
     let mut samples = Vec::new();
     for part in 1..=5 {
@@ -110,7 +110,7 @@ fn soak(events: u32) {
             *resident as f64 / 1e6
         );
     }
-    let up = recording.head().hosts().iter().filter_map(|slot| slot.state.as_ref());
+    let up = recording.head().hosts().iter().filter_map(|host| host.state.as_ref());
     println!("{} messages, {} servers up, virtual time {}", recording.messages(), up.count(), recording.head().now());
     let (first, last) = (samples[0], samples[4]);
     assert!(samples.iter().all(|sample| sample.0 <= MOST), "by its own count: {samples:?}");
@@ -143,7 +143,7 @@ fn ten_million_events() {
 fn the_window_of_a_recording_can_be_forked() {
     let (plan, _) = random_faults(30_000);
     let entry = catalog::find("raft").expect("in the catalogue");
-    let mut whole = Recording::new((entry.behaviour)(&plan), plan.clone(), Vec::new());
+    let mut whole = Recording::new(entry.algorithm(&plan), plan.clone(), Vec::new());
     let mut bounded = whole.clone();
     bounded.keep_last(4_000);
     assert!(whole.record_to(30_000) && bounded.record_to(30_000));
