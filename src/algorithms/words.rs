@@ -4,7 +4,7 @@ use std::borrow::Borrow;
 
 use crate::sim::prelude::*;
 
-/// So many processes are named one by one at most.
+/// Greatest number of processes that are named one by one.
 const NAMED: usize = 6;
 
 /// “A, B and C”; where they are many, “7 processes”.

@@ -59,7 +59,7 @@ fn strategy(dice: &mut Dice) -> ByzantineStrategy {
     }
 }
 
-/// A run in which so many random traitors collude, each receiver being told something else. Every message arrives
+/// A run in which `traitors` random generals collude, each receiver being told something else. Every message arrives
 /// within its round. Returns the first property that is violated.
 fn betray(seed: u64, generals: u16, m: i64, traitors: usize) -> Option<u8> {
     let mut dice = Dice::new(seed);

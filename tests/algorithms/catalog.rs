@@ -96,7 +96,7 @@ fn every_plan_survives_being_written_down() {
     });
 }
 
-/// A cue that is refused when its turn comes is skipped without a word, so a script that ships must not contain one.
+/// A script entry that is refused is skipped without a word, so a script that ships must not contain one.
 #[test]
 fn every_cue_is_accepted() {
     every_scenario(|entry, scenario| {

@@ -171,7 +171,7 @@ fn with_a_fixed_timeout_the_same_mistake_is_made_for_ever() {
     assert!(late[0] > 20 && late[1] > 20, "{late:?} suspicions and restorations in the tenth second");
 }
 
-/// ◇P may be wrong at first. Its lamp says so while it is, and from when on it has been right.
+/// ◇P may be wrong at first. Its status says so while it is, and from when on it has been right.
 #[test]
 fn the_eventually_perfect_detector_says_since_when_it_is_accurate() {
     let scenario = entry().scenario("slow-answer").expect("it ships");

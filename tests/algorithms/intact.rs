@@ -114,7 +114,7 @@ fn no_random_run_within_the_assumptions_breaks_a_promise() {
     assert!(broken.is_empty(), "{}: {broken:#?}", broken.len());
 }
 
-/// What the page's *Find a bug* searches for, as far as it comes with so many states.
+/// Violations that the page's *Find a bug* finds within `states` states.
 fn found(entry: &CatalogEntry, scenario: &BuiltinScenario, states: u32) -> Vec<String> {
     let plan = Rc::new(scenario.plan.clone());
     let mut world = World::new((entry.behaviour)(&plan), plan, &mut Step::default());

@@ -73,7 +73,7 @@ fn random_schedules_can_be_put_in_order_and_end() {
         let end = run.world.true_time().after(2_000 * MILLISECOND);
         while run.world.true_time() < end {
             if !watch.advance(&mut run) {
-                break; // Whoever was to crash after so many messages has sent them only now.
+                break; // An armed crash has happened only now.
             }
             let status = &run.world.property_statuses()[ENDS];
             assert!(!matches!(status, PropertyStatus::Broken { .. }), "seed {seed}: {status:?}");

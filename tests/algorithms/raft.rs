@@ -26,7 +26,7 @@ pub(super) fn raft() -> &'static CatalogEntry {
 pub(super) struct Run {
     pub(super) world: World,
     pub(super) step: Step,
-    /// Cues of the script that were taken.
+    /// Number of script entries that were applied.
     pub(super) cues: usize,
     pub(super) labels: BTreeSet<&'static str>,
     /// Event, process, sentence.

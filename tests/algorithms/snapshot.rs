@@ -156,7 +156,7 @@ fn a_lost_marker_leaves_the_snapshot_open() {
 /// What a process did in the computation, as far as the payments go.
 #[derive(Clone, Debug)]
 enum Deed {
-    /// Pays so much; the number is counted by the run itself.
+    /// Pays this amount; the run itself numbers the payment.
     Pay(ProcessId, u32),
     /// Receives the payment with this number from this process.
     Receive(ProcessId, u32),

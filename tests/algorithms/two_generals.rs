@@ -107,8 +107,8 @@ fn view(run: &Run, process: u16) -> String {
 }
 
 /// The proof, for every length up to ten. What each general has seen at the deadline is taken from runs in which the
-/// first so many messages arrive. The sender of the last that was lost cannot tell whether it was; so every rule that maps
-/// what was seen to a decision, and all pairs of them are tried, breaks one of three wishes.
+/// first k messages arrive. The sender of the last that was lost cannot tell whether it was; so every rule that maps
+/// what was seen to a decision, and all pairs of them are tried, breaks one of three properties.
 #[test]
 fn no_rule_of_decision_whatever_works() {
     for length in 1..=10u32 {

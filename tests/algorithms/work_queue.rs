@@ -79,7 +79,7 @@ fn random_schedules_break_nothing_and_every_task_is_done_afterwards() {
         for event in 0.. {
             match &run.world.property_statuses()[DONE] {
                 PropertyStatus::Reached => break,
-                // Whoever was to crash after so many messages has sent them only now.
+                // An armed crash has happened only now.
                 PropertyStatus::Blocked(_) => wake(&mut run),
                 status => {
                     assert!(matches!(status, PropertyStatus::Open(_)) && event < 5_000, "seed {seed}: {status:?}")

@@ -116,7 +116,7 @@ fn a_connected_majority_gets_a_leader() {
     }
 }
 
-/// So many are enough, the process itself included, and a follower counts for what it has said.
+/// A quorum includes the process itself, and a follower counts for what it has said.
 #[test]
 fn the_mark_of_a_majority_is_more_than_half() {
     for n in [3, 4, 5, 7] {

@@ -18,11 +18,11 @@ pub fn assumed(world: &World, dice: &mut Dice) -> Option<Action> {
     let message = dice.pick(&flying).copied();
     let process = ProcessId(dice.below(usize::from(world.plan().processes)) as u16);
     let faulty = world.hosts().iter().any(|host| host.status() == ProcessStatus::Crashed || host.doom.is_some());
-    // Some bear only so many, and all of them bear one.
+    // Some algorithms tolerate only a limited number of crashes, but at least one.
     let bears_any = card.timing != Synchrony::Synchronous && card.failures < FailureModel::Byzantine;
     let crashes = card.failures > FailureModel::None && (bears_any || !faulty);
     let loses = card.links == LinkGuarantee::FairLoss;
-    // Who measures delays notices a message that is quicker than its link.
+    // An algorithm that measures delays notices a message that is quicker than its link.
     let measures = card.parameters.iter().any(|parameter| ["min-delay", "deviation"].contains(&parameter.name));
     let early = card.timing != Synchrony::Synchronous && !measures;
     let fault = match (dice.below(40), message) {

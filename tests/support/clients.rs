@@ -73,8 +73,8 @@ impl Watch {
     }
 }
 
-/// Plays so many schedules with crashes, in which any process has a client, lets some order explain what the clients saw, and
-/// says how many operations have ended.
+/// Plays `seeds` schedules with crashes, in which any process has a client, and asserts that each is linearizable.
+/// Returns the number of operations that have ended.
 pub fn random_schedules(entry: &CatalogEntry, seeds: u64, plan: impl Fn(u64) -> Plan) -> usize {
     let mut ended = 0;
     for seed in 0..seeds {

@@ -42,7 +42,7 @@ impl Timer for Never {
     const ALL: &'static [(Self, &'static str)] = &[];
 }
 
-/// Send so many parcels to every other process.
+/// Request to send this number of parcels to every other process.
 #[derive(Clone)]
 pub struct Post(pub u32);
 
@@ -164,7 +164,7 @@ impl Lab {
         self.apply(Action::Fault(fault)).expect("it can happen");
     }
 
-    /// Lets the clock run to its end, or so many events.
+    /// Lets the clock run to its end, but no further than `events` events.
     pub fn run(&mut self, events: u32) {
         let end = self.world.events() + events;
         while self.world.events() < end && self.world.advance(&mut self.step) {}

@@ -29,7 +29,7 @@ pub struct Begin;
 /// An undirected graph: the neighbours of each process.
 pub type Graph = Vec<Vec<ProcessId>>;
 
-/// A connected graph: each process but the first is tied to an earlier one, and so many more edges are added where there
+/// A connected graph: each process but the first is tied to an earlier one, and `more` edges are added where there
 /// is none.
 pub fn random_graph(seed: u64, processes: u16, more: usize) -> Graph {
     let mut dice = Dice::new(seed);

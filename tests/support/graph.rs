@@ -12,7 +12,7 @@ use orrery::trace::Recording;
 pub struct Graph {
     /// Every event of every process, in the order of the run.
     pub points: Vec<ProcessEvent>,
-    /// Does the process do something there: a local step, a sending or a receipt (Lamport 1978)?
+    /// Whether each event is a local step, a sending or a receipt (Lamport 1978).
     counted: Vec<bool>,
     /// For each event, by its place: those that it is a direct cause of. `true` for a message.
     edges: Vec<Vec<(usize, bool)>>,
@@ -119,7 +119,7 @@ impl Graph {
         self.counted[self.place(of)]
     }
 
-    /// Of each process, how many of its events are in the past of this one, or are this one.
+    /// Vector timestamp: the number of each process's events in the past of this one, itself included.
     pub fn vector(&self, of: ProcessEvent) -> Vec<u32> {
         let of = self.place(of);
         self.count(|place| self.counted[place] && self.reach[place][of]).0
@@ -168,7 +168,7 @@ impl Graph {
         places.into_iter().map(|place| self.points[place]).collect()
     }
 
-    /// Is this event one of the first so many of its process?
+    /// Whether the event is inside the cut.
     pub fn inside(&self, cut: &Frontier, point: ProcessEvent) -> bool {
         let nth = self.points.iter().filter(|other| other.process == point.process && other.event <= point.event);
         nth.count() <= cut.of(point.process) as usize

@@ -45,7 +45,7 @@ impl Dice {
         (self.next() % bound.max(1) as u64) as usize
     }
 
-    /// True this often of a hundred.
+    /// True with a probability of `share` per cent.
     pub fn percent(&mut self, share: usize) -> bool {
         self.below(100) < share
     }

@@ -86,7 +86,7 @@ impl Algorithm for Probe {
 
     const CARD: Card = CARD;
 
-    /// Does it greet?
+    /// Whether a process greets the others.
     fn options(settings: &PlanSettings<'_>) -> bool {
         settings.variant("greets")
     }

@@ -33,7 +33,7 @@ fn random_run(entry: &CatalogEntry, plan: &Plan, events: u32, dice: &mut Dice) -
     recording
 }
 
-/// Something to do in this world that the clock would not do, if it occurs to the dice.
+/// Random fault, request or event out of turn; `None` if the world has none of the kind that was drawn.
 pub fn meddling(world: &World, dice: &mut Dice) -> Option<Action> {
     let flying = world.pending().iter().filter_map(|pending| match &pending.what {
         PendingEvent::Message(message) => Some(message.id),

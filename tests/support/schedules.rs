@@ -67,7 +67,7 @@ pub fn is_broken(run: &Run, property: &str) -> bool {
     matches!(status(run, property), PropertyStatus::Broken { .. })
 }
 
-/// Plays so many schedules, in which nothing may break.
+/// Asserts that no property breaks in `seeds` schedules.
 pub fn nothing_breaks(entry: &CatalogEntry, seeds: u64, plan: impl Fn(u64) -> Plan, mix: Mix) {
     for seed in 0..seeds {
         let run = play(entry, &plan(seed), seed, mix);
@@ -77,7 +77,7 @@ pub fn nothing_breaks(entry: &CatalogEntry, seeds: u64, plan: impl Fn(u64) -> Pl
     }
 }
 
-/// Whether one of so many schedules shows each variant breaking what its card says.
+/// Asserts that each variant, except those in `but`, breaks what its card says in one of `seeds` schedules.
 pub fn variants_are_found_out(entry: &CatalogEntry, seeds: u64, plan: impl Fn(u64) -> Plan, mix: Mix, but: &[&str]) {
     for variant in entry.card.variants.iter().filter(|variant| !but.contains(&variant.id)) {
         let caught = |seed| is_broken(&play(entry, &plan(seed).variant(variant.id), seed, mix), variant.breaks);

@@ -16,7 +16,7 @@ pub enum Timer {
     SectionDue,
 }
 
-/// What the layer above asks for. Who leaves has done so at once, and says so.
+/// Request of the layer above. Leaving takes effect at once, and is indicated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Request)]
 pub enum Request {
     #[request("enter", call = Acquire)]

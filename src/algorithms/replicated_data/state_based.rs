@@ -31,7 +31,7 @@ pub trait Replica: Algorithm {
 
     fn object(&self) -> &Self::Object;
 
-    /// Of each replica, how many of its updates have gone into the object. Only the observer reads it.
+    /// Number of each replica's updates that have gone into the object. Only the observer reads it.
     fn updates(&self) -> &PerProcess;
 
     /// Value of the object, for a sentence.

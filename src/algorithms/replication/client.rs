@@ -31,7 +31,7 @@ impl Parts {
     }
 }
 
-/// What a client asks for.
+/// Request of a client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Request)]
 pub enum Request {
     #[request("read", call = Read)]
@@ -53,9 +53,9 @@ pub struct Command {
 pub struct Answer {
     /// The number of the command.
     pub number: u32,
-    /// What was read or written.
+    /// Value that was read or written.
     pub value: u32,
-    /// So many commands of the log are behind this answer.
+    /// Number of commands of the log that this answer reflects.
     pub place: u32,
 }
 
@@ -80,7 +80,7 @@ impl Client {
         self.open.map(|what| Command { client: me, number: self.number, what })
     }
 
-    /// What the answer ends; `None` if it is not the one that the client waits for.
+    /// Ends the open request and returns it; `None` if the answer is to another one.
     pub fn end(&mut self, answer: Answer) -> Option<Request> {
         if answer.number == self.number { self.open.take() } else { None }
     }
@@ -105,7 +105,7 @@ impl CommandLog {
         self.0.iter().position(|known| known == command).map(|place| place as u32 + 1)
     }
 
-    /// The value after so many commands.
+    /// Value of the variable after the first `place` commands.
     pub fn value(&self, place: u32) -> u32 {
         let written = |command: &Command| match command.what {
             Request::Write(value) => Some(value),

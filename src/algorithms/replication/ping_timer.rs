@@ -7,7 +7,7 @@ use crate::sim;
 pub enum Timer {
     /// A server: the next PING is due.
     PingDue,
-    /// Whoever listens: this server has been silent for too long.
+    /// At the watcher: this server has been silent for too long.
     Silent(ProcessId),
 }
 

@@ -57,7 +57,7 @@ impl Request {
     }
 }
 
-/// What an event of a process is.
+/// Kind of an event of a process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum LocalEvent {
     Local,

@@ -88,14 +88,14 @@ impl<S: Clone> ClockHistory<S> {
         self.past().map(|past| newest_first(past).take_while(|event| is_like(event.stamp)).count()).sum()
     }
 
-    /// Of each process the first event that did not happen before the latest one, and is another.
+    /// First event of each process that neither is the latest event nor happened before it.
     pub fn first_beside(&self) -> impl Iterator<Item = StampedEvent<'_, S>> {
         let latest = self.latest;
         let others = self.past().filter(move |&(process, _)| Some(process) != latest);
         others.filter_map(|(process, number)| self.named(process, number + 1))
     }
 
-    /// Of each other process its last event.
+    /// Last event of each other process.
     pub fn last_of_others(&self) -> impl Iterator<Item = StampedEvent<'_, S>> {
         let others = ProcessId::all(self.lanes.len() as u16).filter(|process| Some(*process) != self.latest);
         others.filter_map(|process| self.named(process, self.lanes[process.index()].len() as u32))
@@ -107,7 +107,7 @@ impl<S: Clone> ClockHistory<S> {
         (1..number).filter_map(move |number| self.named(process, number))
     }
 
-    /// How many events of each process happened before the latest one.
+    /// Number of each process's events that happened before the latest one.
     fn past(&self) -> impl Iterator<Item = (ProcessId, u32)> + '_ {
         let latest = self.latest.and_then(|process| Some((process, self.lanes[process.index()].last()?)));
         latest.into_iter().flat_map(|(own, event)| {

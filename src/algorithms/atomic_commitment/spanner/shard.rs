@@ -31,7 +31,7 @@ pub struct Writing {
     pub(super) at: u64,
 }
 
-/// What a shard has to do with a transaction.
+/// Part of a shard in a transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Part {
     Alone,

@@ -30,7 +30,7 @@ pub struct ThreePhaseCommit {
     id: ProcessId,
     #[variable(with = Phase::label)]
     state: Phase,
-    /// Whom it takes for the coordinator: everybody before that process has crashed.
+    /// Presumed coordinator: all processes before it have crashed.
     coordinator: ProcessId,
     /// As the coordinator: who has voted yes, or acknowledged, since it last asked.
     answered: Set<ProcessId>,
@@ -87,7 +87,7 @@ pub enum Timer {
     CoordinatorDue,
 }
 
-/// What the layer above asks for.
+/// Request of the layer above.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Request)]
 pub enum Request {
     /// Of the coordinator: commit the transaction.
@@ -222,7 +222,7 @@ impl ThreePhaseCommit {
         self.ask(&Message::CanCommit, ctx);
     }
 
-    /// Those after it in the order of names: everybody else who may be up.
+    /// Processes after this one in the order of names: all others that may be up.
     fn followers(&self, ctx: &Ctx<'_>) -> impl Iterator<Item = ProcessId> + use<> {
         let id = self.id;
         ctx.others().filter(move |&process| process > id)
@@ -268,7 +268,7 @@ impl ThreePhaseCommit {
         }
     }
 
-    /// Whoever has not answered by now has crashed.
+    /// A process that has not answered by now has crashed.
     fn upon_answers_due(&mut self, ctx: &mut Ctx<'_>) {
         ctx.step("answers-due");
         self.decide(ctx);

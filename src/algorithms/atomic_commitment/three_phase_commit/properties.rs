@@ -75,7 +75,7 @@ fn no_commit_beside_doubt(view: &Seen<'_>) -> Option<Violation> {
     Some(Violation { process: Some(id), variable: "state", sentence })
 }
 
-/// Who has never been asked has nothing to decide.
+/// A process that was never asked has nothing to decide.
 fn everyone_decides(view: &Seen<'_>) -> LivenessProgress {
     let undecided = |process: &ThreePhaseCommit| matches!(process.state, Phase::Wait | Phase::Prepared);
     match view.live().find(|(_, process)| undecided(process)) {
@@ -94,7 +94,7 @@ fn first_of(some: &Set<ProcessId>, others: &Set<ProcessId>) -> Evidence {
     Evidence::between(some.iter().next().copied().zip(others.iter().next().copied()))
 }
 
-/// Whoever has committed, and a process that still has to wait.
+/// A process that has committed, and one that still has to wait.
 fn doubt(view: &Seen<'_>) -> Evidence {
     let in_doubt = view.live().filter(|(_, process)| matches!(process.state, Phase::Initial | Phase::Wait));
     first_of(&view.ghost().committed, &in_doubt.map(|(id, _)| id).collect())

@@ -158,7 +158,7 @@ impl Cohort {
         variables
     }
 
-    /// How it stands to the latest transaction that it has heard of.
+    /// Phase of the latest transaction that it has heard of, for display.
     pub(super) fn held(&self) -> Held {
         match self.log.phase(self.latest()) {
             Phase::Init => Held::default(),

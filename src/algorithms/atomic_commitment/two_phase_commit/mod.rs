@@ -43,7 +43,7 @@ pub enum Outcome {
     Abort,
 }
 
-/// How a participant stands to one transaction.
+/// State of a participant in one transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Phase {
     /// Has not voted; also: has never heard of it.
@@ -99,7 +99,7 @@ pub enum Timer {
     DecisionDue,
 }
 
-/// What the layer above asks for.
+/// Request of the layer above.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Request)]
 pub enum Request {
     /// Of the coordinator: begin the next transaction and commit it.

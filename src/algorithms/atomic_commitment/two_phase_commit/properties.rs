@@ -10,7 +10,7 @@ pub struct Ghost {
     decided: Map<(Transaction, ProcessId), Outcome>,
     /// The first process that decided otherwise than another on a transaction.
     conflict: Option<(Transaction, ProcessId)>,
-    /// Who first decided otherwise than itself before.
+    /// First process that changed its decision, with the transaction.
     changed: Option<(Transaction, ProcessId)>,
     latest_commit: Option<(Transaction, ProcessId)>,
     /// The first transaction that was aborted although every participant's yes had arrived.
@@ -163,7 +163,7 @@ fn two_outcomes(view: &Seen<'_>) -> Evidence {
     Evidence::between(pair)
 }
 
-/// Whoever has committed, and a participant that has not said yes.
+/// A process that has committed, and a participant that has not said yes.
 fn missing_yes(view: &Seen<'_>) -> Evidence {
     let pair = view.ghost().latest_commit.and_then(|(transaction, process)| {
         let yes = view.ghost().yes.get(&transaction);

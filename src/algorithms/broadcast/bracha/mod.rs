@@ -1,7 +1,7 @@
 //! Byzantine reliable broadcast: one sender, and all correct processes deliver the same message or none, whoever lies.
 //!
 //! The sender may tell everybody something else, so nobody delivers what it heard from the sender alone. Everybody repeats what it
-//! was told. Only what enough others repeat too can be the message: two different ones cannot both have so many. Then
+//! was told. Only what a quorum repeats too can be the message: two different ones cannot both have a quorum. Then
 //! everybody says that it is ready to deliver it. Who hears that from more than could lie joins in, so if one correct process
 //! gets as far as to deliver, all do.
 //!
@@ -20,7 +20,7 @@ use crate::sim::prelude::*;
 /// The process whose message it is.
 pub const SENDER: ProcessId = ProcessId(0);
 
-/// What the message says.
+/// Content of the message that is broadcast.
 pub type Content = u32;
 
 /// State of a process, with the variables of the listing.
@@ -147,7 +147,7 @@ fn most_liars(processes: u16) -> u16 {
     (processes - 1) / 3
 }
 
-/// Least number of processes that is more than (N + f) / 2: two different messages cannot both have so many ECHOs, because
+/// Least number of processes that is more than (N + f) / 2: two different messages cannot both have this quorum of ECHOs, because
 /// then more than f processes would have sent both.
 fn enough_echoes(processes: u16, options: &Options) -> u16 {
     if options.half_echo { processes.div_ceil(2) } else { (processes + most_liars(processes)) / 2 + 1 }

@@ -24,7 +24,7 @@ impl Payload for Stamped {
     }
 }
 
-/// What the broadcast below says; it says all.
+/// Message of the reliable broadcast below; this layer has none of its own.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Message(pub reliable::Message<Stamped>);
 

@@ -181,7 +181,7 @@ impl Causal {
         }
     }
 
-    /// Has everything been delivered that comes before this message of `j`?
+    /// Whether all that comes before this message of `j` has been delivered.
     fn is_due(&self, j: ProcessId, message: &Stamped, options: &Options) -> bool {
         let (stamp, v) = (&message.stamp, &self.v);
         let seen = if options.count_received { &self.received } else { v };

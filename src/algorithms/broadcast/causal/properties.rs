@@ -8,10 +8,10 @@ use crate::sim::prelude::*;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
     deliveries: Deliveries,
-    /// Of each message: everything that its sender had delivered when it was broadcast, and what comes before that.
+    /// Causal past of each message: all that its sender had delivered, and what comes before that.
     past: Map<BroadcastId, RangeSet>,
     delivered: Map<ProcessId, RangeSet>,
-    /// Who delivered what before what, out of a sender's order.
+    /// Violation of a sender's order: a process, the message that it delivered, and the one that was due before.
     fifo: Option<(ProcessId, BroadcastId, BroadcastId)>,
     /// The same, out of causal order.
     causal: Option<(ProcessId, BroadcastId, BroadcastId)>,

@@ -28,7 +28,7 @@ pub type Stamp = (u32, ProcessId);
 pub struct Isis {
     #[variable(skip)]
     id: ProcessId,
-    /// How many messages it has broadcast.
+    /// Number of its own broadcasts.
     sent: u32,
     /// The greatest number that it has seen or proposed.
     clock: u32,

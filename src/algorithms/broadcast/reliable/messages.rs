@@ -31,7 +31,7 @@ impl Payload for u32 {
 /// The n-th broadcast of its origin.
 pub type BroadcastId = (ProcessId, u32);
 
-/// Whose broadcast it is, which one, and what it says.
+/// A broadcast message with its identifier.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Data<P> {
     pub key: BroadcastId,

@@ -24,7 +24,7 @@ use crate::sim::prelude::*;
 /// State of a process.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Reliable<P: Payload = u32> {
-    /// How many messages it has broadcast itself.
+    /// Number of its own broadcasts.
     n: u32,
     delivered: RangeSet,
     /// Lazy: the messages of each sender, in case it crashes.

@@ -30,7 +30,7 @@ const SEQUENCER: ProcessId = ProcessId(0);
 pub struct TotalOrder {
     #[variable(skip)]
     id: ProcessId,
-    /// How many messages it has broadcast.
+    /// Number of its own broadcasts.
     sent: u32,
     /// n: the last number that it has given out, as the sequencer.
     #[variable(name = "n")]

@@ -9,7 +9,7 @@ use crate::sim::prelude::*;
 pub struct Ghost {
     deliveries: Deliveries,
     sequence: Vec<BroadcastId>,
-    /// Who delivered which message where another process has which other one.
+    /// Divergence: a process, the message that it delivered, and the one that another process has at that place.
     parted: Option<(ProcessId, BroadcastId, BroadcastId)>,
 }
 

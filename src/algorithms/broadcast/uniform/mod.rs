@@ -23,10 +23,10 @@ use crate::sim::prelude::*;
 /// State of a process.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Uniform {
-    /// How many messages it has broadcast itself.
+    /// Number of its own broadcasts.
     n: u32,
     pending: Map<BroadcastId, u32>,
-    /// Who has passed each message on.
+    /// Processes that have relayed each message.
     ack: Map<BroadcastId, Set<ProcessId>>,
     delivered: RangeSet,
     /// Whom the detector reports as crashed: all processes but the textbook's `correct`.
@@ -178,7 +178,7 @@ impl Algorithm for Uniform {
 }
 
 impl Uniform {
-    /// The message whose copies the portrait counts: the first that waits, else the last.
+    /// The message whose copies the summary counts: the first that waits, else the last.
     fn told_of(&self) -> Option<BroadcastId> {
         let newest = || self.pending.keys().next_back().copied();
         self.waiting().next().or_else(newest)
@@ -232,7 +232,7 @@ impl Uniform {
         }
     }
 
-    /// What is pending and not delivered, in order.
+    /// Pending messages that are not delivered yet, in order.
     fn waiting(&self) -> impl Iterator<Item = BroadcastId> + '_ {
         self.pending.keys().copied().filter(|key| !self.delivered.contains(key))
     }

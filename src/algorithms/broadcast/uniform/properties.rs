@@ -45,12 +45,12 @@ fn correct<'a>(view: &'a Seen<'a>) -> impl Iterator<Item = (ProcessId, &'a Unifo
     view.live().filter(|(_, state)| !state.recovered)
 }
 
-/// Have so many crashed that majority-ack promises nothing?
+/// Whether too many processes have crashed for majority-ack to promise anything.
 fn too_many_crashed(view: &Seen<'_>) -> bool {
     !view.options().all_ack && correct(view).count() < usize::from(view.majority())
 }
 
-/// Who has not crashed forgets nothing and has what it delivers, so after one of its events there is nothing to look for.
+/// A process that is up holds all that it has delivered, so its own events cannot violate this.
 fn held(view: &Seen<'_>) -> Option<Violation> {
     let forgets_nothing = |(_, process): (_, &Uniform)| !process.recovered;
     if view.touched().is_some_and(forgets_nothing) || too_many_crashed(view) || correct(view).next().is_none() {
@@ -65,7 +65,7 @@ fn held(view: &Seen<'_>) -> Option<Violation> {
     Some(Violation { process, variable: "pending", sentence })
 }
 
-/// Is there a message that a correct process should deliver and has not?
+/// Progress towards every correct process having delivered the messages that are `due`.
 fn missing(view: &Seen<'_>, due: fn((ProcessId, u32), &Set<ProcessId>, ProcessId) -> bool) -> LivenessProgress {
     for (key, by) in view.ghost().all() {
         if let Some((id, _)) = correct(view).find(|(id, _)| due(key, by, *id) && !by.contains(id)) {

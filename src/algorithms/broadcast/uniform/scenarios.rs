@@ -108,7 +108,7 @@ fn fault(plan: Plan, ms: u64, fault: Fault) -> Plan {
     plan.then(at(ms), Action::Fault(fault))
 }
 
-/// A crashes after so many sends of DATA.
+/// Crash of A after it has sent DATA `sends` times.
 fn crash_after(sends: u32) -> Fault {
     Fault::CrashAfterSends { process: A, sends, kind: Some(0) }
 }

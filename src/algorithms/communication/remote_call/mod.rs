@@ -31,7 +31,7 @@ pub struct RemoteCall {
     one_at_a_time: bool,
 }
 
-/// What survives a crash.
+/// Stable storage.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Variables)]
 pub struct Stable {
     /// Of a client: the number of its last call.

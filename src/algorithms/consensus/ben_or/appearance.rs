@@ -68,7 +68,7 @@ impl Appearance for BenOr {
     }
 }
 
-/// Of each round what each process says.
+/// Values heard, by round and process, for display.
 fn by_round<T>(heard: &Map<u32, Map<ProcessId, T>>, word: impl Fn(&T) -> String) -> Value {
     let each = |(round, heard): (&u32, &Map<ProcessId, T>)| {
         let said: Vec<String> = heard.iter().map(|(process, value)| format!("{process} {}", word(value))).collect();

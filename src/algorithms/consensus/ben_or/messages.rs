@@ -12,7 +12,7 @@ pub enum Message {
         #[field(name = "x")]
         value: u32,
     },
-    /// More than half report this value; or none has so many.
+    /// The value that more than half have reported, if there is one.
     #[message("PROPOSAL", "PROP", Special)]
     Proposal {
         #[field(name = "k")]

@@ -28,7 +28,7 @@ pub struct BenOr {
     /// x: its value, 0 or 1.
     #[variable(name = "x")]
     value: u32,
-    /// It has made its proposal in this round.
+    /// Whether it has made its proposal in this round.
     proposed: bool,
     /// What it has heard in this round and in later ones, by round.
     #[variable(with = appearance::reports)]
@@ -48,7 +48,7 @@ pub struct Options {
     /// f: how many crashes it bears, less than half of all.
     #[option(with = failures)]
     failures: usize,
-    /// So many of the first processes begin with 1, and the others with 0.
+    /// Number of processes, from the first on, that begin with 1. The others begin with 0.
     ones: u16,
     /// It keeps its value where it should toss a coin.
     #[option(name = "coin", equals = 0)]

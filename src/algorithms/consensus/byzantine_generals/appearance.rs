@@ -55,9 +55,8 @@ impl Appearance for General {
     }
 }
 
-/// What each path said.
 impl General {
-    /// What each of the others has said, as if nothing more came: who is silent yet stands for "retreat".
+    /// Vote of each other general if nothing more arrives: silence counts as "retreat".
     fn votes(&self) -> Vec<(ProcessId, Order)> {
         let depth = self.told.keys().map(Vec::len).max().unwrap_or(1);
         let branches = self.branches(&vec![COMMANDER], depth, true);

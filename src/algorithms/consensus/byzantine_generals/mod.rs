@@ -236,7 +236,7 @@ impl General {
         paths
     }
 
-    /// Is this a path from the commander to this general, of different generals, and not too long?
+    /// Whether the path leads from the commander to this general, repeats nobody, and is not too long.
     fn can_hear(&self, path: &Path, options: &Options) -> bool {
         let twice = |(place, general): (usize, &ProcessId)| path[..place].contains(general);
         path.first() == Some(&COMMANDER)

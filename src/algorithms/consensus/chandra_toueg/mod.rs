@@ -189,7 +189,7 @@ impl ChandraToueg {
         ctx.send(coordinator, Message::Estimate { round, x: estimate.x, ts: estimate.ts });
     }
 
-    /// Who is asked to be the coordinator of a later round has waited long enough in its own.
+    /// An estimate for a later round makes its coordinator leave the round that it is in.
     fn upon_estimate(&mut self, from: ProcessId, round: u32, estimate: Estimate, ctx: &mut Ctx<'_>) {
         if round < self.round || round == self.round && self.phase != Phase::Collecting {
             return ctx.ignore("it needs no more of them");
@@ -253,7 +253,7 @@ impl ChandraToueg {
         self.begin(round + 1, ctx);
     }
 
-    /// Whoever hears of the decision tells all others, in case that its sender has crashed halfway.
+    /// Relays the decision to all others, in case its sender has crashed halfway.
     fn upon_decide(&mut self, v: Proposal, ctx: &mut Ctx<'_>) {
         if self.phase == Phase::Decided {
             return ctx.ignore("it has decided");

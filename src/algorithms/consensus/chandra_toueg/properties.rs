@@ -3,7 +3,7 @@
 use super::{ChandraToueg, Proposal};
 use crate::sim::prelude::*;
 
-/// Who has decided what, those included who have crashed since.
+/// Decision of each process, also of those that have crashed since.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost(Map<ProcessId, Proposal>);
 

@@ -79,7 +79,7 @@ pub(super) struct Record {
     pub executed: bool,
 }
 
-/// What survives a crash.
+/// Stable storage.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Variables)]
 pub struct Stable {
     #[variable(name = "cmds", with = appearance::records)]

@@ -46,16 +46,16 @@ pub struct MultiPaxos {
     client: Client,
 }
 
-/// What survives a crash.
+/// Stable storage.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Stable {
     promised: Option<Ballot>,
     log: Slots,
-    /// How far its client has counted.
+    /// Number of its client's latest command.
     number: u32,
 }
 
-/// What a process does to lead.
+/// Progress of a process towards leading.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Leading {
     #[default]

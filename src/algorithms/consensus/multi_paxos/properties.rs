@@ -58,7 +58,7 @@ pub fn all() -> &'static [Property<MultiPaxos>] {
     }
 }
 
-/// After so many attempts to lead, chance is no longer an excuse.
+/// Number of failed attempts to lead after which liveness counts as violated.
 const ATTEMPTS: u64 = 12;
 
 type Seen<'a> = GlobalState<'a, MultiPaxos>;

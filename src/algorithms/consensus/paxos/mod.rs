@@ -67,7 +67,7 @@ pub struct Paxos {
     quorums: Aside<Quorums>,
 }
 
-/// What survives a crash.
+/// Stable storage.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Variables)]
 pub struct Stable {
     /// Proposer: the highest round it has used or heard of, so that no ballot is used twice.

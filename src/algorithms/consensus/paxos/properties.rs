@@ -9,13 +9,13 @@ use crate::sim::prelude::*;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
     proposed: Set<u32>,
-    /// Who has ever accepted in a classic ballot, and which value.
+    /// Value and all acceptors of each classic ballot.
     accepted: Map<Ballot, (u32, Set<ProcessId>)>,
     /// The first value that was learned, and by whom.
     learned: Option<(ProcessId, u32)>,
     /// The first who learned another value.
     conflict: Option<(ProcessId, u32)>,
-    /// Who has ever accepted which value in the fast ballot.
+    /// All acceptors of each value in the fast ballot.
     accepted_fast: Added<Tally>,
 }
 
@@ -76,7 +76,7 @@ pub fn all() -> &'static [Property<Paxos>] {
     }
 }
 
-/// After so many ballots in a row that led to nothing, chance is no longer an excuse.
+/// Number of failed ballots in a row after which liveness counts as violated.
 const ATTEMPTS: u64 = 10;
 
 type Seen<'a> = GlobalState<'a, Paxos>;

@@ -148,7 +148,7 @@ pub(super) fn message(from: ProcessId, to: ProcessId, nth: u32) -> MessageId {
     MessageId { from, to, nth, copy: 0 }
 }
 
-/// A crashes right after so many of its ACCEPTs.
+/// Crashes A right after it has sent `sends` ACCEPTs.
 fn crash_after_accepts(plan: Plan, sends: u32) -> Plan {
     fault(plan, 0, Fault::CrashAfterSends { process: A, sends, kind: Some(ACCEPT) })
 }

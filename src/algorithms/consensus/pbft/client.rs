@@ -1,4 +1,4 @@
-//! A client's part: it believes an answer when so many replicas give it that one of them is correct.
+//! A client's part: it believes an answer that f + 1 replicas give, because one of them is correct.
 
 use super::{Answer, Client, Ctx, Indication, Message, Request, Timer};
 use crate::sim::prelude::*;

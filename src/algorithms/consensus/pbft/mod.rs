@@ -1,7 +1,7 @@
 //! PBFT, practical Byzantine fault tolerance: replicas execute the same requests in the same order although some of them lie.
 //!
-//! One replica, the primary, gives each request a number. The others tell one another what they were told, and go on only when so many
-//! say the same that two different requests cannot have the same number (prepared). Then they tell one another that they have got so
+//! One replica, the primary, gives each request a number. The others tell one another what they were told, and go on only when a quorum
+//! says the same, so two different requests cannot have the same number (prepared). Then they tell one another that they have got so
 //! far, and execute when enough have (committed): so the next primary will hear of it whatever happens.
 //!
 //! If the primary is too slow or lies, the others go on to the next view, in which the next replica is primary. What may have been
@@ -47,16 +47,16 @@ pub struct Replica {
     view: u32,
     /// For observers: it is the primary of the view.
     leads: Aside<bool>,
-    /// It has left the view before and waits for the primary of this one.
+    /// Whether it has left the view before and waits for the primary of this one.
     is_changing: bool,
     /// The primary's: the last number that it has given out.
     last_number: u32,
-    /// What it knows of each number after the stable checkpoint.
+    /// Slot of each sequence number after the stable checkpoint.
     slots: Map<u32, Slot>,
-    /// Who has said PREPARE and COMMIT for what, by view and number.
+    /// Senders of PREPARE and COMMIT with their requests, by view and number.
     prepares: Map<(u32, u32), Map<ProcessId, Numbered>>,
     commits: Map<(u32, u32), Map<ProcessId, Numbered>>,
-    /// What it has executed, by number from 1, and the commands among that, each once.
+    /// Executed requests, by number from 1, and the commands among them, each once.
     executed: Vec<Numbered>,
     log: CommandLog,
     /// Requests that it has heard of and not executed.
@@ -64,17 +64,17 @@ pub struct Replica {
     /// h: up to here enough replicas have the same state.
     stable: u32,
     checkpoints: Map<u32, Map<ProcessId, u64>>,
-    /// Who wants to go on to which view.
+    /// View changes, by new view and sender.
     changes: Map<u32, Map<ProcessId, ViewChange>>,
-    /// How many views in a row have brought nothing.
+    /// Number of views in a row without progress.
     attempts: u32,
-    /// What others say they have executed, where this replica lacks it.
+    /// Requests that this replica lacks and others say they have executed, by number and sender.
     told: Map<u32, Map<ProcessId, Numbered>>,
-    /// What primaries of views that it is not in yet have said, by view and number.
+    /// Requests numbered by the primaries of views that this replica has not entered yet, by view and number.
     early: Added<Map<(u32, u32), Numbered>>,
 }
 
-/// What a replica knows of a number.
+/// State of one sequence number at a replica.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Slot {
     /// The view in which the primary has given it to this request.
@@ -108,12 +108,12 @@ fn is_earlier(settings: &PlanSettings<'_>) -> bool {
 }
 
 impl Options {
-    /// f: so many replicas may lie.
+    /// f: greatest number of replicas that may lie.
     fn faulty(&self) -> usize {
         usize::from(self.replicas - 1) / 3
     }
 
-    /// So many that any two groups of this size have a correct replica in common: 2f + 1 of 3f + 1.
+    /// Size of a quorum, 2f + 1 of 3f + 1: any two quorums have a correct replica in common.
     fn quorum(&self) -> usize {
         (usize::from(self.replicas) + self.faulty()) / 2 + 1
     }

@@ -3,7 +3,7 @@
 use super::{Command, Ctx, Indication, Message, Numbered, Replica, Slot, Timer};
 use crate::sim::prelude::*;
 
-/// L: so many numbers after the stable checkpoint may be given out.
+/// L: how many sequence numbers after the stable checkpoint may be given out.
 const WINDOW: u32 = 40;
 
 impl Replica {

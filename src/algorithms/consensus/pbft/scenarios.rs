@@ -120,7 +120,7 @@ fn two_orders(plan: Plan) -> Plan {
     plan.at(0).request(E, Write(5)).at(ms(1)).request(F, Write(6))
 }
 
-/// A crashes when it has sent so many messages.
+/// Crashes A once it has sent `sends` messages.
 fn stopped_after(plan: Plan, sends: u32) -> Plan {
     plan.at(0).fault(Fault::CrashAfterSends { process: A, sends, kind: None })
 }

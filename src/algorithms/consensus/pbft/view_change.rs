@@ -53,7 +53,7 @@ impl Replica {
         }
         ctx.step("count-changes");
         self.changes.get_or_insert_with(view, Map::new).insert(from, change);
-        // One of so many is correct, so there is a reason to go on.
+        // One of f + 1 replicas is correct, so there is a reason to go on.
         let later = || self.changes.iter().filter(|(of, _)| **of > self.view);
         let who: Set<ProcessId> = later().flat_map(|(_, by)| by.keys().copied()).collect();
         let next = later().map(|(of, _)| *of).min();
@@ -160,7 +160,7 @@ impl Replica {
         }
     }
 
-    /// What so many say that one of them is correct was executed.
+    /// A request counts as executed once f + 1 replicas say so, because one of them is correct.
     pub(super) fn upon_executed(&mut self, from: ProcessId, number: u32, request: Numbered, ctx: &mut Ctx<'_>) {
         if number <= self.last_executed() {
             return ctx.ignore("it has executed that number");

@@ -165,5 +165,5 @@ fn newest(log: &Log, compacted: u32) -> Value {
     Value::List(earlier.into_iter().chain(log.from(hidden + 1).map(|entry| written(&entry))).collect())
 }
 
-/// How many entries the picture of a server shows, the newest.
+/// Number of the newest entries that the picture of a server shows.
 const CELLS: u32 = 6;

@@ -274,7 +274,7 @@ pub struct Options {
     pub(super) pre_vote: bool,
     pub(super) check_quorum: bool,
     pub(super) lease: bool,
-    /// A lease lasts for so many heartbeats, and not for a time: only in documents of versions 1 and 2.
+    /// Whether a lease is counted in heartbeats instead of time: only in documents of versions 1 and 2.
     pub(super) lease_in_rounds: bool,
     /// With leases: votes although it hears from its leader.
     pub(super) disloyal: bool,

@@ -4,14 +4,14 @@ use super::Raft;
 use super::membership::Group;
 use crate::sim::prelude::*;
 
-/// What an entry does. The log holds it as a number.
+/// Command of a log entry. The log holds it as a number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Command {
     /// `x := N`.
     Write(u32),
     /// The same write once more, from a client that had no answer (section 8).
     Repeat(u32),
-    /// Who decides from here on.
+    /// Membership from this entry on.
     Members { old: Group, new: Group },
 }
 
@@ -61,7 +61,7 @@ impl Command {
 }
 
 impl Raft {
-    /// The state after so many entries: `x`, if anybody has written it.
+    /// Value of `x` after the entries up to `index`, if one of them writes it.
     pub(super) fn x_at(&self, index: u32) -> Option<u32> {
         (1..=index).rev().find_map(|index| match Command::of(self.log.get(index)?) {
             Command::Write(x) => Some(x),

@@ -12,7 +12,7 @@ use crate::sim::prelude::*;
 pub struct Committed {
     /// Log of the server that completed the last majority. It may go on beyond what is committed.
     pub(super) log: Log,
-    /// How many entries are committed.
+    /// Number of committed entries.
     pub(super) last: u32,
     /// In which term they were committed: (term, the first index), in order.
     pub(super) terms: Rc<Vec<(u32, u32)>>,

@@ -92,7 +92,7 @@ impl Raft {
         self.follow(None, ctx);
     }
 
-    /// Is a log with this last entry at least as up to date as mine? Compared by term first, then by index.
+    /// Whether a log with this last entry is at least as up to date as the own one: by term first, then by index.
     fn is_up_to_date(&self, theirs: (u32, u32), ctx: &Context<'_, Self>) -> bool {
         theirs >= (self.log.last_term(), self.log.last_index()) || ctx.options().no_log_check
     }

@@ -10,7 +10,7 @@ use crate::sim::prelude::*;
 /// What a server knows of leases, its own as leader and that of its leader.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Lease {
-    /// It has heard from a leader, or has come back, less than the shortest election timeout ago.
+    /// Whether it has heard from a leader, or has come back, less than the shortest election timeout ago.
     is_loyal: bool,
     /// As leader: the latest round of heartbeats that each server has answered.
     answered: Map<ProcessId, u32>,

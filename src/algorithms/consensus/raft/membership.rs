@@ -8,7 +8,7 @@ use crate::sim::prelude::*;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Group(pub(super) u16);
 
-/// Who decides, as the last entry about it says, committed or not.
+/// Membership according to the last entry about it, committed or not.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Members {
     /// The place of that entry; 0 at the start.
@@ -21,7 +21,7 @@ pub struct Members {
 impl Group {
     pub const NONE: Group = Group(0);
 
-    /// The first so many servers.
+    /// Group of the first `count` servers.
     pub fn first(count: u16) -> Group {
         ProcessId::all(count.min(16)).collect()
     }
@@ -71,7 +71,7 @@ impl Members {
         self.groups().map(of_group).min().unwrap_or(0)
     }
 
-    /// How these votes decide: yes or no, or nothing yet.
+    /// Outcome of a vote; `None` while it is open.
     pub fn outcome(&self, vote: impl Fn(ProcessId) -> Option<bool>) -> Option<bool> {
         let count = |group: Group, said| group.servers().filter(|server| vote(*server) == Some(said)).count() as u16;
         if self.groups().all(|group| count(group, true) >= group.majority()) {
@@ -108,7 +108,7 @@ impl Raft {
         self.members = Added((1..=self.log.last_index()).rev().find_map(change).unwrap_or(first));
     }
 
-    /// Upon the wish that the first so many servers decide from now on.
+    /// Upon the request to make the first `count` servers the members.
     pub(super) fn upon_members(&mut self, count: u32, ctx: &mut Context<'_, Self>) {
         ctx.step("members");
         let new = Group::first(u16::try_from(count).unwrap_or(u16::MAX).min(ctx.count()));

@@ -23,7 +23,7 @@ pub enum Message {
         prev_log_term: u32,
         entries: Vec<LogEntry>,
         leader_commit: u32,
-        /// How many reads the leader was asked for in this term.
+        /// Number of reads that the leader was asked for in this term.
         round: Added<u32>,
     },
     /// With success, `index` is up to where the logs are the same; without, the previous index that did not fit.
@@ -165,7 +165,7 @@ pub(super) fn written(entry: &LogEntry) -> Value {
     Value::text(format!("{} (T{})", Command::of(*entry).words(), entry.term))
 }
 
-/// What may fall due.
+/// Timers of a process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Timer)]
 pub enum Timer {
     #[timer("election")]
@@ -193,7 +193,7 @@ pub enum Request {
     /// A client that had no answer sends its write again: not an operation of its own.
     #[request("repeat")]
     Repeat(#[argument("x", 0..=999, default = 1)] u32),
-    /// The first so many servers decide from now on.
+    /// Change of membership to the first servers; the argument is their number.
     #[request("members")]
     Members(#[argument("servers", 2..=9, default = 5)] u32),
 }

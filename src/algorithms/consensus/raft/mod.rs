@@ -56,7 +56,7 @@ pub struct Raft {
     last_applied: u32,
     // Volatile, on candidates and leaders.
     votes: Set<ProcessId>,
-    /// Who has said no, and need not be asked again.
+    /// Servers that have refused their vote, and need not be asked again.
     refused: Added<Set<ProcessId>>,
     // Volatile, on leaders, one entry a server. The leader's own match index is the end of its log.
     next_index: PerProcess,
@@ -90,7 +90,7 @@ enum News {
     Written,
 }
 
-/// What survives a crash.
+/// Stable storage.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Stable {
     current_term: u32,

@@ -37,7 +37,7 @@ struct Reads {
     stale: Option<(ProcessId, u32, u32)>,
 }
 
-/// Who led which term. In blocks, so that of a long run's many terms a copy shares all but those that changed.
+/// Leader of each term. In blocks, so that of a long run's many terms a copy shares all but those that changed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Leaders {
     blocks: Map<u32, Rc<Map<u32, ProcessId>>>,
@@ -46,7 +46,7 @@ struct Leaders {
 impl Leaders {
     const BLOCK: u32 = 256;
 
-    /// Who led this term first: `process`, unless there was another.
+    /// First leader of this term: `process`, unless there was another.
     fn first_of(&mut self, term: u32, process: ProcessId) -> ProcessId {
         let block = self.blocks.get_or_insert_with(term / Self::BLOCK, Rc::default);
         *Rc::make_mut(block).get_or_insert_with(term, || process)
@@ -191,7 +191,7 @@ pub(super) fn all() -> &'static [Property<Raft>] {
     }
 }
 
-/// After so many election timeouts in a row without a leader, chance is no longer an excuse: where timeouts differ, two
+/// Number of election timeouts in a row without a leader after which liveness counts as violated. Where timeouts differ, two
 /// in three elections are decided.
 const TIMEOUTS: u64 = 10;
 

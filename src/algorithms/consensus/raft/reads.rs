@@ -7,9 +7,9 @@ use crate::sim::prelude::*;
 /// What a leader knows of the reads that it was asked for in its term.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Reads {
-    /// How many there were. It goes with every AppendEntries and comes back with the answer.
+    /// Number of reads so far. It goes with every AppendEntries and comes back with the answer.
     pub(super) round: u32,
-    /// Those without an answer, by their numbers, oldest first.
+    /// Numbers of the unanswered reads, oldest first.
     waiting: Vec<u32>,
     /// The latest round that each server has confirmed, while reads wait.
     confirmed: Map<ProcessId, u32>,

@@ -5,7 +5,7 @@ use super::membership::held_by;
 use super::{Command, Indication, Message, News, Raft, Timer};
 use crate::sim::prelude::*;
 
-/// Deviation: a message carries at most so many entries; the rest follows with the next heartbeat.
+/// Greatest number of entries in one message (a deviation from the paper); the rest follows with the next heartbeat.
 const MAX_ENTRIES: usize = 64;
 
 impl Raft {

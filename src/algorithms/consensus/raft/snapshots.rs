@@ -9,7 +9,7 @@ pub struct Snapshot {
     /// The last entry that it covers, and its term.
     pub index: u32,
     pub term: u32,
-    /// What `x` is then; `None` if nobody has written it.
+    /// Value of `x` in the snapshot; `None` if it was never written.
     pub x: Option<u32>,
     /// The entries themselves. No server reads them any more; the checks compare them.
     pub entries: Log,
@@ -24,7 +24,7 @@ impl Raft {
         Snapshot { index, term, x: self.x_at(index), entries }
     }
 
-    /// Upon a commit: when so many entries have been applied, their effect is enough.
+    /// Upon a commit: replaces the applied entries by a snapshot, once there are enough of them.
     pub(super) fn compact(&mut self, ctx: &mut Context<'_, Self>) {
         let options = *ctx.options();
         let until = if options.trim_uncommitted { self.log.last_index() } else { self.last_applied };

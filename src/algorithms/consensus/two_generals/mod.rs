@@ -203,7 +203,7 @@ impl TwoGenerals {
         ctx.indicate(Indication::Decided(decision));
     }
 
-    /// Does it know of a plan, and has it every message that the handshake has for it?
+    /// Whether this general knows of a plan, and has received all its messages of the handshake.
     fn has_all(&self, options: &Options) -> bool {
         self.plan.is_some() && options.length > 0 && self.misses(options).is_none()
     }

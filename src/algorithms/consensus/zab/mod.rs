@@ -36,12 +36,12 @@ pub struct Transaction {
 pub struct Zab {
     stable: Stable,
     phase: Phase,
-    /// So much of the history has been delivered.
+    /// Number of transactions of the history that have been delivered.
     delivered: u32,
     client: Client,
 }
 
-/// What survives a crash.
+/// Stable storage.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Stable {
     /// The latest epoch that it has agreed to, and whose that is.
@@ -49,7 +49,7 @@ pub struct Stable {
     /// The latest epoch in which it has taken over the leader's history.
     current: u32,
     history: Vec<Transaction>,
-    /// How far its client has counted.
+    /// Number of its client's latest command.
     number: u32,
 }
 
@@ -59,7 +59,7 @@ pub enum Phase {
     Looking,
     Following {
         leader: ProcessId,
-        /// It has taken over the leader's history, and nothing was lost since.
+        /// Whether it has taken over the leader's history, and nothing was lost since.
         synced: bool,
     },
     /// Wants to lead: phase 1 of the paper.
@@ -68,16 +68,16 @@ pub enum Phase {
         epochs: Map<ProcessId, u32>,
         /// The new epoch, once a majority has said theirs.
         epoch: Option<u32>,
-        /// What others have: the epoch of their history, and the history.
+        /// Histories of the other processes, each with its epoch.
         histories: Map<ProcessId, (u32, Vec<Transaction>)>,
     },
     /// Leads: phases 2 and 3.
     Leading {
-        /// How much each follower has stored, of those that have been sent the history; `None` until it has taken that over.
+        /// Stored length of the history at each follower that was sent it; `None` until the follower has taken it over.
         acked: Map<ProcessId, Option<u32>>,
         /// A majority has the history, so that new changes may follow.
         established: bool,
-        /// Who has answered since it last looked whether it still has a majority.
+        /// Followers that have answered since the leader last checked its majority.
         heard: Added<Set<ProcessId>>,
     },
 }

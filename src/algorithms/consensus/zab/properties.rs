@@ -8,7 +8,7 @@ use crate::sim::prelude::*;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
     clients: Order,
-    /// What somebody has delivered first, by place.
+    /// First transaction that was delivered at each place.
     delivered: Vec<Transaction>,
     /// The first who delivered something else.
     conflict: Option<(ProcessId, u32)>,
@@ -58,7 +58,7 @@ pub fn all() -> &'static [Property<Zab>] {
     }
 }
 
-/// After so many attempts to lead, chance is no longer an excuse.
+/// Number of failed attempts to lead after which liveness counts as violated.
 const ATTEMPTS: u64 = 12;
 
 type Seen<'a> = GlobalState<'a, Zab>;

@@ -123,7 +123,7 @@ fn leading(step: &ToldStep<'_, Zab>, from: ProcessId, was: &Zab, message: &Messa
     })
 }
 
-/// Did this leader know already that the follower has stored so much?
+/// Whether the leader knew already that the follower has stored `length` transactions.
 fn knows(leader: &Zab, follower: ProcessId, length: u32) -> bool {
     let Phase::Leading { acked, .. } = &leader.phase else { return false };
     acked.get(&follower).copied().flatten().is_some_and(|known| known >= length)

@@ -62,7 +62,7 @@ impl Appearance for Echo {
 }
 
 impl Echo {
-    /// Of several waves the first that is still on its way, else the last.
+    /// Wave that is shown: the first that is still on its way, else the last.
     fn shown(&self) -> Option<(&ProcessId, &Wave)> {
         self.waves.iter().find(|(_, wave)| !wave.is_over).or_else(|| self.waves.iter().next_back())
     }

@@ -29,13 +29,13 @@ pub struct Echo {
 /// Part of a process in a wave, with the variables of the listing.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Wave {
-    /// Who told it first. Whoever started the wave has no parent.
+    /// Neighbour from which the wave came first. The initiator has no parent.
     parent: Option<ProcessId>,
     /// Neighbours that it has not heard from.
     missing: Set<ProcessId>,
-    /// How many processes have answered so far, itself included.
+    /// Number of processes that have answered so far, itself included.
     total: u32,
-    /// It has heard from all neighbours.
+    /// Whether it has heard from all neighbours.
     is_over: bool,
 }
 

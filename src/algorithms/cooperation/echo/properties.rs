@@ -3,7 +3,7 @@
 use super::{Echo, Indication, Wave};
 use crate::sim::prelude::*;
 
-/// Who has heard of each wave, by who started it.
+/// Processes that each wave has reached, by its initiator.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
     reached: Map<ProcessId, Set<ProcessId>>,

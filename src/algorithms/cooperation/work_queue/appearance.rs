@@ -77,7 +77,7 @@ impl Appearance for WorkQueue {
 }
 
 impl Task {
-    /// Who has the task stands beside its number.
+    /// Cell of a task: its number, and the worker that has it.
     fn cell(&self, id: TaskId) -> LogCell {
         let (text, settled) = match self.state {
             TaskState::Ready => (id.to_string(), false),

@@ -52,7 +52,7 @@ pub struct Lease {
     pub token: u32,
 }
 
-/// What survives a crash: the queue of the supervisor, the outputs of the storage.
+/// Stable storage: the queue of the supervisor, the outputs of the storage.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Stable {
     tasks: Map<TaskId, Task>,

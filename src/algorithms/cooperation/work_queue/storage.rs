@@ -10,7 +10,7 @@ pub struct Storage {
     pub(super) outputs: Map<TaskId, Output>,
 }
 
-/// What a task has come to.
+/// Result of a task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Output {
     pub token: u32,

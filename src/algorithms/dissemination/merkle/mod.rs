@@ -31,7 +31,7 @@ pub struct Merkle {
     store: Store,
     /// The hashes of all ranges, as they were computed last.
     hashes: Hashes,
-    /// How many other replicas it has compared itself with.
+    /// Number of comparisons with other replicas so far.
     rounds: u32,
 }
 
@@ -88,7 +88,7 @@ pub struct Options {
     no_versions: bool,
 }
 
-/// There are so many keys.
+/// Number of keys.
 pub const KEYS: u32 = 32;
 
 type Ctx<'a> = Context<'a, Merkle>;
@@ -197,7 +197,7 @@ impl Merkle {
         }
     }
 
-    /// What the other replica lacks of a range, or has in an older version.
+    /// Entries of a range that the other replica lacks, or has in an older version.
     fn newer_in(&self, range: u32, theirs: &Store, options: &Options) -> Store {
         let mut mine = in_range(&self.store, range, options);
         mine.retain(|key, version| theirs.get(key).is_none_or(|known| known < version));

@@ -19,7 +19,7 @@ impl Hashes {
         };
         let leaves: Vec<u64> = (0..ranges).map(hash).collect();
         let node = |number: u32| {
-            // So many leaves stand below it, from this one on.
+            // The leaves below this node: their number, and the first of them.
             let level = number.ilog2();
             let width = 1 << (depth - level);
             let first = (number - (1 << level)) * width;
@@ -43,7 +43,7 @@ impl Hashes {
     }
 }
 
-/// Range of a key, in a tree with so many levels below the root.
+/// Range of a key, in a tree with `depth` levels below the root.
 pub fn range_of(key: u32, depth: u32) -> u32 {
     key * (1 << depth) / KEYS
 }

@@ -47,7 +47,7 @@ pub struct Options {
     graph: Rc<Vec<Vec<ProcessId>>>,
     #[option(ms)]
     patience: u64,
-    /// So many links shorter must a lazy way be to take the place of another; 0: it never does.
+    /// Number of hops that a lazy path must save to replace the eager one; 0: it never does.
     threshold: u32,
     no_announcements: bool,
     ask_once: bool,

@@ -32,7 +32,7 @@ pub struct RumorMongering {
     known: Map<u32, Spread>,
     /// Rounds in a row in which nothing new was heard. Only pull counts them.
     quiet: u32,
-    /// Is the round timer armed?
+    /// Whether the round timer is armed.
     beating: bool,
     /// The moment within the period at which its rounds begin, in microseconds.
     phase: u64,
@@ -40,10 +40,10 @@ pub struct RumorMongering {
     partners: Vec<ProcessId>,
 }
 
-/// How one rumour stands with one process.
+/// State of one rumour at one process.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 struct Spread {
-    /// It was deleted, and this is its death certificate.
+    /// Whether it was deleted, and this is its death certificate.
     dead: bool,
     /// `st[r]`: infective (`true`) or removed.
     hot: bool,
@@ -117,7 +117,7 @@ impl Algorithm for RumorMongering {
     type Timer = Timer;
     type Request = Request;
     type Indication = Indication;
-    /// What was heard is kept. Who is being told is not: after a crash a process spreads nothing old.
+    /// Items heard. Their spreading is not stored: after a crash a process spreads nothing old.
     type Stable = Vec<Item>;
     type Options = Options;
     type Ghost = Ghost;
@@ -373,7 +373,7 @@ impl RumorMongering {
         self.rest(ctx);
     }
 
-    /// Is there anything to do in the next round?
+    /// Whether there is anything to do in the next round.
     fn is_active(&self, options: &Options) -> bool {
         let asked = |spread: &Spread| spread.hot && (spread.round.0.needed || spread.round.0.in_vain);
         options.pushes && self.hot().next().is_some()
@@ -425,7 +425,7 @@ impl RumorMongering {
         self.known.get(&item.rumor).is_none_or(|spread| item.dead && !spread.dead)
     }
 
-    /// Did it not know this yet when the round began?
+    /// Whether the item was unknown when the round began.
     fn has_just_heard(&self, item: Item) -> bool {
         self.known.get(&item.rumor).is_some_and(|spread| spread.round.0.heard && spread.dead == item.dead)
     }

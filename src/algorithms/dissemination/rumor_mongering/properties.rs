@@ -8,14 +8,14 @@ use crate::sim::prelude::*;
 pub struct Ghost {
     /// Rumours that some process was handed from above.
     learned: Set<u32>,
-    /// Who has heard what, and has not forgotten it on purpose.
+    /// Processes with the rumours that they have heard and not forgotten on purpose.
     heard: Set<(ProcessId, u32)>,
-    /// Who knows that what was deleted.
+    /// Processes with the rumours that they know to be deleted.
     deleted: Set<(ProcessId, u32)>,
     twice: Option<(ProcessId, u32)>,
     invented: Option<(ProcessId, u32)>,
     revived: Option<(ProcessId, u32)>,
-    /// The fewest vain tellings after which somebody lost interest.
+    /// Fewest unnecessary contacts after which a process lost interest.
     least_vain: Option<u32>,
 }
 
@@ -138,7 +138,7 @@ fn everyone_knows(view: &V<'_>) -> LivenessProgress {
     ))
 }
 
-/// After how many vain tellings, at the least, the rule allows a process to lose interest.
+/// Fewest unnecessary contacts after which the rule allows a process to lose interest.
 fn least_vain(options: &Options) -> u32 {
     if options.coin { 1 } else { options.k }
 }

@@ -59,7 +59,7 @@ pub enum Timer {
     CoordinatorDue,
 }
 
-/// What the layer above asks for.
+/// Request of the layer above.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Request)]
 pub enum Request {
     /// The leader does not answer any more.

@@ -76,7 +76,7 @@ fn last_election(view: &Seen<'_>, delay: u64) -> u64 {
     options.coordinator_timeout + options.answer_timeout + 4 * delay
 }
 
-/// Whoever leads, and a higher process that is up.
+/// The leader, and a higher process that is up.
 fn higher_one(view: &Seen<'_>) -> Evidence {
     let leader = view.touched().map(|(id, _)| id);
     let higher = view.live().find(|(other, process)| Some(*other) > leader && !process.recovered);

@@ -30,7 +30,7 @@ pub struct ChangRoberts {
     id: u32,
     participant: bool,
     leader: Option<u32>,
-    /// How many ELECTION messages it has sent in this election.
+    /// Number of ELECTION messages that it has sent in this election.
     sent: u32,
 }
 
@@ -42,7 +42,7 @@ pub enum Message {
     Elected(#[field(name = "id")] u32),
 }
 
-/// What the layer above asks for.
+/// Request of the layer above.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Request)]
 pub enum Request {
     #[request("start an election")]

@@ -3,7 +3,7 @@
 use super::card::CARD;
 use crate::sim::prelude::*;
 
-/// What the parameter `placement` says.
+/// Values of the parameter `placement`.
 const RISING: i64 = 0;
 const FALLING: i64 = 1;
 const SHUFFLED: i64 = 2;

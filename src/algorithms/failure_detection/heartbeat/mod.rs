@@ -30,9 +30,9 @@ pub struct Heartbeat {
     timeout: Map<ProcessId, u64>,
     /// The highest number heard from each.
     last: Map<ProcessId, u32>,
-    /// Who is suspected, and since which period.
+    /// Suspected processes, each with the period in which the suspicion began.
     suspected: Map<ProcessId, u32>,
-    /// How many suspicions were taken back.
+    /// Number of suspicions that were taken back.
     mistakes: u32,
     /// When it took back the last of them, on its own clock.
     corrected: Aside<Option<Time>>,
@@ -252,7 +252,7 @@ impl Heartbeat {
         ctx.set_timer(Timer::Deadline(from), *timeout);
     }
 
-    /// Does whoever is suspected once stay suspected? So it is in P, which makes no mistakes.
+    /// Whether a suspicion is never taken back, as in P, which makes no mistakes.
     fn is_final(&self, ctx: &Ctx<'_>) -> bool {
         !ctx.options().adaptive || ctx.options().no_restore
     }

@@ -83,7 +83,7 @@ fn eventual_strong_accuracy(view: &Seen<'_>) -> LivenessProgress {
     view.live().find_map(wronged_by(view)).map_or(LivenessProgress::Reached, LivenessProgress::NotYet)
 }
 
-/// Whom a process suspects that is up, in words.
+/// Sentence about a process that is suspected although it is up.
 fn wronged_by<'a>(view: &'a Seen<'_>) -> impl Fn((ProcessId, &Heartbeat)) -> Option<String> + 'a {
     move |(id, process)| {
         let wronged = process.suspected.keys().find(|q| view.is_up(**q))?;

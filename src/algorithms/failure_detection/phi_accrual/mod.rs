@@ -35,7 +35,7 @@ pub struct Watched {
     /// When its last heartbeat arrived, by the own clock.
     last: Option<Time>,
     window: Window,
-    /// How many of the levels φ has reached since then.
+    /// Number of levels that φ has reached since then.
     level: u32,
 }
 
@@ -69,7 +69,7 @@ pub struct Options {
     period: u64,
     /// φ at which a process is taken for crashed.
     threshold: u32,
-    /// How many intervals are kept.
+    /// Number of intervals that are kept.
     window: u32,
     /// Least standard deviation, in microseconds.
     #[option(ms)]

@@ -3,7 +3,7 @@
 use crate::sim;
 use crate::sim::prelude::*;
 
-/// What is believed of a member.
+/// Believed status of a member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Label)]
 pub enum Status {
     Alive,

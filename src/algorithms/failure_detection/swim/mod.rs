@@ -23,7 +23,7 @@ use crate::sim::prelude::*;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Swim {
     incarnation: u32,
-    /// What it believes of each other member.
+    /// Believed status of each other member.
     members: Map<ProcessId, Belief>,
     /// The members that it still has to ping in this round.
     round: Vec<ProcessId>,
@@ -32,7 +32,7 @@ pub struct Swim {
     seq: u32,
     /// The latest news of each member, and how often it has been sent.
     news: Map<ProcessId, (Update, u32)>,
-    /// It has heard that the others have removed it.
+    /// Whether it has heard that the others have removed it.
     removed: bool,
 }
 
@@ -50,7 +50,7 @@ struct Probe {
     indirect: bool,
 }
 
-/// What survives a crash.
+/// Stable storage.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Variables)]
 pub struct Stable {
     incarnation: u32,
@@ -79,7 +79,7 @@ fn is_timely(settings: &PlanSettings<'_>) -> bool {
     settings.longest_delay().is_some_and(|delay| 2 * delay < settings.micros("period"))
 }
 
-/// A message carries at most so many updates.
+/// Greatest number of updates in one message.
 const MOST_UPDATES: usize = 6;
 
 type Ctx<'a> = Context<'a, Swim>;

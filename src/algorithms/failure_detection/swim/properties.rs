@@ -41,7 +41,7 @@ fn accuracy(view: &Seen<'_>) -> Option<Violation> {
     Some(Violation { process: Some(id), variable: "failed", sentence })
 }
 
-/// Whom a process has removed that is up, in words.
+/// Sentence about a member that this process has removed although it is up.
 fn wronged(view: &Seen<'_>, id: ProcessId, process: &Swim) -> Option<String> {
     let mut removed = process.members.iter().filter(|(_, belief)| belief.status == Status::Failed);
     let (wronged, _) = removed.find(|(member, _)| view.is_up(**member))?;

@@ -96,7 +96,7 @@ pub enum Message {
     Recover,
 }
 
-/// What a node waits for.
+/// Timers of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Timer)]
 pub enum Timer {
     #[timer("end of epoch")]

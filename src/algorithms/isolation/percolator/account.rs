@@ -10,7 +10,7 @@ pub struct Account {
     pub(super) data: Map<Timestamp, u32>,
     /// The start of the transaction that has locked the row.
     pub(super) lock: Option<Timestamp>,
-    /// What is visible: by the time of the commit, the start of the transaction.
+    /// Visible writes: the start timestamp of each, by its commit timestamp.
     pub(super) write: Map<Timestamp, Timestamp>,
 }
 
@@ -21,7 +21,7 @@ impl Account {
         Account { data: [(0, value)].into_iter().collect(), lock: None, write: [(0, 0)].into_iter().collect() }
     }
 
-    /// What a transaction sees that begins at this time.
+    /// Balance that a transaction with this start timestamp sees.
     pub(super) fn value_at(&self, start: Timestamp) -> u32 {
         let seen = self.write.iter().rev().find(|(commit, _)| **commit <= start);
         seen.and_then(|(_, written)| self.data.get(written)).copied().unwrap_or(0)

@@ -7,11 +7,11 @@ use crate::sim::prelude::*;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Client {
     pub(super) phase: Phase,
-    /// What it takes from the primary; 0 where it only reads.
+    /// Amount taken from the primary; 0 if the transaction only reads.
     pub(super) amount: u32,
     /// Timestamp of the start of its transaction.
     pub(super) start: Timestamp,
-    /// What it has read so far.
+    /// Balances read so far, by account.
     pub(super) read: Map<ProcessId, u32>,
     /// Whose lock it has found: the start of that transaction.
     pub(super) found: Option<Timestamp>,

@@ -34,7 +34,7 @@ pub const PRIMARY: ProcessId = ProcessId(1);
 /// The account to which money goes. All later processes are clients.
 pub const SECONDARY: ProcessId = ProcessId(2);
 
-/// What is on the two accounts at first.
+/// Initial balances of the two accounts.
 const AT_FIRST: [u32; 2] = [10, 2];
 
 /// A point in the one order that the oracle makes.

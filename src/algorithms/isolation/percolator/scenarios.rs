@@ -95,7 +95,7 @@ fn slow_client(plan: Plan) -> Plan {
     transfer(plan, 0, D, 7).at(ms(101)).delay(commit, ms(250)).at(ms(105)).request(E, Read)
 }
 
-/// E's first PREWRITE takes so long that D's transfer is over when it comes.
+/// Delays E's first PREWRITE until D's transfer is over.
 fn late_lock(plan: Plan) -> Plan {
     let prewrite = MessageId { from: E, to: B, nth: 1, copy: 0 };
     transfer(transfer(plan, 0, D, 7), 4, E, 2).at(ms(46)).delay(prewrite, ms(120))

@@ -69,7 +69,7 @@ pub struct Client {
     increments: bool,
 }
 
-/// What a client is doing.
+/// Phase of a client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Label)]
 pub enum Phase {
     Idle,

@@ -30,7 +30,7 @@ pub enum WriteSkew {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Database {
-    /// How many transactions have committed.
+    /// Number of committed transactions.
     commits: Commit,
     /// One row for each doctor.
     rows: Map<ProcessId, Row>,

@@ -30,7 +30,7 @@ pub enum CentralServerMutex {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Server {
-    /// Who has the critical section.
+    /// Client that has the critical section.
     holder: Option<ProcessId>,
     /// Whose requests wait, the first one first.
     queue: Vec<ProcessId>,

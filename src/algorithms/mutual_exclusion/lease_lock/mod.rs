@@ -44,7 +44,7 @@ pub enum LeaseLock {
     Client(Client),
 }
 
-/// What survives a crash: the latest token of the service or of a client, and all that the storage has.
+/// Stable storage: the latest token of the service or of a client, and all that the storage has.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Stable {
     token: Token,

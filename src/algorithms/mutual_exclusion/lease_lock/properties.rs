@@ -10,7 +10,7 @@ pub struct Ghost {
     lent: Option<ProcessId>,
     /// The first two who had a lease at the same time.
     both: Option<(ProcessId, ProcessId)>,
-    /// How many updates were answered as stored.
+    /// Number of updates that were answered as stored.
     done: u32,
 }
 

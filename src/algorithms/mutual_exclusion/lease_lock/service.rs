@@ -6,7 +6,7 @@ use crate::sim::prelude::*;
 /// The lock service's variables.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Service {
-    /// Of the latest lease; on stable storage as well.
+    /// Fencing token of the latest lease; on stable storage as well.
     pub(super) token: Token,
     pub(super) lease: Lease,
 }
@@ -16,7 +16,7 @@ pub enum Lease {
     /// The lock can be lent.
     #[default]
     None,
-    /// Who has the lock.
+    /// This client has the lock.
     Of(ProcessId),
     /// Somebody may have the lock: it was lent before a crash.
     Unknown,

@@ -26,7 +26,7 @@ pub struct Maekawa {
     clock: u64,
     /// The own request, while it is wanted or held.
     stamp: Option<LamportTimestamp>,
-    /// Whom this process asks, itself included.
+    /// Processes that this one asks, itself included.
     quorum: Set<ProcessId>,
     /// Members that are locked for the own request.
     locked: Set<ProcessId>,
@@ -160,7 +160,7 @@ impl Algorithm for Maekawa {
     }
 }
 
-/// Whoever wants to enter.
+/// The requester's part.
 impl Maekawa {
     fn upon_want(&mut self, ctx: &mut Context<'_, Self>) {
         if self.state != State::Released {

@@ -30,7 +30,7 @@ pub struct RicartAgrawala {
     stamp: Option<LamportTimestamp>,
     /// Whose permission is still missing.
     awaiting: Set<ProcessId>,
-    /// Who is answered when this process leaves.
+    /// Processes that are answered when this one leaves.
     deferred: Set<ProcessId>,
 }
 
@@ -154,7 +154,7 @@ impl RicartAgrawala {
         }
     }
 
-    /// Does the request with this stamp come after what this process does or wants itself?
+    /// Whether the request with this stamp must wait, because this process is inside or has asked earlier.
     fn must_wait(&self, theirs: LamportTimestamp, options: &Options) -> bool {
         match (self.state, self.stamp) {
             (State::Held, _) => !options.reply_while_held,

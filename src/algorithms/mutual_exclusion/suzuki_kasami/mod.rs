@@ -66,7 +66,7 @@ pub struct Options {
     latest_arrived: bool,
 }
 
-/// Who has the token at first.
+/// First holder of the token.
 const FIRST: ProcessId = ProcessId(0);
 
 impl Algorithm for SuzukiKasami {
@@ -167,7 +167,7 @@ impl SuzukiKasami {
         }
     }
 
-    /// Has the latest request of this process, as far as is known here, not been served? Only the token can tell.
+    /// Whether the latest known request of this process is not served yet. Only the token can tell.
     fn waits(&self, process: ProcessId) -> bool {
         let place = process.index();
         self.token.as_ref().is_some_and(|token| self.requests[place] == token.served[place] + 1)

@@ -59,7 +59,7 @@ pub struct Options {
     second_token: bool,
 }
 
-/// Who has the token at first.
+/// First holder of the token.
 const FIRST: ProcessId = ProcessId(0);
 
 impl Algorithm for TokenRingMutex {

@@ -32,7 +32,7 @@ pub enum Message {
     Notify,
 }
 
-/// What a place is looked up for.
+/// Purpose of a lookup.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Purpose {
     /// With the number of the lookup, so that a late answer is not taken for that of the next one.

@@ -34,16 +34,16 @@ pub struct Chord {
     /// The finger that is looked up next, and whether the one before it has been found.
     next_finger: u32,
     is_refreshed: bool,
-    /// Whom it has asked for its neighbours.
+    /// Node that was asked for its neighbours.
     asked: Option<ProcessId>,
     lookup: Option<u32>,
-    /// Whom its last attempt went to, and whom the next one avoids.
+    /// Node that the last attempt went to, and node that the next one avoids.
     tried: Option<ProcessId>,
     avoided: Option<ProcessId>,
-    /// How many lookups it has begun, and what the last one has found.
+    /// Number of lookups begun, and the result of the last one.
     lookups: u32,
     found: Option<(u32, ProcessId)>,
-    /// How often it has tried to join.
+    /// Number of attempts to join.
     tries: u32,
 }
 
@@ -51,7 +51,7 @@ pub struct Chord {
 pub struct Options {
     #[option(with = Ring::of)]
     ring: Ring,
-    /// So many of the first processes are on the ring from the start.
+    /// Number of processes, from the first on, that are on the ring from the start.
     members: u16,
     /// r: how many successors a node knows.
     successors: u32,
@@ -262,7 +262,7 @@ impl Chord {
         }
     }
 
-    /// Whoever answers stands before its place.
+    /// The node that answers precedes this node's place on the ring.
     fn upon_place(&mut self, from: ProcessId, owner: ProcessId, successors: Vec<ProcessId>, ctx: &mut Ctx<'_>) {
         ctx.step("enter");
         ctx.cancel_timer(Timer::RetryDue);
@@ -346,7 +346,7 @@ impl Chord {
         }
     }
 
-    /// Whoever does not answer has crashed.
+    /// A node that does not answer counts as crashed.
     fn upon_silence(&mut self, ctx: &mut Ctx<'_>) {
         let Some(silent) = self.asked.take() else { return ctx.ignore("it waits for no answer") };
         if self.successors.first() != Some(&silent) {

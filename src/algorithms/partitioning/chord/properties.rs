@@ -6,7 +6,7 @@ use crate::sim::prelude::*;
 /// What the observer remembers of lookups.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
-    /// Those during which the ring was not in order: the number of the last one of each node.
+    /// Number of each node's last lookup during which the ring was not in order.
     disturbed: Map<ProcessId, u32>,
     /// The answer that has just come: to whom, for which key, and who has it.
     answer: Option<(ProcessId, u32, ProcessId)>,
@@ -108,7 +108,7 @@ fn out_of_order(view: &Seen<'_>) -> Option<(ProcessId, ProcessId)> {
 }
 
 fn one_ring(view: &Seen<'_>) -> Option<Violation> {
-    // Whoever has walked so many steps is on a ring.
+    // A walk of as many steps as there are nodes ends on a ring.
     let walk = |from: ProcessId| (0..view.count()).fold(from, |at, _| next(view, at));
     let (first, _) = members(view).next()?;
     let start = walk(first);

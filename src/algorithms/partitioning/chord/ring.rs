@@ -38,7 +38,7 @@ impl Ring {
         ring
     }
 
-    /// Whether two of the first so many nodes have the same place.
+    /// Whether two of the first `nodes` nodes have the same place.
     pub fn has_double(self, nodes: u16) -> bool {
         let nodes = &self.nodes[..usize::from(nodes).min(NODES)];
         nodes.iter().enumerate().any(|(at, place)| nodes[..at].contains(place))
@@ -56,7 +56,7 @@ impl Ring {
         self.nodes.get(node.index()).copied().unwrap_or(0)
     }
 
-    /// How far a place is from a node, clockwise: from 1 to the whole way round.
+    /// Clockwise distance from a node to a place: from 1 to the size of the ring.
     fn way(self, from: ProcessId, to: u32) -> u32 {
         (to + self.places() - self.place(from) - 1) % self.places() + 1
     }

@@ -75,7 +75,7 @@ pub struct Keys(pub Set<u32>);
 
 #[derive(Clone, Copy, Debug, Options)]
 pub struct Options {
-    /// How many nodes are on the ring at first.
+    /// Number of nodes on the ring at first.
     on_ring: u16,
     tokens: u32,
     #[option(with = seed)]
@@ -170,7 +170,7 @@ impl Algorithm for ConsistentHashing {
 }
 
 impl ConsistentHashing {
-    /// Whoever is asked finds the owner alone.
+    /// The node that is asked computes the owner of the key without asking others.
     fn put(&mut self, key: u32, ctx: &mut Ctx<'_>) {
         ctx.step("put");
         ctx.indicate(Indication::Put { key });

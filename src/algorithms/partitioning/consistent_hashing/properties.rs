@@ -63,7 +63,7 @@ fn ring(view: &Seen<'_>) -> Ring {
     ring
 }
 
-/// Somebody who has crashed, so that nothing can be promised.
+/// Blocked progress, if a node has crashed.
 fn crashed(view: &Seen<'_>) -> Option<LivenessProgress> {
     let down = ProcessId::all(view.count()).find(|&node| !view.is_up(node))?;
     Some(LivenessProgress::Blocked(format!("{down} is crashed")))

@@ -29,7 +29,7 @@ pub enum Timer {
     ResendDue,
 }
 
-/// What a client asks for.
+/// Request of a client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Request)]
 pub enum Request {
     #[request("read", call = Read)]

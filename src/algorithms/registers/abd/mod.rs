@@ -48,7 +48,7 @@ pub struct Abd {
     reads_only: bool,
 }
 
-/// What survives a crash.
+/// Stable storage.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Variables)]
 pub struct Stable {
     /// What the replica holds: `ts` and `val`.
@@ -62,7 +62,7 @@ pub struct Stable {
 struct Operation {
     what: Request,
     phase: Phase,
-    /// How many answers end the phase.
+    /// Number of answers that end the phase.
     enough: u16,
 }
 
@@ -88,7 +88,7 @@ pub struct Options {
     volatile_replica: bool,
 }
 
-/// Where there is only one writer.
+/// The writer of a register that has only one.
 const WRITER: ProcessId = ProcessId(0);
 
 impl Default for Tag {
@@ -251,7 +251,7 @@ impl Abd {
         if rid == self.stable.rid { "enough have answered" } else { "it answers an earlier question" }
     }
 
-    /// Does an answer with this number count?
+    /// Whether an answer with this number counts.
     fn is_current(&self, rid: u32, options: &Options) -> bool {
         rid == self.stable.rid || options.any_reply
     }

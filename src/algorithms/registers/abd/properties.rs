@@ -9,7 +9,7 @@ pub struct Ghost {
     now: u32,
     /// Since when each process's operation lasts, and the greatest tag of all that had ended by then.
     open: Map<ProcessId, (u32, Tag)>,
-    /// Of each write that has ended: when it began, and when it ended.
+    /// Beginning and end of each write that has ended.
     writes: Map<Tag, (u32, u32)>,
     /// The greatest tag of an operation that has ended.
     greatest: Tag,

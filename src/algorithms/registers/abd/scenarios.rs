@@ -140,7 +140,7 @@ fn fault(plan: Plan, ms: u64, fault: Fault) -> Plan {
     plan.then(at(ms), Action::Fault(fault))
 }
 
-/// The nth message from one process to another takes so much longer.
+/// Delays the nth message from one process to another by `by` ms.
 fn late(plan: Plan, ms: u64, (from, to, nth): (ProcessId, ProcessId, u32), by: u64) -> Plan {
     let message = MessageId { from, to, nth, copy: 0 };
     fault(plan, ms, Fault::Delay { message, micros: by * MILLISECOND })

@@ -78,7 +78,7 @@ impl sim::Timer for Timer {
     }
 }
 
-/// What a client asks for.
+/// Request of a client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Request)]
 pub enum Request {
     #[request("read", call = Read)]

@@ -43,7 +43,7 @@ pub struct Dynamo {
     is_replica: bool,
 }
 
-/// What survives a crash.
+/// Stable storage.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Variables)]
 pub struct Stable {
     store: Siblings,
@@ -65,7 +65,7 @@ pub struct Hint {
     sent: u32,
 }
 
-/// What the node's own client waits for.
+/// Open request of the node's own client.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Asking {
     request: Request,
@@ -80,10 +80,10 @@ struct Operation {
     /// The number of the client's request.
     request: u32,
     task: Task,
-    /// How many answers are enough for a reply, of how many replicas.
+    /// Number of answers that a reply needs, and number of replicas.
     enough: u16,
     replicas: u16,
-    /// Who has answered, to a READ with these versions.
+    /// Nodes that have answered; for a READ, with their versions.
     answers: Map<ProcessId, Siblings>,
     /// Enough have answered, and the client has its reply.
     replied: bool,

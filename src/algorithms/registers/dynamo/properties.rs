@@ -10,15 +10,15 @@ use crate::sim::prelude::*;
 pub struct Ghost {
     /// Writes that have ended, with their values.
     written: Map<Dot, u32>,
-    /// What each client has read, and what that had replaced.
+    /// Versions that each client has read, and those that they replaced.
     seen: Map<ProcessId, Set<Dot>>,
-    /// What the writer of each version had seen.
+    /// Versions that the writer of each version had seen.
     replaced: Map<Dot, Set<Dot>>,
     /// Writes that had ended when each client's read began.
     before: Map<ProcessId, Set<Dot>>,
     /// The first read that missed such a write.
     stale: Option<(ProcessId, Dot)>,
-    /// Who took a version in place of which replica.
+    /// Stand-in that took a version, by replica and version.
     hints: Map<(ProcessId, Dot), ProcessId>,
     /// Tombstones that some replica has dropped.
     collected: Added<Set<Dot>>,

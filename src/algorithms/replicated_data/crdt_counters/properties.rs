@@ -11,7 +11,7 @@ pub struct Ghost(Map<(ProcessId, u32), Update>);
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Update {
     what: Indication,
-    /// Of each replica, how many updates this one knew, itself included.
+    /// Number of each replica's updates that this one knew, itself included.
     past: PerProcess,
 }
 
@@ -23,7 +23,7 @@ impl Ghost {
         }
     }
 
-    /// Updates among the first so many of each replica.
+    /// The first updates of each replica, as many as `had` counts.
     fn among<'a>(&'a self, had: &'a PerProcess) -> impl Iterator<Item = (ProcessId, u32, &'a Update)> {
         let all = self.0.iter().map(|((process, number), update)| (*process, *number, update));
         all.filter(|(process, number, _)| *number <= had[process.index()])

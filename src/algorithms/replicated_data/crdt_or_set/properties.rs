@@ -11,7 +11,7 @@ pub struct Ghost(Map<(ProcessId, u32), Update>);
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Update {
     what: Indication,
-    /// Of each replica, how many updates this one knew, itself included.
+    /// Number of each replica's updates that this one knew, itself included.
     past: PerProcess,
 }
 

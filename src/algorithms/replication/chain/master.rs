@@ -8,7 +8,7 @@ use crate::sim::prelude::*;
 pub struct Master {
     /// From the head to the tail.
     pub(super) chain: Vec<ProcessId>,
-    /// How often the chain has changed.
+    /// Number of changes of the chain so far.
     pub(super) change: u32,
 }
 

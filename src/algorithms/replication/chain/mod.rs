@@ -40,7 +40,7 @@ pub enum Chain {
     Gone,
 }
 
-/// Who stands at an end of the chain, and since which change of the chain.
+/// Server at one end of the chain, with the change of the chain that put it there.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct End {
     pub server: ProcessId,
@@ -67,10 +67,10 @@ pub enum Message {
     /// From the master: this server comes before you now; nobody does if you are the head.
     #[message("PREDECESSOR", "PRED", Special)]
     Predecessor { server: Option<ProcessId>, change: u32 },
-    /// To the master: so much I have.
+    /// To the master: the length of the sender's history.
     #[message("LAST", "LAST", Answer)]
     Last { seq: u32 },
-    /// From the master: this server comes after you now, and has so much; nobody does if you are the tail.
+    /// From the master: the receiver's new successor, with the length of its history; none for the tail.
     #[message("SUCCESSOR", "SUCC", Special)]
     Successor { server: Option<ProcessId>, seq: u32, change: u32 },
     /// To clients: I am the head now.
@@ -228,7 +228,7 @@ fn nearest(ctx: &Context<'_, Chain>) -> ProcessId {
     parts.servers().cycle().nth(place).unwrap_or(ctx.me())
 }
 
-/// What was asked of the old end and has no answer is asked again.
+/// Sends an unanswered request again, to the new end of the chain.
 fn upon_new_end(client: &Client, end: &mut End, new: End, asks: fn(&Request) -> bool, ctx: &mut Context<'_, Chain>) {
     if new.since <= end.since {
         return ctx.ignore("it knows a later one");

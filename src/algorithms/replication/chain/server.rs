@@ -7,13 +7,13 @@ use crate::sim::prelude::*;
 /// A server's variables.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Server {
-    /// Who comes before it; nobody comes before the head.
+    /// Previous server of the chain; the head has none.
     pub(super) predecessor: Option<ProcessId>,
-    /// Who comes after it; nobody comes after the tail.
+    /// Next server of the chain; the tail has none.
     pub(super) successor: Option<ProcessId>,
     /// Hist: all updates that it has, in their order.
     pub(super) history: CommandLog,
-    /// So many of them the tail has too. The others are Sent: passed on and not acknowledged.
+    /// Number of these commands that the tail has too. The others are Sent: passed on and not acknowledged.
     pub(super) acked: u32,
 }
 

@@ -47,7 +47,7 @@ pub struct View {
     pub backups: Vec<ProcessId>,
 }
 
-/// What survives a crash: the view service's record, how far a client has counted, and a server's latest view. The log of
+/// Stable storage: the view service's record, how far a client has counted, and a server's latest view. The log of
 /// a server does not.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Stable {

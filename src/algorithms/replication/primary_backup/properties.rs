@@ -46,7 +46,7 @@ pub fn all() -> &'static [Property<PrimaryBackup>] {
 
 type Seen<'a> = GlobalState<'a, PrimaryBackup>;
 
-/// So long that no run gets there.
+/// Time that no run reaches, in microseconds.
 const NEVER: u64 = 1 << 50;
 
 /// The view service notices who is down, makes a view, and the client asks its primary. With a timeout that correct

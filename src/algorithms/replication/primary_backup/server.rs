@@ -157,7 +157,7 @@ impl Server {
         }
     }
 
-    /// How much of the log all backups have; `None` while one of them has not answered in this view.
+    /// Length of the log that all backups have; `None` while one of them has not answered in this view.
     pub(super) fn everywhere(&self) -> Option<u32> {
         let mut acked = self.view.as_ref()?.backups.iter().map(|backup| self.acked.get(backup).copied());
         acked.try_fold(self.log.len(), |least, acked| Some(least.min(acked?)))

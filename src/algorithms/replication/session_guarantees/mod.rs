@@ -222,7 +222,7 @@ impl Client {
         }
     }
 
-    /// What a server must have before it may answer.
+    /// Writes that a server must have before it may answer.
     fn needs(&self, operation: Operation, options: &Options) -> Writes {
         let (drops_written, drops_read) = match operation {
             Operation::Read => (options.no_read_your_writes, options.no_monotonic_reads),

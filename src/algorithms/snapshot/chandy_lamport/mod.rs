@@ -26,9 +26,9 @@ use crate::sim::prelude::*;
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Variables)]
 pub struct ChandyLamport {
     balance: u32,
-    /// How many payments it has made: the number of the last.
+    /// Number of its latest payment.
     paid: u32,
-    /// How many more it makes by itself.
+    /// Number of payments that it will still make unasked.
     planned: u32,
     #[variable(skip)]
     incoming: Set<ProcessId>,
@@ -44,7 +44,7 @@ pub struct ChandyLamport {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Snapshot {
     recorded: u32,
-    /// What was on the incoming channels; a channel that was empty is left out.
+    /// Recorded payments on each incoming channel; an empty channel is left out.
     channels: Map<ProcessId, Vec<u32>>,
     /// The channels whose marker has not come.
     open: Set<ProcessId>,
@@ -228,7 +228,7 @@ impl ChandyLamport {
     }
 }
 
-/// How many have money at first.
+/// Number of processes that have money at first.
 fn holders(settings: &PlanSettings<'_>) -> u16 {
     match settings.number("holders") {
         0 => settings.processes(),

@@ -21,7 +21,7 @@ pub enum Timer {
     PaymentDue,
 }
 
-/// What the layer above asks for.
+/// Request of the layer above.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Request)]
 pub enum Request {
     #[request("snapshot")]
@@ -34,7 +34,7 @@ pub enum Request {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Indication)]
 pub enum Indication {
-    /// It recorded its state, having made so many payments.
+    /// The process recorded its state; with the number of payments that it had made by then.
     #[indication("recorded", Snapshot, "records its state for snapshot {snapshot}")]
     Recorded { snapshot: u32, paid: u32 },
     #[indication("received", Deliver, "receives {amount} from {from}")]

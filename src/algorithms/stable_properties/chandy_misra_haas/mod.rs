@@ -25,14 +25,14 @@ use crate::sim::prelude::*;
 pub struct ChandyMisraHaas {
     #[variable(name = "waits for")]
     waits_for: Set<ProcessId>,
-    /// Who waits for it.
+    /// Processes that wait for this one.
     owes: Set<ProcessId>,
-    /// How often it has sent out a probe.
+    /// Number of probes that it has started.
     probes: u32,
     /// The newest probe of each process that it has passed on.
     #[variable(with = appearance::by_process)]
     seen: Map<ProcessId, u32>,
-    /// It knows that it is on a circle.
+    /// Whether it knows that it is on a circle.
     deadlocked: bool,
     /// For observers: a probe that it has passed on twice.
     #[variable(skip)]

@@ -6,9 +6,9 @@ use crate::sim::prelude::*;
 /// What an observer knows who sees all waits at once.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
-    /// How many probes each process has sent out.
+    /// Number of probes that each process has started.
     probes: Map<ProcessId, u32>,
-    /// Who was on a circle when it sent one.
+    /// Processes that were on a cycle when they started a probe.
     due: Set<ProcessId>,
 }
 
@@ -46,7 +46,7 @@ pub fn all() -> &'static [Property<ChandyMisraHaas>] {
 
 type Seen<'a> = GlobalState<'a, ChandyMisraHaas>;
 
-/// Does the process wait for itself, over others? A wait counts from the arrival of the request until the grant is sent.
+/// Whether the process waits for itself, through others. A wait lasts from the arrival of the request until the grant is sent.
 fn is_deadlocked(view: &Seen<'_>, id: ProcessId) -> bool {
     let waits = |from: ProcessId| {
         let process = view.process(from);

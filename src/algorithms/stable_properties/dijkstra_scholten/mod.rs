@@ -24,7 +24,7 @@ pub struct DijkstraScholten {
     tasks: Vec<u32>,
     /// Whether it takes part.
     engaged: bool,
-    /// Who made it take part; the root has no parent.
+    /// Process whose message engaged this one; the root has no parent.
     parent: Option<ProcessId>,
     /// D: messages of its own that have no signal yet.
     deficit: u32,
@@ -39,7 +39,7 @@ pub struct DijkstraScholten {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]
 pub enum Message {
-    /// Message of the computation: a task, which may lead to so many.
+    /// Message of the computation: a task, with the number of tasks that it may lead to.
     #[message("TASK", "TASK", Payload)]
     Task(#[field(name = "size")] u32),
     #[message("SIGNAL", "SIG", Answer)]
@@ -54,7 +54,7 @@ pub enum Timer {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Request)]
 pub enum Request {
-    /// To begin a computation of so many tasks.
+    /// Begins a computation; the argument is its number of tasks.
     #[request("begin")]
     Begin(#[argument("tasks", 1..=30, default = 7)] u32),
 }

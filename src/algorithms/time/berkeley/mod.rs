@@ -26,11 +26,11 @@ pub struct Berkeley {
     round: u32,
     /// When the poll was sent, by the master's clock; nothing between rounds.
     polled: Option<Time>,
-    /// What the master has learned in this round, or in the last.
+    /// The master's estimates of the clocks, from this round or the last.
     estimates: Map<ProcessId, Estimate>,
     /// Whose clocks entered the mean.
     agreeing: Set<ProcessId>,
-    /// How the clock was changed last.
+    /// Latest adjustment of the clock.
     adjusted: Option<Adjustment>,
 }
 
@@ -39,7 +39,7 @@ pub struct Adjustment {
     pub round: u32,
     /// In microseconds.
     pub by: i64,
-    /// What the clock showed after it.
+    /// Reading of the clock after the adjustment.
     shows: Time,
 }
 

@@ -16,7 +16,7 @@ pub use scenarios::scenarios;
 use super::signed;
 use crate::sim::prelude::*;
 
-/// Who knows the time.
+/// The time server.
 pub const SERVER: ProcessId = ProcessId(0);
 
 /// While a clock is ahead it runs this much slower, in parts per million.
@@ -32,7 +32,7 @@ pub struct Cristian {
     t0: Option<Time>,
     /// The last answer that was accepted.
     reading: Option<Reading>,
-    /// Is the clock made to run slower just now?
+    /// Whether the clock is being slowed down.
     slewing: bool,
 }
 
@@ -42,7 +42,7 @@ pub struct Reading {
     /// When the answer arrived, by the own clock.
     pub t1: Time,
     pub rtt: u64,
-    /// What the server's clock shows at t1, by this reading.
+    /// Estimate of the server's clock at t1.
     pub target: Time,
     /// By how much the reading can be wrong, in microseconds.
     pub err: u64,
@@ -253,7 +253,7 @@ fn slowed(gap: u64) -> u64 {
 }
 
 impl Reading {
-    /// How far the server's clock is ahead of the own one; behind when negative.
+    /// Lead of the server's clock over the own one, in microseconds; negative if it is behind.
     pub fn gap(&self) -> i64 {
         self.target.0.cast_signed() - self.t1.0.cast_signed()
     }

@@ -104,7 +104,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     ]
 }
 
-/// Clients ask when they are told to, and every message takes so long.
+/// Clients ask when they are told to, and every message takes `ms` milliseconds.
 fn by_hand(ms: u64) -> Plan {
     let plan = Plan::new(&CARD).set("period", 0);
     let network = Network { delay: DelayDistribution::Constant { micros: ms * MILLISECOND }, ..plan.network };

@@ -8,7 +8,7 @@ impl Appearance for HybridClock {
     const NEXT: &'static str = "spanner-commit-wait";
     const CLOCK: Option<ClockKind> = Some(ClockKind::Hybrid);
 
-    /// Does l run ahead of the own clock?
+    /// The role says whether l runs ahead of the physical clock.
     fn role(&self) -> Role {
         match self.pt {
             Some(pt) if pt < self.stamp.l => Role { name: "ahead of its clock", style: RoleStyle::Informed },

@@ -23,9 +23,9 @@ use crate::sim::prelude::*;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct HybridClock {
     stamp: Stamp,
-    /// What the physical clock showed at the last event.
+    /// Reading of the physical clock at the last event.
     pt: Option<Time>,
-    /// How many messages it has sent: the number of the last.
+    /// Number of its latest message.
     sent: u32,
     others: Set<ProcessId>,
 }
@@ -47,7 +47,7 @@ pub struct Message {
     stamp: Stamp,
 }
 
-/// What is on disk: stamps go on growing across a crash.
+/// Stable storage: stamps go on growing across a crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Variables)]
 pub struct Stable {
     #[variable(each = Stamp::parts)]

@@ -42,7 +42,7 @@ pub struct Message {
     stamp: u64,
 }
 
-/// What is on disk: stamps stay unique across a crash.
+/// Stable storage: stamps stay unique across a crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Variables)]
 pub struct Stable {
     #[variable(name = "L")]

@@ -20,7 +20,7 @@ use crate::sim::prelude::*;
 
 pub const CLIENT: ProcessId = ProcessId(0);
 
-/// So many samples of each server are kept.
+/// Number of samples that are kept of each server.
 const KEPT: usize = 8;
 
 /// State of a process: the client, or a server.
@@ -41,7 +41,7 @@ pub struct Server {
     samples: Vec<Sample>,
 }
 
-/// What one exchange says, in microseconds.
+/// Result of one exchange, in microseconds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Sample {
     /// θ: how far the server's clock is ahead.
@@ -213,7 +213,7 @@ impl NtpOffset {
         self.select(ctx);
     }
 
-    /// What each server says by its best sample, and what most say.
+    /// Takes the best sample of each server, and finds the interval on which most agree.
     fn select(&mut self, ctx: &mut Context<'_, Self>) {
         let options = ctx.options();
         let said: Vec<Interval> = self.servers.values().filter_map(|server| server.says(ctx.now(), options)).collect();
@@ -221,7 +221,7 @@ impl NtpOffset {
         ctx.step(if self.offset.is_some() { "select" } else { "no-majority" });
     }
 
-    /// Where the time is by what most servers say, as an offset from the client's own clock.
+    /// Offset from the client's clock on which most servers agree.
     pub fn offset(&self) -> Option<Interval> {
         self.offset
     }
@@ -249,7 +249,7 @@ fn drift(settings: &PlanSettings<'_>) -> u64 {
     2 * settings.number("drift-bound").unsigned_abs()
 }
 
-/// How far the one time is ahead of the other, in microseconds.
+/// Lead of `one` over `other`, in microseconds.
 fn ahead(one: Time, other: Time) -> i64 {
     one.0.cast_signed() - other.0.cast_signed()
 }

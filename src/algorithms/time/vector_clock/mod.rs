@@ -25,7 +25,7 @@ pub struct VectorClocks {
     /// V: of each process, how many of its events are known here.
     #[variable(name = "V")]
     vector: Vector,
-    /// How many messages it has sent: the number of the last.
+    /// Number of its latest message.
     sent: u32,
     /// Of whom the message that came last told something new.
     #[variable(name = "news of")]

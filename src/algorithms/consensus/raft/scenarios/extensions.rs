@@ -11,7 +11,7 @@ impl Script {
         self.at(ms, Action::Request { process, offer: 2, argument: x })
     }
 
-    /// The first so many servers are to decide.
+    /// Asks the leader to make the first `count` servers the members.
     fn members(self, ms: u64, leader: ProcessId, count: u32) -> Script {
         self.at(ms, Action::Request { process: leader, offer: 3, argument: count })
     }
@@ -185,12 +185,12 @@ fn leased(script: Script) -> Script {
     script.set("lease", 1).election(10, A).write(45, A, 1)
 }
 
-/// Makes a snapshot after so many entries.
+/// Servers that take a snapshot whenever they have applied `entries` entries.
 fn forgetful(processes: u16, entries: i64) -> Script {
     Script::quiet(processes).set("snapshot-after", entries)
 }
 
-/// Of five servers the first so many decide.
+/// Five servers, of which the first `members` are members.
 fn joining(members: i64) -> Script {
     Script::quiet(5).set("members", members)
 }
