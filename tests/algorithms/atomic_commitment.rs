@@ -50,12 +50,12 @@ fn step_at_random(run: &mut Run, dice: &mut Dice) {
 /// Recovers everybody and lets the clock run until everybody knows.
 fn settle(run: &mut Run) -> PropertyStatus {
     for process in ProcessId::all(run.world.plan().processes) {
-        if run.world.host(process).is_some_and(|slot| slot.status() == ProcessStatus::Crashed) {
+        if run.world.host(process).is_some_and(|host| host.status() == ProcessStatus::Crashed) {
             run.apply(&Action::Fault(Fault::Recover { process })).expect("it is crashed");
         }
     }
     for _ in 0..3_000 {
-        let crashed = run.world.hosts().iter().position(|slot| slot.status() == ProcessStatus::Crashed);
+        let crashed = run.world.hosts().iter().position(|host| host.status() == ProcessStatus::Crashed);
         if let Some(process) = crashed {
             // An armed crash struck after all.
             let process = ProcessId(process as u16);
@@ -85,9 +85,9 @@ fn random_crashes_never_make_two_outcomes() {
         let network = networks[seed as usize % networks.len()];
         let (mut run, _) = random_run(seed, plan().network(network));
         assert!(run.world.violations().is_empty(), "seed {seed}: {:?}", run.world.violations());
-        let lamp = settle(&mut run);
+        let status = settle(&mut run);
         assert!(run.world.violations().is_empty(), "seed {seed}, at the end: {:?}", run.world.violations());
-        assert_eq!(lamp, PropertyStatus::Reached, "seed {seed}: everybody knows once everybody is back");
+        assert_eq!(status, PropertyStatus::Reached, "seed {seed}: everybody knows once everybody is back");
     }
 }
 
@@ -99,7 +99,10 @@ fn random_crashes_find_every_variant_out() {
             let (mut run, _) = random_run(seed, plan().variant(variant.id));
             settle(&mut run);
             let properties = run.world.algorithm().properties();
-            run.world.violations().iter().any(|breach| properties[usize::from(breach.property)].name == variant.breaks)
+            run.world
+                .violations()
+                .iter()
+                .any(|violation| properties[usize::from(violation.property)].name == variant.breaks)
         });
         assert!(caught.count() > 0, "{}", variant.id);
     }

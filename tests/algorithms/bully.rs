@@ -130,7 +130,8 @@ fn random_schedules_break_nothing_and_the_highest_leads() {
 /// Outside of the assumptions it breaks, as the textbooks say.
 #[test]
 fn a_short_timeout_and_a_recovery_during_an_election_do_harm() {
-    let two_lead = |seed| random_run(seed, 12, false).world.violations().iter().any(|breach| breach.property == 0);
+    let two_lead =
+        |seed| random_run(seed, 12, false).world.violations().iter().any(|violation| violation.property == 0);
     assert!((0..200).any(two_lead), "silence is taken for a crash");
     let follows_another = |seed| {
         let run = random_run(seed, 31, true);

@@ -61,7 +61,7 @@ fn strategy(dice: &mut Dice) -> ByzantineStrategy {
 
 /// A run in which `traitors` random generals collude, each receiver being told something else. Every message arrives
 /// within its round. Returns the first property that is violated.
-fn betray(seed: u64, generals: u16, m: i64, traitors: usize) -> Option<u8> {
+fn violation_with_traitors(seed: u64, generals: u16, m: i64, traitors: usize) -> Option<u8> {
     let mut dice = Dice::new(seed);
     let delay = DelayDistribution::Uniform { min: 1, max: ROUND - 1 };
     let network = Network { delay, fifo: false, ..Plan::new(entry().card).network };
@@ -83,34 +83,35 @@ fn betray(seed: u64, generals: u16, m: i64, traitors: usize) -> Option<u8> {
         }
     });
     assert_eq!(run.world.property_statuses()[2], PropertyStatus::Reached, "seed {seed}: every loyal general decides");
-    run.world.violations().first().map(|breach| breach.property)
+    run.world.violations().first().map(|violation| violation.property)
 }
 
 #[test]
 fn with_more_than_three_times_as_many_generals_as_traitors_nobody_is_split_off() {
     for seed in 0..2_500 {
-        assert_eq!(betray(seed, 4, 1, 1), None, "seed {seed}");
-        assert_eq!(betray(seed, 5 + (seed % 2) as u16, 1, 1), None, "seed {seed}");
+        assert_eq!(violation_with_traitors(seed, 4, 1, 1), None, "seed {seed}");
+        assert_eq!(violation_with_traitors(seed, 5 + (seed % 2) as u16, 1, 1), None, "seed {seed}");
     }
     for seed in 0..400 {
-        assert_eq!(betray(seed, 7, 2, 2), None, "seed {seed}");
+        assert_eq!(violation_with_traitors(seed, 7, 2, 2), None, "seed {seed}");
         // Fewer traitors than are borne, and more generals than are needed.
-        assert_eq!(betray(seed, 8, 2, 1 + (seed % 2) as usize), None, "seed {seed}");
+        assert_eq!(violation_with_traitors(seed, 8, 2, 1 + (seed % 2) as usize), None, "seed {seed}");
     }
     for seed in 0..8 {
-        assert_eq!(betray(seed, 10, 3, 3), None, "seed {seed}");
+        assert_eq!(violation_with_traitors(seed, 10, 3, 3), None, "seed {seed}");
     }
 }
 
 #[test]
 fn with_three_times_as_many_there_are_lies_that_split_them() {
     for (generals, m, traitors) in [(3, 1, 1), (6, 2, 2), (7, 1, 2)] {
-        let violations: Vec<u8> = (0..1_500).filter_map(|seed| betray(seed, generals, m, traitors)).collect();
+        let violations: Vec<u8> =
+            (0..1_500).filter_map(|seed| violation_with_traitors(seed, generals, m, traitors)).collect();
         assert!(violations.len() > 20, "{generals} generals, m = {m}: {}", violations.len());
         println!("{generals} generals, OM({m}), {traitors} traitors: {} of 1500 runs violated", violations.len());
     }
-    assert!((0..1_500).any(|seed| betray(seed, 6, 2, 2) == Some(AGREEMENT)), "IC1 at N = 3m");
-    assert!((0..1_500).any(|seed| betray(seed, 3, 1, 1) == Some(VALIDITY)), "IC2 at N = 3m");
+    assert!((0..1_500).any(|seed| violation_with_traitors(seed, 6, 2, 2) == Some(AGREEMENT)), "IC1 at N = 3m");
+    assert!((0..1_500).any(|seed| violation_with_traitors(seed, 3, 1, 1) == Some(VALIDITY)), "IC2 at N = 3m");
 }
 
 #[test]
@@ -125,7 +126,7 @@ fn random_lies_find_every_variant_out() {
                 run.apply(&Action::Fault(fault)).expect("a sound strategy");
             }
             run.until(u32::MAX, |_, _| {});
-            run.world.violations().first().is_some_and(|breach| breach.property == AGREEMENT)
+            run.world.violations().first().is_some_and(|violation| violation.property == AGREEMENT)
         });
         assert!(caught, "{variant}");
     }
@@ -140,7 +141,7 @@ fn of_three_generals_the_loyal_lieutenant_sees_the_same_whoever_lies() {
         let mut heard = Vec::new();
         run.until(u32::MAX, |world, step| {
             if step.row.at_process() == Some(ProcessId(1)) {
-                let state = world.host(ProcessId(1)).and_then(|slot| slot.state.as_deref()).expect("it is up");
+                let state = world.host(ProcessId(1)).and_then(|host| host.state.as_deref()).expect("it is up");
                 heard.push((step.row.at, world.algorithm().variables(state)));
             }
         });

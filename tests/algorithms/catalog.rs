@@ -45,7 +45,7 @@ fn every_algorithm_stands_in_one_chapter() {
 fn every_card_is_complete() {
     for entry in ALL {
         let card = entry.card;
-        let behaviour = (entry.behaviour)(&Plan::new(card));
+        let algorithm = (entry.behaviour)(&Plan::new(card));
         assert!(card.processes.min <= card.processes.default && card.processes.default <= card.processes.max);
         for parameter in card.parameters {
             assert!((parameter.min..=parameter.max).contains(&parameter.default), "{} {}", card.id, parameter.name);
@@ -62,9 +62,9 @@ fn every_card_is_complete() {
         ];
         let missing: Vec<&str> = parts.iter().filter(|(_, is_there)| !is_there).map(|(part, _)| *part).collect();
         assert!(missing.is_empty(), "{} lacks {}", card.id, missing.join(", "));
-        assert!(behaviour.kinds().iter().all(|kind| (1..=4).contains(&kind.short.chars().count())), "{}", card.id);
+        assert!(algorithm.kinds().iter().all(|kind| (1..=4).contains(&kind.short.chars().count())), "{}", card.id);
         for variant in card.variants {
-            let property = behaviour.properties().iter().find(|property| property.name == variant.breaks);
+            let property = algorithm.properties().iter().find(|property| property.name == variant.breaks);
             assert!(property.is_some(), "{} breaks an unknown property", variant.id);
         }
     }
@@ -73,8 +73,8 @@ fn every_card_is_complete() {
 #[test]
 fn every_algorithm_says_what_is_learnt_from_it_and_what_comes_next() {
     for entry in ALL {
-        let behaviour = (entry.behaviour)(&Plan::new(entry.card));
-        let (id, learnt, next) = (entry.card.id, behaviour.learnt(), behaviour.next());
+        let algorithm = (entry.behaviour)(&Plan::new(entry.card));
+        let (id, learnt, next) = (entry.card.id, algorithm.learnt(), algorithm.next());
         assert!(learnt.ends_with('.') && learnt.chars().count() <= 90, "{id}: “{learnt}”");
         assert!(next != id && catalog::find(next).is_some(), "{id}: after it comes “{next}”");
     }
@@ -98,17 +98,17 @@ fn every_plan_survives_being_written_down() {
 
 /// A script entry that is refused is skipped without a word, so a script that ships must not contain one.
 #[test]
-fn every_cue_is_accepted() {
+fn every_script_entry_is_accepted() {
     every_scenario(|entry, scenario| {
         let mut scripted = 0;
         let mut run = Run::new(entry, &scenario.plan);
         run.until(scenario.events, |_, step| scripted += usize::from(step.row.has(flags::SCRIPT)));
-        assert_eq!(scripted, scenario.plan.script.len(), "{}: cues accepted", name(entry, &scenario));
+        assert_eq!(scripted, scenario.plan.script.len(), "{}: script entries accepted", name(entry, &scenario));
     });
 }
 
 /// The state of one property at the end of a run.
-fn lamp(world: &World, property: &str) -> PropertyStatus {
+fn status(world: &World, property: &str) -> PropertyStatus {
     let place = world.algorithm().properties().iter().position(|info| info.name == property);
     world.property_statuses().swap_remove(place.unwrap_or_else(|| panic!("no property {property}")))
 }
@@ -127,18 +127,18 @@ fn outcomes_are_as_stated() {
             ExpectedOutcome::Holds { reached } => {
                 assert_safe(&run.world, &name);
                 for property in reached {
-                    assert_eq!(lamp(&run.world, property), PropertyStatus::Reached, "{name}: {property}");
+                    assert_eq!(status(&run.world, property), PropertyStatus::Reached, "{name}: {property}");
                 }
             }
             ExpectedOutcome::Blocks(property) => {
                 assert_safe(&run.world, &name);
-                assert!(matches!(lamp(&run.world, property), PropertyStatus::Blocked(_)), "{name}: {property}");
+                assert!(matches!(status(&run.world, property), PropertyStatus::Blocked(_)), "{name}: {property}");
             }
             ExpectedOutcome::Violates(property) | ExpectedOutcome::Unpromised(property) => {
-                let lamp = lamp(&run.world, property);
+                let status = status(&run.world, property);
                 assert!(
-                    matches!(lamp, PropertyStatus::Broken { .. }),
-                    "{name}: {property} is not violated but {lamp:?}"
+                    matches!(status, PropertyStatus::Broken { .. }),
+                    "{name}: {property} is not violated but {status:?}"
                 );
             }
         }
@@ -159,10 +159,10 @@ fn what_a_variant_breaks_holds_without_it() {
         let name = name(entry, &scenario);
         assert_safe(&run.world, &name);
         if let ExpectedOutcome::Violates(property) = scenario.expected {
-            let lamp = lamp(&run.world, property);
+            let status = status(&run.world, property);
             assert!(
-                !matches!(lamp, PropertyStatus::Broken { .. }),
-                "{name}: {property} fails also without the variant, {lamp:?}"
+                !matches!(status, PropertyStatus::Broken { .. }),
+                "{name}: {property} fails also without the variant, {status:?}"
             );
         }
     });

@@ -51,7 +51,7 @@ fn random_crashes_and_orders_never_break_the_order() {
         let order = (seed / 3 % 2) as u8;
         let run = play(entry(), &plan(order, relays), seed, any, false);
         // FIFO does not promise causal order, which is another test's affair.
-        let broken = run.world.violations().iter().find(|breach| order == CAUSAL || breach.property != CAUSAL);
+        let broken = run.world.violations().iter().find(|violation| order == CAUSAL || violation.property != CAUSAL);
         assert_eq!(broken, None, "seed {seed}");
         if relays != 0 {
             match &run.world.property_statuses()[NOTHING_WAITS] {
@@ -68,7 +68,7 @@ fn random_crashes_and_orders_never_break_the_order() {
 fn breaks(plan: &Plan, property: u8) -> usize {
     let broken = |seed: &u64| {
         let run = play(entry(), plan, *seed, none, false);
-        run.world.violations().iter().any(|breach| breach.property == property)
+        run.world.violations().iter().any(|violation| violation.property == property)
     };
     (0..500).filter(broken).count()
 }
@@ -85,8 +85,8 @@ fn the_same_schedules_find_every_variant_out() {
 fn outside_what_they_promise_they_fail() {
     assert!(breaks(&plan(FIFO, 0), CAUSAL) > 0, "FIFO order is not causal order");
     let waits = (0..500).any(|seed| {
-        let lamps = play(entry(), &plan(CAUSAL, 0), seed, any, false).world.property_statuses();
-        matches!(lamps[NOTHING_WAITS], PropertyStatus::Broken { .. })
+        let statuses = play(entry(), &plan(CAUSAL, 0), seed, any, false).world.property_statuses();
+        matches!(statuses[NOTHING_WAITS], PropertyStatus::Broken { .. })
     });
     assert!(waits, "over best-effort, a message whose past was lost in a crash waits for ever");
 }

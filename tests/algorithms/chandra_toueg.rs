@@ -2,7 +2,7 @@
 
 use crate::support::Run;
 use crate::support::schedules::{Mix, QUIET, nothing_breaks, play, says, status, variants_are_found_out};
-use crate::support::storm::all_is_well_after_storms;
+use crate::support::transient_faults::properties_hold_after_faults;
 use orrery::catalog::CatalogEntry;
 use orrery::links::Network;
 use orrery::model::{MILLISECOND, Time};
@@ -58,7 +58,7 @@ fn a_decision_takes_three_delays_and_the_messages_of_the_card() {
 
 #[test]
 fn all_decide_although_the_greatest_minority_may_crash() {
-    all_is_well_after_storms(entry(), 1_000, |seed| {
+    properties_hold_after_faults(entry(), 1_000, |seed| {
         let processes = 3 + (seed % 5) as u16;
         (reordering(seed).processes(processes), 0..(processes - 1) / 2)
     });

@@ -186,7 +186,7 @@ fn random_schedules_find_every_variant_of_synchronisation_out() {
                 run.world
                     .violations()
                     .iter()
-                    .any(|breach| properties[usize::from(breach.property)].name == variant.breaks)
+                    .any(|violation| properties[usize::from(violation.property)].name == variant.breaks)
             });
             assert!(caught, "{id} {}", variant.id);
         }
@@ -202,7 +202,9 @@ fn outside_their_assumptions_the_bounds_do_not_hold() {
         plan
     };
     let first_breaks = |id, tamper: &dyn Fn(Plan) -> Plan| {
-        (0..200).any(|seed| synchronise(id, seed, tamper).world.violations().iter().any(|breach| breach.property == 0))
+        (0..200).any(|seed| {
+            synchronise(id, seed, tamper).world.violations().iter().any(|violation| violation.property == 0)
+        })
     };
     assert!(first_breaks("cristian", &quicker));
     assert!(first_breaks("berkeley", &quicker));

@@ -2,7 +2,7 @@
 
 use crate::support::clients::Watch;
 use crate::support::schedules::{Mix, QUIET, cost, nothing_breaks, says, variants_are_found_out};
-use crate::support::storm::all_is_well_after_storms;
+use crate::support::transient_faults::properties_hold_after_faults;
 use crate::support::{Dice, Run};
 use orrery::catalog::CatalogEntry;
 use orrery::links::Network;
@@ -104,5 +104,5 @@ fn a_dirty_read_takes_two_messages_more() {
 
 #[test]
 fn every_operation_ends_whatever_is_dirty() {
-    all_is_well_after_storms(entry(), 1_000, |seed| (uneven(seed), 0..0));
+    properties_hold_after_faults(entry(), 1_000, |seed| (uneven(seed), 0..0));
 }

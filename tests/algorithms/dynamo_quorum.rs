@@ -1,6 +1,6 @@
 //! Dynamo's object: random schedules with loss, doubling and crashes, the published examples, and the numbers of messages.
 
-use crate::support::storm::did;
+use crate::support::transient_faults::did;
 use crate::support::{Dice, Run, in_flight};
 use orrery::catalog::CatalogEntry;
 use orrery::faults::Fault;
@@ -129,8 +129,8 @@ fn reads_are_old_where_quorums_need_not_meet() {
 #[test]
 fn random_schedules_find_every_variant_out() {
     for variant in entry().card.variants.iter().filter(|variant| variant.id != "no-tombstone") {
-        let behaviour = (entry().behaviour)(&plan());
-        let place = behaviour.properties().iter().position(|info| info.name == variant.breaks).expect("it is promised");
+        let algorithm = (entry().behaviour)(&plan());
+        let place = algorithm.properties().iter().position(|info| info.name == variant.breaks).expect("it is promised");
         let plan = plan().set("sloppy", 1).set("read-quorum", 1).variant(variant.id);
         let caught = (0..2_000).any(|seed| {
             let mut run = at_random(&plan, seed);

@@ -38,8 +38,8 @@ struct Outcome {
 /// Starts an election at these processes at once and lets it come to its end.
 fn elect(plan: &Plan, starters: impl IntoIterator<Item = u16>) -> Outcome {
     let mut run = Run::new(entry(), plan);
-    let ids = run.world.hosts().iter().map(|slot| {
-        let state = slot.state.as_deref().expect("it is up");
+    let ids = run.world.hosts().iter().map(|host| {
+        let state = host.state.as_deref().expect("it is up");
         match run.world.algorithm().variables(state)[0].value {
             Value::Number(id) => id,
             ref other => panic!("an identifier is a number, not {other}"),
@@ -181,7 +181,7 @@ fn without_order_the_leader_is_right_and_the_bound_is_not() {
         let plan = plan(3 + dice.below(3) as u16, dice.below(3) as i64).seed(seed).network(reordering);
         let run = random_run(&plan, &mut dice);
         assert!(
-            run.world.violations().iter().all(|breach| breach.property == 2),
+            run.world.violations().iter().all(|violation| violation.property == 2),
             "seed {seed}: {:?}",
             run.world.violations()
         );
@@ -212,7 +212,7 @@ fn random_schedules_find_every_variant_out() {
         let caught = (0..400).any(|seed| {
             let mut dice = Dice::new(seed);
             let run = random_run(&plan(4, SHUFFLED).seed(seed).variant(variant), &mut dice);
-            run.world.violations().iter().any(|breach| breach.property == property)
+            run.world.violations().iter().any(|violation| violation.property == property)
         });
         assert!(caught, "{variant}");
     }

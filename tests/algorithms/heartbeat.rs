@@ -115,10 +115,10 @@ fn the_eventually_perfect_detector_becomes_accurate_and_stays_so() {
             }
         }
         let wrong = |run: &Run| {
-            let lamps = run.world.property_statuses();
-            let broken = lamps.iter().any(|lamp| matches!(lamp, PropertyStatus::Broken { .. }));
-            assert!(!broken, "seed {seed}, push: {push}: {lamps:?}");
-            lamps[COMPLETENESS] != PropertyStatus::Reached || lamps[EVENTUAL_ACCURACY] != PropertyStatus::Reached
+            let statuses = run.world.property_statuses();
+            let broken = statuses.iter().any(|status| matches!(status, PropertyStatus::Broken { .. }));
+            assert!(!broken, "seed {seed}, push: {push}: {statuses:?}");
+            statuses[COMPLETENESS] != PropertyStatus::Reached || statuses[EVENTUAL_ACCURACY] != PropertyStatus::Reached
         };
         let mut last = 0;
         until(&mut run, 3_000 * MILLISECOND, |run| last = if wrong(run) { run.world.now().0 } else { last });
@@ -129,17 +129,17 @@ fn the_eventually_perfect_detector_becomes_accurate_and_stays_so() {
 /// Outside its assumptions P is wrong: where delays have no bound, and where the timeout does not fit the bound.
 #[test]
 fn p_is_wrong_where_its_bound_does_not_hold() {
-    let breach = |plan: Plan| {
+    let violates_accuracy = |plan: Plan| {
         (0..50).any(|seed| {
             let mut run = Run::new(entry(), &plan.clone().seed(seed));
             until(&mut run, 1_000 * MILLISECOND, |_| {});
-            run.world.violations().first().is_some_and(|breach| usize::from(breach.property) == ACCURACY)
+            run.world.violations().first().is_some_and(|violation| usize::from(violation.property) == ACCURACY)
         })
     };
     let continents = Network::preset("continents").expect("the preset is listed");
-    assert!(breach(plan(false, false).network(continents).set("timeout", 150)));
-    assert!(breach(plan(true, false).network(continents).set("timeout", 100)));
-    assert!(breach(plan(false, false).network(links(30 * MILLISECOND)).set("timeout", 59)), "2Δ is 60 ms");
+    assert!(violates_accuracy(plan(false, false).network(continents).set("timeout", 150)));
+    assert!(violates_accuracy(plan(true, false).network(continents).set("timeout", 100)));
+    assert!(violates_accuracy(plan(false, false).network(links(30 * MILLISECOND)).set("timeout", 59)), "2Δ is 60 ms");
 }
 
 /// A timer that was set earlier comes before an answer in the same instant, so the round trip must be shorter than T.
@@ -178,12 +178,16 @@ fn the_eventually_perfect_detector_says_since_when_it_is_accurate() {
     let mut run = Run::new(entry(), &scenario.plan);
     let mut said = Vec::new();
     run.until(scenario.events, |world, _| {
-        let lamps = world.property_statuses();
-        let wrong = matches!(lamps[EVENTUAL_ACCURACY], PropertyStatus::Open(_));
-        assert!(!wrong || lamps[ACCURACY] != PropertyStatus::Holds, "it holds, and {:?}", lamps[EVENTUAL_ACCURACY]);
-        let now = match &lamps[ACCURACY] {
+        let statuses = world.property_statuses();
+        let wrong = matches!(statuses[EVENTUAL_ACCURACY], PropertyStatus::Open(_));
+        assert!(
+            !wrong || statuses[ACCURACY] != PropertyStatus::Holds,
+            "it holds, and {:?}",
+            statuses[EVENTUAL_ACCURACY]
+        );
+        let now = match &statuses[ACCURACY] {
             PropertyStatus::Blocked(why) => why.clone(),
-            lamp => format!("{lamp:?}"),
+            status => format!("{status:?}"),
         };
         if said.last() != Some(&now) {
             said.push(now);

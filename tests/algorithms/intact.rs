@@ -124,7 +124,7 @@ fn found(entry: &CatalogEntry, scenario: &BuiltinScenario, states: u32) -> Vec<S
     let promised = |name| !matches!(scenario.expected, ExpectedOutcome::Unpromised(other) if other == name);
     let places = (0..infos.len()).filter(|&place| promised(infos[place].name));
     let goals: Vec<_> = places.map(|place| (place as u8, SearchGoal::Violation)).collect();
-    let wish = CheckRequest {
+    let request = CheckRequest {
         goals: goals.clone(),
         pace: None,
         budget: None,
@@ -133,7 +133,7 @@ fn found(entry: &CatalogEntry, scenario: &BuiltinScenario, states: u32) -> Vec<S
         order: SearchOrder::Breadth,
         limits: SearchLimits { depth: 1_000, states, bytes: 1 << 28, cycles: true, sleep: false },
     };
-    let mut search = StagedCheck::new(world, wish);
+    let mut search = StagedCheck::new(world, request);
     while !search.run_for(1_000) {}
     let mut found = Vec::new();
     for (goal, (place, _)) in goals.iter().enumerate() {

@@ -81,7 +81,7 @@ fn random_schedules_find_every_variant_out() {
     for variant in entry().card.variants {
         let caught = |seed| {
             let run = random_run(seed, &reordering(seed).variant(variant.id));
-            run.world.violations().iter().any(|breach| breach.property == 0)
+            run.world.violations().iter().any(|violation| violation.property == 0)
         };
         assert!((0..100).any(caught), "{}", variant.id);
     }

@@ -2,7 +2,7 @@
 
 use crate::support::Run;
 use crate::support::schedules::{Mix, QUIET, cost, nothing_breaks, says, variants_are_found_out};
-use crate::support::storm::all_is_well_after_storms;
+use crate::support::transient_faults::properties_hold_after_faults;
 use orrery::catalog::CatalogEntry;
 use orrery::faults::Fault;
 use orrery::links::Network;
@@ -52,7 +52,7 @@ fn an_update_costs_seven_messages_and_six_delays() {
 
 #[test]
 fn every_update_is_done_once_losses_and_crashes_end() {
-    all_is_well_after_storms(entry(), 1_000, |seed| (reordering(seed).set("lease", 400), 0..6));
+    properties_hold_after_faults(entry(), 1_000, |seed| (reordering(seed).set("lease", 400), 0..6));
 }
 
 /// The storage confirms a second WRITE with one token without storing it, so a client must not take a token twice.

@@ -335,7 +335,7 @@ fn random_schedules_find_every_variant_of_the_logical_clocks_out() {
             };
             let caught = (0..200).any(|seed| {
                 let run = at_random(id, Some(variant.id), seed, id == "lamport-clock", |_, _| {});
-                run.world.violations().iter().any(|breach| breaks(&run.world, breach.property))
+                run.world.violations().iter().any(|violation| breaks(&run.world, violation.property))
             });
             assert!(caught, "{id} {}", variant.id);
         }
@@ -435,12 +435,12 @@ fn a_hybrid_clock_that_is_set_back_is_not_close_to_its_clock() {
     let back = Fault::StepClock { process: ProcessId(0), micros: -50_000 };
     run.apply(&Action::Fault(back)).expect("it may be set");
     run.apply(&request(0, LOCAL)).expect("it may");
-    let lamps = run.world.property_statuses();
+    let statuses = run.world.property_statuses();
     assert_eq!(
-        (&lamps[0], &lamps[1], &lamps[3]),
+        (&statuses[0], &statuses[1], &statuses[3]),
         (&PropertyStatus::Holds, &PropertyStatus::Holds, &PropertyStatus::Holds)
     );
-    assert!(matches!(lamps[2], PropertyStatus::Broken { .. }));
+    assert!(matches!(statuses[2], PropertyStatus::Broken { .. }));
 }
 
 #[test]

@@ -44,8 +44,8 @@ fn random_schedules_never_let_two_in() {
         }
         while step_at_random(&mut run, &mut dice, false) {}
         assert!(run.world.violations().is_empty(), "seed {seed}: {:?}", run.world.violations());
-        let lamps = run.world.property_statuses();
-        assert_eq!(lamps[2], PropertyStatus::Reached, "seed {seed}: everybody who asked has entered");
+        let statuses = run.world.property_statuses();
+        assert_eq!(statuses[2], PropertyStatus::Reached, "seed {seed}: everybody who asked has entered");
     }
 }
 
@@ -59,7 +59,7 @@ fn random_schedules_find_every_variant_out() {
             for _ in 0..150 {
                 step_at_random(&mut run, &mut dice, true);
             }
-            run.world.violations().first().is_some_and(|breach| breach.property == 0)
+            run.world.violations().first().is_some_and(|violation| violation.property == 0)
         });
         assert!(caught, "{}", variant.id);
     }
@@ -131,7 +131,7 @@ fn the_smaller_stamp_enters_first_though_it_was_asked_later() {
     let mut entered = Vec::new();
     run.until(scenario.events, |world, step| {
         if step.row.mark == Some(IndicationKind::Enter) {
-            let state = world.host(step.row.process).and_then(|slot| slot.state.clone()).expect("it is up");
+            let state = world.host(step.row.process).and_then(|host| host.state.clone()).expect("it is up");
             let state: &RicartAgrawala = (*state).as_any().downcast_ref().expect("it is the algorithm");
             entered.push(format!("{}", state_stamp(state)));
         }

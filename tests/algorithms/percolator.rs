@@ -1,7 +1,7 @@
 //! Percolator's transactions: clients that crash at any moment, and the numbers of the card.
 
 use crate::support::schedules::{Mix, QUIET, cost, nothing_breaks, variants_are_found_out};
-use crate::support::storm::{all_is_well_after_storms, did};
+use crate::support::transient_faults::{did, properties_hold_after_faults};
 use crate::support::{Dice, Run};
 use orrery::catalog::CatalogEntry;
 use orrery::faults::Fault;
@@ -64,7 +64,7 @@ fn a_transfer_takes_sixteen_messages_and_twelve_delays() {
 
 #[test]
 fn small_transfers_all_end_although_clients_crash() {
-    all_is_well_after_storms(entry(), 1_000, |seed| (reordering(seed).set("patience", 400), 4..7));
+    properties_hold_after_faults(entry(), 1_000, |seed| (reordering(seed).set("patience", 400), 4..7));
 }
 
 /// Peng and Dabek 2010, figure 4: Bob has 10 and gives 7 to Joe, who has 2. B is Bob's row, and C is Joe's.

@@ -27,7 +27,7 @@ pub(super) struct Run {
     pub(super) world: World,
     pub(super) step: Step,
     /// Number of script entries that were applied.
-    pub(super) cues: usize,
+    pub(super) script_entries: usize,
     pub(super) labels: BTreeSet<&'static str>,
     /// Event, process, sentence.
     pub(super) told: Vec<(u32, ProcessId, String)>,
@@ -40,7 +40,7 @@ impl Run {
         assert_eq!(plan.validate(raft().card), Ok(()));
         let mut step = Step::default();
         let world = World::new((raft().behaviour)(&plan), Rc::new(plan), &mut step);
-        let mut run = Run { world, step, cues: 0, labels: BTreeSet::new(), told: Vec::new(), sent: [0; 8] };
+        let mut run = Run { world, step, script_entries: 0, labels: BTreeSet::new(), told: Vec::new(), sent: [0; 8] };
         run.note();
         run
     }
@@ -53,7 +53,7 @@ impl Run {
 
     pub(super) fn note(&mut self) {
         let (row, event) = (&self.step.row, self.world.events() - 1);
-        self.cues += usize::from(row.has(flags::SCRIPT));
+        self.script_entries += usize::from(row.has(flags::SCRIPT));
         self.labels.extend(self.step.effects.steps.iter().map(|step| step.label));
         for message in &self.step.sent {
             self.sent[usize::from(message.kind)] += 1;
@@ -101,11 +101,11 @@ impl Run {
     }
 
     pub(super) fn variable(&self, process: ProcessId, name: &str) -> String {
-        let slot = self.world.host(process).expect("a process");
-        let behaviour = self.world.algorithm();
-        let variables = match &slot.state {
-            Some(state) => behaviour.variables(&**state),
-            None => behaviour.stable_variables(slot.stable.as_deref()),
+        let host = self.world.host(process).expect("a process");
+        let algorithm = self.world.algorithm();
+        let variables = match &host.state {
+            Some(state) => algorithm.variables(&**state),
+            None => algorithm.stable_variables(host.stable.as_deref()),
         };
         let variable = variables.iter().find(|variable| variable.name == name);
         variable.unwrap_or_else(|| panic!("no variable {name}")).value.to_string()
@@ -118,17 +118,17 @@ impl Run {
     /// The row of dots with this label under a process.
     pub(super) fn pips(&self, process: ProcessId, label: &str) -> Option<u16> {
         let state = self.world.host(process)?.state.as_ref()?;
-        let portrait = self.world.algorithm().summary(&**state, self.world.plan().processes);
-        portrait.pips.iter().find(|pips| pips.label == label).map(|pips| pips.have)
+        let summary = self.world.algorithm().summary(&**state, self.world.plan().processes);
+        summary.pips.iter().find(|pips| pips.label == label).map(|pips| pips.have)
     }
 
     pub(super) fn broken(&self) -> Vec<&'static str> {
         let properties = self.world.algorithm().properties();
-        let name = |breach: &FirstViolation| interned(properties[usize::from(breach.property)].name);
+        let name = |violation: &FirstViolation| interned(properties[usize::from(violation.property)].name);
         self.world.violations().iter().map(name).collect()
     }
 
-    pub(super) fn lamp(&self, name: &str) -> PropertyStatus {
+    pub(super) fn status(&self, name: &str) -> PropertyStatus {
         let properties = self.world.algorithm().properties();
         let place = properties.iter().position(|property| property.name == name);
         self.world.property_statuses()[place.unwrap_or_else(|| panic!("no property {name}"))].clone()
@@ -234,20 +234,20 @@ fn a_write_takes_two_delays_to_commit_and_two_messages_a_peer() {
 #[test]
 fn a_livelock_is_a_violation_once_its_bound_has_passed() {
     let scenario = scenario("fixed-timeouts");
-    let lamp_after = |events, change: &dyn Fn(Plan) -> Plan| {
+    let status_after = |events, change: &dyn Fn(Plan) -> Plan| {
         let mut run = Run::new(change(scenario.plan.clone()));
         run.until(events);
-        run.lamp("a leader exists")
+        run.status("a leader exists")
     };
     let as_it_is = |plan| plan;
-    assert!(matches!(lamp_after(200, &as_it_is), PropertyStatus::Open(_)), "ten timeouts have not passed");
-    assert!(matches!(lamp_after(scenario.events, &as_it_is), PropertyStatus::Broken { .. }));
+    assert!(matches!(status_after(200, &as_it_is), PropertyStatus::Open(_)), "ten timeouts have not passed");
+    assert!(matches!(status_after(scenario.events, &as_it_is), PropertyStatus::Broken { .. }));
     let cut = |plan: Plan| {
         let act = Action::Fault(Fault::Cut { from: A, to: B, both: true });
         plan.then(When::At(Time(5 * MILLISECOND)), act)
     };
     assert!(
-        matches!(lamp_after(2 * scenario.events, &cut), PropertyStatus::Open(_)),
+        matches!(status_after(2 * scenario.events, &cut), PropertyStatus::Open(_)),
         "nothing is promised while a link is cut"
     );
     let lossy = |plan: Plan| {
@@ -255,7 +255,7 @@ fn a_livelock_is_a_violation_once_its_bound_has_passed() {
         plan.network(network)
     };
     assert!(
-        matches!(lamp_after(2 * scenario.events, &lossy), PropertyStatus::Open(_)),
+        matches!(status_after(2 * scenario.events, &lossy), PropertyStatus::Open(_)),
         "nothing is promised on lossy links"
     );
     let interrupted = |plan: Plan| {
@@ -265,7 +265,7 @@ fn a_livelock_is_a_violation_once_its_bound_has_passed() {
         })
     };
     assert!(
-        matches!(lamp_after(2 * scenario.events, &interrupted), PropertyStatus::Open(_)),
+        matches!(status_after(2 * scenario.events, &interrupted), PropertyStatus::Open(_)),
         "the bound counts from the last act"
     );
 }
@@ -395,7 +395,7 @@ fn without_a_majority_progress_is_blocked_by_assumption() {
         run.world.apply(&Action::Fault(Fault::Crash { process }), Cause::User, &mut run.step).expect("it was up");
     }
     let why = "2 of 5 processes are up, and a majority is 3".to_owned();
-    assert_eq!(run.lamp("a leader exists"), PropertyStatus::Blocked(why));
+    assert_eq!(run.status("a leader exists"), PropertyStatus::Blocked(why));
 }
 
 // What the paper says beside its figures.
@@ -441,7 +441,7 @@ fn a_follower_that_lost_its_disk_gets_everything_again() {
         run.advance();
     }
     assert_eq!(run.logs(), vec!["[x=1 (T1), x=2 (T1)]"; 3]);
-    assert_eq!((run.lamp("applied everywhere"), run.broken()), (PropertyStatus::Reached, vec![]));
+    assert_eq!((run.status("applied everywhere"), run.broken()), (PropertyStatus::Reached, vec![]));
 }
 
 /// Section 5.5: who does not answer is asked again, in the same term.
@@ -502,13 +502,13 @@ fn a_leader_that_was_deposed_answers_no_read() {
 #[test]
 fn every_message_and_variable_can_be_shown() {
     let mut run = play("figure-8");
-    for slot in run.world.hosts() {
-        let state = slot.state.as_ref().expect("all are up at the end");
+    for host in run.world.hosts() {
+        let state = host.state.as_ref().expect("all are up at the end");
         let variables = run.world.algorithm().variables(&**state);
         assert_eq!(variables.iter().filter(|variable| variable.durable).count(), 3);
-        let portrait = run.world.algorithm().summary(&**state, 5);
-        assert!(portrait.cells.len() <= 6 && portrait.notes.len() <= 3);
-        assert!(portrait.cells.iter().all(|cell| cell.settled));
+        let summary = run.world.algorithm().summary(&**state, 5);
+        assert!(summary.cells.len() <= 6 && summary.notes.len() <= 3);
+        assert!(summary.cells.iter().all(|cell| cell.settled));
     }
     run.until(run.world.events() + 20);
     for pending in run.world.pending() {

@@ -31,7 +31,7 @@ impl Chance {
 }
 
 /// A plan whose links lose, double and reorder, each more or less.
-fn wild_plan(chance: &mut Chance) -> Plan {
+fn random_plan(chance: &mut Chance) -> Plan {
     let delay = match chance.below(3) {
         0 => DelayDistribution::Constant { micros: 10_000 },
         1 => DelayDistribution::Uniform { min: 1_000, max: 40_000 },
@@ -45,7 +45,7 @@ fn wild_plan(chance: &mut Chance) -> Plan {
 }
 
 /// A fault or a request; whether it is possible is for the world to say.
-fn mischief(chance: &mut Chance, world: &World) -> Action {
+fn random_action(chance: &mut Chance, world: &World) -> Action {
     let count = world.plan().processes;
     let process = chance.process(count);
     let crashed = ProcessId::all(count).find(|&id| world.hosts()[id.index()].status() == ProcessStatus::Crashed);
@@ -67,9 +67,9 @@ fn mischief(chance: &mut Chance, world: &World) -> Action {
 }
 
 /// One run of `steps` choices, with a fault or a request before one in twelve.
-fn wild_run(seed: u64, steps: u32, variant: Option<&str>) -> World {
+fn random_run(seed: u64, steps: u32, variant: Option<&str>) -> World {
     let mut chance = Chance(seed);
-    let mut plan = wild_plan(&mut chance);
+    let mut plan = random_plan(&mut chance);
     plan = match variant {
         Some(variant) => plan.variant(variant),
         None => plan.set("pre-vote", (seed % 2) as i64),
@@ -78,7 +78,7 @@ fn wild_run(seed: u64, steps: u32, variant: Option<&str>) -> World {
     let mut world = World::new((raft().behaviour)(&plan), Rc::new(plan), &mut step);
     for _ in 0..steps {
         if chance.below(12) == 0 {
-            let action = mischief(&mut chance, &world);
+            let action = random_action(&mut chance, &world);
             // A refused action changes nothing.
             let _ = world.apply(&action, Cause::User, &mut step);
         }
@@ -93,7 +93,7 @@ fn wild_run(seed: u64, steps: u32, variant: Option<&str>) -> World {
 fn safety_survives_random_schedules() {
     let (mut entries, mut leaders) = (0, 0);
     for seed in 0..2_500 {
-        let mut world = wild_run(seed, 400, None);
+        let mut world = random_run(seed, 400, None);
         assert!(world.violations().is_empty(), "seed {seed}: {:?}", world.violations());
         // When the faults are over, Raft comes to a leader who gets a write through.
         if seed % 25 == 0 {
@@ -144,7 +144,7 @@ fn heal(world: &mut World, seed: u64) {
 #[test]
 fn random_schedules_find_the_coarser_mistakes() {
     for variant in ["no-log-check", "no-prev-check", "blind-truncate"] {
-        let found = (0..4_000).any(|seed| !wild_run(seed, 600, Some(variant)).violations().is_empty());
+        let found = (0..4_000).any(|seed| !random_run(seed, 600, Some(variant)).violations().is_empty());
         assert!(found, "{variant} was never refuted");
     }
 }
@@ -166,7 +166,7 @@ fn a_crash_after_any_send_does_no_harm() {
             run.world.apply(&recover, Cause::User, &mut run.step).expect("it crashed");
             run.until(run.world.events() + 200);
             assert!(run.broken().is_empty(), "{process} after {sends}: {:?}", run.broken());
-            assert_eq!(run.lamp("a leader exists"), PropertyStatus::Reached, "{process} after {sends}");
+            assert_eq!(run.status("a leader exists"), PropertyStatus::Reached, "{process} after {sends}");
         }
     }
 }
@@ -174,6 +174,6 @@ fn a_crash_after_any_send_does_no_harm() {
 #[test]
 fn a_run_is_repeated_to_the_last_bit() {
     for seed in 0..20 {
-        assert_eq!(wild_run(seed, 300, None).digest(), wild_run(seed, 300, None).digest());
+        assert_eq!(random_run(seed, 300, None).digest(), random_run(seed, 300, None).digest());
     }
 }

@@ -50,10 +50,10 @@ fn random_crashes_never_split_the_correct_processes() {
         let plan = plan(relays).set("detector", (seed / 3 % 2) as i64).set("class", (seed / 6 % 2) as i64);
         let run = play(entry(), &plan, seed, any, false);
         assert!(run.world.violations().is_empty(), "seed {seed}: {:?}", run.world.violations());
-        let lamps = run.world.property_statuses();
-        assert_eq!(lamps[VALIDITY], PropertyStatus::Reached, "seed {seed}, relays {relays}");
+        let statuses = run.world.property_statuses();
+        assert_eq!(statuses[VALIDITY], PropertyStatus::Reached, "seed {seed}, relays {relays}");
         if relays != BEST_EFFORT {
-            assert_eq!(lamps[AGREEMENT], PropertyStatus::Reached, "seed {seed}, relays {relays}");
+            assert_eq!(statuses[AGREEMENT], PropertyStatus::Reached, "seed {seed}, relays {relays}");
         }
     }
 }

@@ -17,7 +17,7 @@ fn charge(process: u16) -> Action {
 }
 
 /// Messages arrive in any order or never, timers go off early, and everybody crashes and comes back.
-fn misfortunes(run: &mut Run, dice: &mut Dice, steps: u32) {
+fn play_with_faults(run: &mut Run, dice: &mut Dice, steps: u32) {
     for _ in 0..steps {
         let process = ProcessId(dice.below(3) as u16);
         let pending: Vec<_> = run.world.enabled().into_iter().filter(|choice| choice.refused.is_none()).collect();
@@ -44,7 +44,7 @@ fn misfortunes(run: &mut Run, dice: &mut Dice, steps: u32) {
 fn no_schedule_executes_a_call_twice() {
     for seed in 0..1_500 {
         let mut run = Run::new(entry(), &Plan::new(entry().card).processes(3).seed(seed));
-        misfortunes(&mut run, &mut Dice::new(seed), 120);
+        play_with_faults(&mut run, &mut Dice::new(seed), 120);
         assert!(run.world.violations().is_empty(), "seed {seed}: {:?}", run.world.violations());
         for process in ProcessId::all(3) {
             let _ = run.apply(&Action::Fault(Fault::Recover { process }));
@@ -60,7 +60,7 @@ fn random_schedules_find_the_variants_out() {
     for (variant, property) in [("no-memory", 0), ("volatile-memory", 0), ("forgotten-number", 1)] {
         let caught = (0..400).any(|seed| {
             let mut run = Run::new(entry(), &Plan::new(entry().card).processes(3).seed(seed).variant(variant));
-            misfortunes(&mut run, &mut Dice::new(seed), 120);
+            play_with_faults(&mut run, &mut Dice::new(seed), 120);
             matches!(run.world.property_status(property), PropertyStatus::Broken { .. })
         });
         assert!(caught, "{variant}");

@@ -35,20 +35,20 @@ impl Outcome {
         self.world.as_ref().expect("the run is over")
     }
 
-    fn lamp(&self, name: &str) -> PropertyStatus {
-        lamp(self.world(), name)
+    fn status(&self, name: &str) -> PropertyStatus {
+        status(self.world(), name)
     }
 
     /// The share of processes that never heard the rumour.
     fn residue(&self) -> f64 {
-        let slots = self.world().hosts().len();
+        let processes = self.world().hosts().len();
         let world = self.world();
-        let susceptible = ProcessId::all(slots as u16).filter(|p| world.style(*p) == RoleStyle::Plain).count();
-        susceptible as f64 / slots as f64
+        let susceptible = ProcessId::all(processes as u16).filter(|p| world.style(*p) == RoleStyle::Plain).count();
+        susceptible as f64 / processes as f64
     }
 }
 
-fn lamp(world: &World, name: &str) -> PropertyStatus {
+fn status(world: &World, name: &str) -> PropertyStatus {
     let is_it = |info: &PropertyInfo<&str>| info.name == name;
     let index = world.algorithm().properties().iter().position(is_it).expect("a property of the algorithm");
     world.property_statuses().swap_remove(index)
@@ -126,16 +126,18 @@ fn every_scenario_ends_as_expected() {
             ExpectedOutcome::Holds { reached } => {
                 assert!(outcome.world().violations().is_empty(), "{id}");
                 for name in reached {
-                    assert_eq!(outcome.lamp(name), PropertyStatus::Reached, "{id}");
+                    assert_eq!(outcome.status(name), PropertyStatus::Reached, "{id}");
                 }
             }
-            ExpectedOutcome::Blocks(name) => assert!(matches!(outcome.lamp(name), PropertyStatus::Blocked(_)), "{id}"),
+            ExpectedOutcome::Blocks(name) => {
+                assert!(matches!(outcome.status(name), PropertyStatus::Blocked(_)), "{id}")
+            }
             ExpectedOutcome::Unpromised(name) => panic!("{id}: {name} is promised everywhere"),
             ExpectedOutcome::Violates(name) => {
-                assert!(matches!(outcome.lamp(name), PropertyStatus::Broken { .. }), "{id}");
+                assert!(matches!(outcome.status(name), PropertyStatus::Broken { .. }), "{id}");
                 let correct = Plan { variants: orrery::model::Set::new(), ..scenario.plan };
-                let lamp = run(correct, scenario.events).lamp(name);
-                assert!(matches!(lamp, PropertyStatus::Holds | PropertyStatus::Reached), "{id}: {lamp:?}");
+                let status = run(correct, scenario.events).status(name);
+                assert!(matches!(status, PropertyStatus::Holds | PropertyStatus::Reached), "{id}: {status:?}");
             }
         }
     }
@@ -282,7 +284,7 @@ fn everyone_alive_hears_it_in_spite_of_loss_and_crashes() {
             let crash = Action::Fault(Fault::Crash { process: ProcessId(process) });
             plan = plan.then(When::At(Time(250 * MILLISECOND)), crash);
         }
-        assert_eq!(run(plan, 100_000).lamp("everyone knows"), PropertyStatus::Reached, "seed {seed}");
+        assert_eq!(run(plan, 100_000).status("everyone knows"), PropertyStatus::Reached, "seed {seed}");
     }
 }
 

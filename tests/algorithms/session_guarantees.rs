@@ -1,7 +1,7 @@
 //! Session guarantees: random sessions that change the server, with each guarantee on and off, and the numbers of the card.
 
 use crate::support::schedules::{Mix, QUIET, is_broken, nothing_breaks, says};
-use crate::support::storm::all_is_well_after_storms;
+use crate::support::transient_faults::properties_hold_after_faults;
 use crate::support::{Dice, Run};
 use orrery::catalog::CatalogEntry;
 use orrery::faults::When;
@@ -73,5 +73,5 @@ fn an_operation_takes_two_messages_and_two_delays() {
 
 #[test]
 fn every_operation_ends_wherever_clients_go() {
-    all_is_well_after_storms(entry(), 1_000, |seed| (reordering(seed), 0..0));
+    properties_hold_after_faults(entry(), 1_000, |seed| (reordering(seed), 0..0));
 }

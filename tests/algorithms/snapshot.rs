@@ -112,7 +112,7 @@ fn random_schedules_find_every_variant_out() {
         let caught = (0..400).any(|seed| {
             let mut dice = Dice::new(seed);
             let plan = random_plan(seed, &mut dice).variant(variant);
-            random_run(&plan, &mut dice).world.violations().iter().any(|breach| breach.property == property)
+            random_run(&plan, &mut dice).world.violations().iter().any(|violation| violation.property == property)
         });
         assert!(caught, "{variant}");
     }
@@ -131,7 +131,7 @@ fn without_order_the_sum_is_wrong() {
             }
             run.apply(&snapshot(0)).expect("it may start");
             while run.advance() {}
-            run.world.violations().iter().any(|breach| breach.property == CONSERVED)
+            run.world.violations().iter().any(|violation| violation.property == CONSERVED)
         };
         (0..1_000).filter(wrong).count()
     };
@@ -149,13 +149,13 @@ fn a_lost_marker_leaves_the_snapshot_open() {
     run.apply(&Action::Fault(Fault::Drop { message })).expect("it is in flight");
     while run.advance() {}
     assert!(run.world.violations().is_empty());
-    let lamp = &run.world.property_statuses()[COMPLETES];
-    assert!(matches!(lamp, PropertyStatus::Blocked(why) if why.contains("a message was lost")), "{lamp:?}");
+    let status = &run.world.property_statuses()[COMPLETES];
+    assert!(matches!(status, PropertyStatus::Blocked(why) if why.contains("a message was lost")), "{status:?}");
 }
 
 /// What a process did in the computation, as far as the payments go.
 #[derive(Clone, Debug)]
-enum Deed {
+enum PaymentEvent {
     /// Pays this amount; the run itself numbers the payment.
     Pay(ProcessId, u32),
     /// Receives the payment with this number from this process.
@@ -166,7 +166,7 @@ enum Deed {
 type Global = (Vec<i64>, BTreeMap<(ProcessId, ProcessId), Vec<u32>>);
 
 fn balance(world: &World, process: ProcessId) -> i64 {
-    let state = world.host(process).and_then(|slot| slot.state.clone()).expect("it is up");
+    let state = world.host(process).and_then(|host| host.state.clone()).expect("it is up");
     match world.algorithm().variables(&*state)[0].value {
         Value::Number(balance) => balance,
         ref other => panic!("a balance is a number, not {other}"),
@@ -193,14 +193,14 @@ fn global(world: &World) -> Global {
     (ProcessId::all(world.plan().processes).map(|process| balance(world, process)).collect(), channels)
 }
 
-fn redo(run: &mut Run, process: ProcessId, deed: &Deed) {
-    let action = match *deed {
-        Deed::Pay(to, amount) => {
+fn redo(run: &mut Run, process: ProcessId, payment_event: &PaymentEvent) {
+    let action = match *payment_event {
+        PaymentEvent::Pay(to, amount) => {
             let next = (process.0 + 1) % run.world.plan().processes;
             let offer = if to.0 == next { 1 } else { 2 };
             Action::Request { process, offer, argument: amount }
         }
-        Deed::Receive(from, number) => {
+        PaymentEvent::Receive(from, number) => {
             let found =
                 in_flight(&run.world).into_iter().find(|(id, n, _)| (id.from, id.to, *n) == (from, process, number));
             Action::Deliver { message: found.expect("a consistent cut has no receipt without its payment").0 }
@@ -219,7 +219,7 @@ fn the_recorded_state_could_have_been() {
         // With three processes every other one is the next or the previous, so a payment can be asked for again.
         let plan = plan(3).seed(seed).set("payments", 4);
         let mut run = Run::new(entry(), &plan);
-        let (mut deeds, mut recorded) = ([vec![], vec![]], vec![false; 3]);
+        let (mut payment_events, mut recorded) = ([vec![], vec![]], vec![false; 3]);
         let mut told: Global = (vec![0; 3], BTreeMap::new());
         let (mut passed, mut started) = (Vec::new(), false);
         loop {
@@ -231,14 +231,16 @@ fn the_recorded_state_could_have_been() {
             }
             let process = run.step.row.process;
             for effect in &run.step.effects.list {
-                let (deed, after) = match &effect.effect {
+                let (payment_event, after) = match &effect.effect {
                     Effect::Send { to, message, .. } => match (**message).as_any().downcast_ref() {
-                        Some(Message::Payment { amount, .. }) => (Deed::Pay(*to, *amount), recorded[process.index()]),
+                        Some(Message::Payment { amount, .. }) => {
+                            (PaymentEvent::Pay(*to, *amount), recorded[process.index()])
+                        }
                         _ => continue,
                     },
                     Effect::Indicate { indication, .. } => match (**indication).as_any().downcast_ref() {
                         Some(Indication::Received { from, number, .. }) => {
-                            (Deed::Receive(*from, *number), recorded[process.index()])
+                            (PaymentEvent::Receive(*from, *number), recorded[process.index()])
                         }
                         Some(Indication::Recorded { .. }) => {
                             recorded[process.index()] = true;
@@ -254,7 +256,7 @@ fn the_recorded_state_could_have_been() {
                     },
                     _ => continue,
                 };
-                deeds[usize::from(after)].push((process, deed));
+                payment_events[usize::from(after)].push((process, payment_event));
             }
         }
         if !started {
@@ -262,9 +264,9 @@ fn the_recorded_state_could_have_been() {
         }
         never_was += usize::from(!passed.contains(&told));
         let mut again = Run::new(entry(), &plan.clone().set("payments", 0));
-        deeds[0].iter().for_each(|(process, deed)| redo(&mut again, *process, deed));
+        payment_events[0].iter().for_each(|(process, payment_event)| redo(&mut again, *process, payment_event));
         assert_eq!(global(&again.world), told, "seed {seed}: the recorded state");
-        deeds[1].iter().for_each(|(process, deed)| redo(&mut again, *process, deed));
+        payment_events[1].iter().for_each(|(process, payment_event)| redo(&mut again, *process, payment_event));
         assert_eq!(global(&again.world), global(&run.world), "seed {seed}: the same end");
     }
     assert!(never_was > 50, "in {never_was} runs the recorded state never was");
@@ -278,7 +280,7 @@ fn the_state_that_never_was() {
     let recorded: Global = (vec![100, 80], BTreeMap::from([((ProcessId(1), ProcessId(0)), vec![20])]));
     run.until(scenario.events, |world, _| assert_ne!(global(world), recorded));
     let variables = |process| {
-        let state = run.world.host(ProcessId(process)).and_then(|slot| slot.state.clone()).expect("it is up");
+        let state = run.world.host(ProcessId(process)).and_then(|host| host.state.clone()).expect("it is up");
         let variables = run.world.algorithm().variables(&*state);
         let of = |name| variables.iter().find(|variable| variable.name == name).expect("it is shown").value.to_string();
         (of("recorded"), of("channel"))

@@ -56,8 +56,8 @@ fn random_schedules_break_nothing_and_everybody_enters() {
 /// The same schedules find each variant out, so they are worth something.
 #[test]
 fn random_schedules_find_every_variant_out() {
-    let behaviour = (entry().behaviour)(&plan());
-    let properties = behaviour.properties();
+    let algorithm = (entry().behaviour)(&plan());
+    let properties = algorithm.properties();
     for variant in entry().card.variants {
         let place = properties.iter().position(|info| info.name == variant.breaks).expect("it is promised");
         let caught = (0..400).any(|seed| {

@@ -104,7 +104,7 @@ fn random_crashes_break_nothing_and_everybody_who_is_up_decides() {
 }
 
 fn disagrees(run: &Run) -> bool {
-    run.world.violations().iter().any(|breach| breach.property == AGREEMENT)
+    run.world.violations().iter().any(|violation| violation.property == AGREEMENT)
 }
 
 /// The same schedules find each variant out, so they are worth something.

@@ -58,13 +58,13 @@ fn decisions(run: &Run) -> [String; 2] {
 }
 
 fn variable(run: &Run, process: u16, name: &str) -> String {
-    let state = run.world.host(ProcessId(process)).and_then(|slot| slot.state.clone()).expect("it is up");
+    let state = run.world.host(ProcessId(process)).and_then(|host| host.state.clone()).expect("it is up");
     let variables = run.world.algorithm().variables(&*state);
     variables.iter().find(|variable| variable.name == name).expect("it is shown").value.to_string()
 }
 
-fn breaches(run: &Run) -> Vec<u8> {
-    run.world.violations().iter().map(|breach| breach.property).collect()
+fn violated_properties(run: &Run) -> Vec<u8> {
+    run.world.violations().iter().map(|violation| violation.property).collect()
 }
 
 #[test]
@@ -81,7 +81,10 @@ fn without_loss_the_handshake_costs_its_length_and_both_attack() {
         }
         assert_eq!((sent, last), (length, Time(length as u64 * DELAY)));
         assert_eq!(decisions(&run), ["attack", "attack"], "length {length}");
-        assert_eq!((breaches(&run), &run.world.property_statuses()[DECIDE]), (vec![], &PropertyStatus::Reached));
+        assert_eq!(
+            (violated_properties(&run), &run.world.property_statuses()[DECIDE]),
+            (vec![], &PropertyStatus::Reached)
+        );
     }
 }
 
@@ -93,8 +96,12 @@ fn for_every_length_the_loss_of_the_last_message_and_no_other_parts_them() {
         for lost in 0..1u32 << length {
             let run = shake_hands(&plan(i64::from(length)), |place| lost >> (place - 1) & 1 == 1);
             let parted = lost.trailing_zeros() + 1 == length;
-            assert_eq!(breaches(&run) == [AGREEMENT], parted, "length {length}, lost {lost:b}");
-            assert!(parted || breaches(&run).is_empty(), "length {length}, lost {lost:b}: {:?}", breaches(&run));
+            assert_eq!(violated_properties(&run) == [AGREEMENT], parted, "length {length}, lost {lost:b}");
+            assert!(
+                parted || violated_properties(&run).is_empty(),
+                "length {length}, lost {lost:b}: {:?}",
+                violated_properties(&run)
+            );
             let both = if lost == 0 { "attack" } else { "hold" };
             assert!(parted || decisions(&run) == [both, both]);
         }
@@ -149,7 +156,7 @@ fn no_rule_of_decision_whatever_works() {
 fn never_attacking_agrees_and_is_worth_nothing() {
     let run = shake_hands(&plan(0), |_| false);
     assert_eq!(decisions(&run), ["hold", "hold"]);
-    assert_eq!(breaches(&run), [2]);
+    assert_eq!(violated_properties(&run), [2]);
 }
 
 /// With r copies of the only message, each lost with chance 0.3, the generals part with chance 0.3 to the power of r.
@@ -165,7 +172,7 @@ fn more_copies_make_disagreement_rare_and_never_impossible() {
             propose(&mut run);
             while run.advance() {}
             assert_eq!(run.world.property_statuses()[DECIDE], PropertyStatus::Reached);
-            breaches(&run) == [AGREEMENT]
+            violated_properties(&run) == [AGREEMENT]
         });
         let share = parted.count() as f64 / RUNS as f64;
         let expected = 0.3f64.powi(copies as i32);
@@ -205,12 +212,12 @@ fn random_schedules_break_agreement_and_nothing_else() {
         let plan = plan(dice.below(9) as i64 + 1).seed(seed).set("resend", resend);
         let run = random_run(&plan, &mut dice, 20);
         assert!(
-            breaches(&run).iter().all(|&property| property == AGREEMENT),
+            violated_properties(&run).iter().all(|&property| property == AGREEMENT),
             "seed {seed}: {:?}",
             run.world.violations()
         );
         assert_eq!(run.world.property_statuses()[DECIDE], PropertyStatus::Reached, "seed {seed}");
-        parted += usize::from(!breaches(&run).is_empty());
+        parted += usize::from(!violated_properties(&run).is_empty());
     }
     assert!(parted > 0, "theory says that there is such a run");
 }
@@ -245,9 +252,9 @@ fn random_schedules_find_every_variant_out() {
             let plan = plan(4).seed(seed).variant(variant);
             let run =
                 if lost { shake_hands(&plan, |place| place == 1) } else { random_run(&plan, &mut Dice::new(seed), 0) };
-            breaches(&run).contains(&property)
+            violated_properties(&run).contains(&property)
         });
         assert!(caught, "{variant}");
     }
-    assert!(breaches(&shake_hands(&plan(4), |place| place == 1)).is_empty());
+    assert!(violated_properties(&shake_hands(&plan(4), |place| place == 1)).is_empty());
 }

@@ -69,15 +69,18 @@ fn without_a_majority_it_waits_and_stays_right() {
     for seed in 0..600 {
         let run = play(entry(), &plan(false), seed, any, false);
         assert!(run.world.violations().is_empty(), "seed {seed}: {:?}", run.world.violations());
-        let lamps = run.world.property_statuses();
-        assert!(lamps.iter().all(|lamp| !matches!(lamp, PropertyStatus::Broken { .. })), "seed {seed}: {lamps:?}");
-        blocked += usize::from(matches!(lamps[VALIDITY], PropertyStatus::Blocked(_)));
+        let statuses = run.world.property_statuses();
+        assert!(
+            statuses.iter().all(|status| !matches!(status, PropertyStatus::Broken { .. })),
+            "seed {seed}: {statuses:?}"
+        );
+        blocked += usize::from(matches!(statuses[VALIDITY], PropertyStatus::Blocked(_)));
     }
     assert!(blocked > 20, "{blocked} of 600 runs wait");
 }
 
 fn found(plan: Plan, crashes: fn(usize) -> usize, in_time: bool) -> bool {
-    let broken = |lamp: &PropertyStatus| matches!(lamp, PropertyStatus::Broken { .. });
+    let broken = |status: &PropertyStatus| matches!(status, PropertyStatus::Broken { .. });
     (0..1_000).any(|seed| broken(&play(entry(), &plan, seed, crashes, in_time).world.property_statuses()[AGREEMENT]))
 }
 

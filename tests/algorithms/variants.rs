@@ -19,9 +19,9 @@ fn half_of_an_odd_number_is_a_majority() {
 #[test]
 fn no_shipped_scenario_breaks_a_rule_in_vain() {
     every_scenario(|entry, scenario| {
-        let behaviour = (entry.behaviour)(&scenario.plan);
+        let algorithm = (entry.behaviour)(&scenario.plan);
         for id in &scenario.plan.variants {
-            assert_eq!(behaviour.idle_variant(id, &scenario.plan), None, "{} / {}", entry.card.id, scenario.id);
+            assert_eq!(algorithm.idle_variant(id, &scenario.plan), None, "{} / {}", entry.card.id, scenario.id);
         }
     });
 }

@@ -171,7 +171,7 @@ fn unreliable(seed: u64) -> Plan {
 }
 
 /// A request, an early timer or a fault that leaves a majority with its memory; none lets the clock go on.
-fn meddling(run: &Run, dice: &mut Dice) -> Option<Action> {
+fn random_action(run: &Run, dice: &mut Dice) -> Option<Action> {
     let replicas = run.world.plan().processes - 2;
     let process = ProcessId(dice.below(usize::from(replicas)) as u16);
     let client = ProcessId(replicas + dice.below(2) as u16);
@@ -212,13 +212,13 @@ fn ill_timed_faults(run: &Run, dice: &mut Dice) -> Vec<Fault> {
 }
 
 /// Plays random faults, and notes the labels of the steps that were taken.
-fn troubled(plan: &Plan, taken: &mut BTreeSet<&'static str>) -> (Run, Watch) {
+fn random_run(plan: &Plan, taken: &mut BTreeSet<&'static str>) -> (Run, Watch) {
     let (mut run, mut watch, mut dice) = (Run::new(entry(), plan), Watch::default(), Dice::new(plan.seed));
     for _ in 0..300 {
         for fault in ill_timed_faults(&run, &mut dice) {
             watch.apply(&mut run, &Action::Fault(fault));
         }
-        match meddling(&run, &mut dice) {
+        match random_action(&run, &mut dice) {
             Some(action) => watch.apply(&mut run, &action),
             None => watch.advance(&mut run),
         };
@@ -232,7 +232,7 @@ fn random_faults_break_nothing_and_afterwards_all_are_served() {
     let mut taken = BTreeSet::new();
     for seed in 0..SEEDS {
         let plan = unreliable(seed);
-        let (mut run, mut watch) = troubled(&plan, &mut taken);
+        let (mut run, mut watch) = random_run(&plan, &mut taken);
         watch.apply(&mut run, &Action::Fault(Fault::HealAll));
         while !is_served(&run) {
             assert!((0..20).all(|_| watch.advance(&mut run)) && run.world.events() < 50_000, "seed {seed}");
@@ -256,7 +256,7 @@ fn random_faults_find_the_variants_out() {
     for (variant, first) in
         [("skip-recovery", 0), ("pick-longest-log", 490), ("truncate-first", 2_730), ("no-crash-vectors", 3_740)]
     {
-        let run = |seed| troubled(&unreliable(seed).variant(variant), &mut BTreeSet::new()).0;
+        let run = |seed| random_run(&unreliable(seed).variant(variant), &mut BTreeSet::new()).0;
         assert!((first..50_000).any(|seed| is_broken(&run(seed), "commits survive")), "{variant}");
     }
 }

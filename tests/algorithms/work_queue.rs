@@ -96,8 +96,8 @@ fn random_schedules_break_nothing_and_every_task_is_done_afterwards() {
 /// The same schedules find each broken rule out, so they are worth something.
 #[test]
 fn random_schedules_find_what_a_missing_rule_breaks() {
-    let behaviour = (entry().behaviour)(&plan());
-    let properties = behaviour.properties();
+    let algorithm = (entry().behaviour)(&plan());
+    let properties = algorithm.properties();
     for variant in &entry().card.variants[1..] {
         let place = properties.iter().position(|info| info.name == variant.breaks).expect("it is promised");
         let caught = (0..2_000).any(|seed| {

@@ -1,7 +1,7 @@
 //! Doctors on call: random schedules under both levels of isolation, and the numbers of the card.
 
 use crate::support::schedules::{Mix, QUIET, cost, nothing_breaks, variants_are_found_out};
-use crate::support::storm::all_is_well_after_storms;
+use crate::support::transient_faults::properties_hold_after_faults;
 use orrery::catalog::CatalogEntry;
 use orrery::links::Network;
 use orrery::model::{MILLISECOND, ProcessId, Time};
@@ -42,5 +42,5 @@ fn a_change_costs_four_messages_and_four_delays() {
 
 #[test]
 fn every_request_is_decided_although_doctors_crash() {
-    all_is_well_after_storms(entry(), 1_000, |seed| (reordering(seed), 2..6));
+    properties_hold_after_faults(entry(), 1_000, |seed| (reordering(seed), 2..6));
 }

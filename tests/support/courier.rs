@@ -171,7 +171,7 @@ impl Lab {
     }
 
     pub fn courier(&self, process: ProcessId) -> Courier {
-        let state = self.world.host(process).and_then(|slot| slot.state.clone()).expect("it is up");
+        let state = self.world.host(process).and_then(|host| host.state.clone()).expect("it is up");
         state.without_links().downcast_ref::<Courier>().expect("it is a courier").clone()
     }
 

@@ -49,7 +49,7 @@ pub fn play(entry: &CatalogEntry, plan: &Plan, seed: u64, crashes: fn(usize) -> 
             4 if left > 0 => {
                 let sends = 1 + dice.below(3) as u32;
                 let process = ProcessId(process);
-                let armed = run.world.host(process).is_some_and(|slot| slot.doom.is_some());
+                let armed = run.world.host(process).is_some_and(|host| host.doom.is_some());
                 let crash = match dice.percent(50) {
                     true => Fault::Crash { process },
                     false => Fault::CrashAfterSends { process, sends, kind: None },
@@ -58,7 +58,7 @@ pub fn play(entry: &CatalogEntry, plan: &Plan, seed: u64, crashes: fn(usize) -> 
                 left -= usize::from(done);
                 done
             }
-            5 => lose_of_the_dead(&mut run, &mut dice),
+            5 => drop_message_of_crashed(&mut run, &mut dice),
             _ if in_time => run.advance(),
             _ => {
                 let mut choices = run.world.enabled();
@@ -73,10 +73,10 @@ pub fn play(entry: &CatalogEntry, plan: &Plan, seed: u64, crashes: fn(usize) -> 
 }
 
 /// Perfect links promise nothing for what a crashed process has sent.
-fn lose_of_the_dead(run: &mut Run, dice: &mut Dice) -> bool {
-    let dead = |id: ProcessId| run.world.host(id).is_some_and(|slot| slot.state.is_none());
+fn drop_message_of_crashed(run: &mut Run, dice: &mut Dice) -> bool {
+    let is_crashed = |id: ProcessId| run.world.host(id).is_some_and(|host| host.state.is_none());
     let flying = run.world.pending().iter().filter_map(|pending| match &pending.what {
-        PendingEvent::Message(message) if dead(message.id.from) => Some(message.id),
+        PendingEvent::Message(message) if is_crashed(message.id.from) => Some(message.id),
         _ => None,
     });
     let flying: Vec<_> = flying.collect();

@@ -16,7 +16,7 @@ pub mod random;
 pub mod recorded;
 pub mod schedules;
 pub mod shell;
-pub mod storm;
+pub mod transient_faults;
 
 use std::rc::Rc;
 
@@ -134,31 +134,31 @@ pub fn in_flight(world: &World) -> usize {
 
 /// Asks for everything that the page could show of this moment. Nothing of it may panic.
 pub fn look_at_everything(world: &World, step: &Step) {
-    let behaviour = world.algorithm();
-    for slot in world.hosts() {
-        let _ = behaviour.stable_variables(slot.stable.as_deref());
-        let Some(state) = slot.state.as_deref() else { continue };
-        let variables = behaviour.variables(state);
+    let algorithm = world.algorithm();
+    for host in world.hosts() {
+        let _ = algorithm.stable_variables(host.stable.as_deref());
+        let Some(state) = host.state.as_deref() else { continue };
+        let variables = algorithm.variables(state);
         assert!(!variables.is_empty() && variables.iter().all(|variable| !variable.value.to_string().is_empty()));
-        let portrait = behaviour.summary(state, world.plan().processes);
-        assert!(portrait.pips.iter().all(|pips| pips.have <= pips.of && pips.enough <= pips.of), "{portrait:?}");
-        assert!(portrait.notes.len() <= 3, "{portrait:?}");
-        assert!(!behaviour.role(state).name.is_empty());
-        let _ = behaviour.badge(state);
-        assert!(slot.timers.iter().all(|armed| !behaviour.timer_name(armed.timer).is_empty()));
+        let summary = algorithm.summary(state, world.plan().processes);
+        assert!(summary.pips.iter().all(|pips| pips.have <= pips.of && pips.enough <= pips.of), "{summary:?}");
+        assert!(summary.notes.len() <= 3, "{summary:?}");
+        assert!(!algorithm.role(state).name.is_empty());
+        let _ = algorithm.badge(state);
+        assert!(host.timers.iter().all(|armed| !algorithm.timer_name(armed.timer).is_empty()));
     }
     for pending in world.pending() {
         if let PendingEvent::Message(message) = &pending.what {
-            assert!(usize::from(message.kind) < behaviour.kinds().len());
-            let _ = behaviour.fields(&*message.payload);
+            assert!(usize::from(message.kind) < algorithm.kinds().len());
+            let _ = algorithm.fields(&*message.payload);
         }
     }
     for entry in &step.effects.list {
-        assert!(usize::from(entry.layer) < behaviour.layers().len());
+        assert!(usize::from(entry.layer) < algorithm.layers().len());
         match &entry.effect {
-            orrery::sim::Effect::Send { message, .. } => drop(behaviour.fields(&**message)),
+            orrery::sim::Effect::Send { message, .. } => drop(algorithm.fields(&**message)),
             orrery::sim::Effect::Indicate { indication, .. } => {
-                let (name, _, sentence) = behaviour.indication(&**indication);
+                let (name, _, sentence) = algorithm.indication(&**indication);
                 assert!(!name.is_empty() && !sentence.is_empty());
             }
             orrery::sim::Effect::Inner { indication, tell, .. } => {

@@ -57,22 +57,22 @@ pub fn all() -> &'static [Property<Spanner>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, Spanner>;
+type Global<'a> = GlobalState<'a, Spanner>;
 
-fn external_consistency(view: &Seen<'_>) -> Option<Violation> {
+fn external_consistency(view: &Global<'_>) -> Option<Violation> {
     let (client, at, before) = view.ghost().inverted?;
     let (at, before) = (Time(at), Time(before));
     let sentence = format!("{client}'s transaction has timestamp {at}, and one that had ended before has {before}");
     Some(Violation { process: Some(client), variable: "operation", sentence })
 }
 
-fn past_stays(view: &Seen<'_>) -> Option<Violation> {
+fn past_stays(view: &Global<'_>) -> Option<Violation> {
     let (id, Spanner::Shard(shard)) = view.touched()? else { return None };
     let sentence = format!("{id} writes at {}, and a later time was read already", Time(shard.missed.0?));
     Some(Violation { process: Some(id), variable: "versions", sentence })
 }
 
-fn every_transaction_ends(view: &Seen<'_>) -> LivenessProgress {
+fn every_transaction_ends(view: &Global<'_>) -> LivenessProgress {
     let asks = |process: &Spanner| matches!(process, Spanner::Client(client) if client.open.is_some());
     let Some((id, _)) = view.live().find(|(_, process)| asks(process)) else { return LivenessProgress::Reached };
     match ProcessId::all(view.count()).find(|&process| !view.is_up(process)) {

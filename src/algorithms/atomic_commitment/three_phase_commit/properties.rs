@@ -52,22 +52,22 @@ pub fn all() -> &'static [Property<ThreePhaseCommit>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, ThreePhaseCommit>;
+type Global<'a> = GlobalState<'a, ThreePhaseCommit>;
 
-fn agreement(view: &Seen<'_>) -> Option<Violation> {
+fn agreement(view: &Global<'_>) -> Option<Violation> {
     let (committed, aborted) = (view.ghost().committed.iter().next()?, view.ghost().aborted.iter().next()?);
     let sentence = format!("{committed} committed, {aborted} aborted");
     Some(Violation { process: Some(*aborted), variable: "state", sentence })
 }
 
-fn commit_validity(view: &Seen<'_>) -> Option<Violation> {
+fn commit_validity(view: &Global<'_>) -> Option<Violation> {
     let committed = *view.ghost().committed.iter().next()?;
     let refused = ProcessId::all(view.count()).skip(1).find(|process| !view.ghost().voted_yes.contains(process))?;
     let sentence = format!("{committed} committed, but {refused} did not vote yes");
     Some(Violation { process: Some(committed), variable: "state", sentence })
 }
 
-fn no_commit_beside_doubt(view: &Seen<'_>) -> Option<Violation> {
+fn no_commit_beside_doubt(view: &Global<'_>) -> Option<Violation> {
     let committed = view.ghost().committed.iter().next()?;
     let in_doubt = |process: &ThreePhaseCommit| matches!(process.state, Phase::Initial | Phase::Wait);
     let (id, _) = view.live().find(|(_, process)| in_doubt(process))?;
@@ -76,7 +76,7 @@ fn no_commit_beside_doubt(view: &Seen<'_>) -> Option<Violation> {
 }
 
 /// A process that was never asked has nothing to decide.
-fn everyone_decides(view: &Seen<'_>) -> LivenessProgress {
+fn everyone_decides(view: &Global<'_>) -> LivenessProgress {
     let undecided = |process: &ThreePhaseCommit| matches!(process.state, Phase::Wait | Phase::Prepared);
     match view.live().find(|(_, process)| undecided(process)) {
         Some((id, _)) => LivenessProgress::NotYet(format!("{id} has not decided")),
@@ -85,7 +85,7 @@ fn everyone_decides(view: &Seen<'_>) -> LivenessProgress {
 }
 
 /// At worst the last process asks all others in vain before it takes over.
-fn last_termination(view: &Seen<'_>, delay: u64) -> u64 {
+fn last_termination(view: &Global<'_>, delay: u64) -> u64 {
     let options = view.options();
     u64::from(view.count()) * options.coordinator_timeout + 2 * options.answer_timeout + 4 * delay
 }
@@ -95,7 +95,7 @@ fn first_of(some: &Set<ProcessId>, others: &Set<ProcessId>) -> Evidence {
 }
 
 /// A process that has committed, and one that still has to wait.
-fn doubt(view: &Seen<'_>) -> Evidence {
+fn doubt(view: &Global<'_>) -> Evidence {
     let in_doubt = view.live().filter(|(_, process)| matches!(process.state, Phase::Initial | Phase::Wait));
     first_of(&view.ghost().committed, &in_doubt.map(|(id, _)| id).collect())
 }

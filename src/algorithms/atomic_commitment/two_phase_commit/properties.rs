@@ -14,7 +14,7 @@ pub struct Ghost {
     changed: Option<(Transaction, ProcessId)>,
     latest_commit: Option<(Transaction, ProcessId)>,
     /// The first transaction that was aborted although every participant's yes had arrived.
-    spurned: Added<Option<Transaction>>,
+    needless_abort: Added<Option<Transaction>>,
 }
 
 impl Ghost {
@@ -28,7 +28,7 @@ impl Ghost {
                 if let (TwoPhaseCommit::Coordinator(coordinator), Outcome::Abort) = (state, outcome)
                     && coordinator.has_every_yes(transaction)
                 {
-                    self.spurned.0.get_or_insert(transaction);
+                    self.needless_abort.0.get_or_insert(transaction);
                 }
                 self.decide(transaction, process, outcome);
             }
@@ -90,9 +90,9 @@ pub fn all() -> &'static [Property<TwoPhaseCommit>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, TwoPhaseCommit>;
+type Global<'a> = GlobalState<'a, TwoPhaseCommit>;
 
-fn agreement(view: &Seen<'_>) -> Option<Violation> {
+fn agreement(view: &Global<'_>) -> Option<Violation> {
     let (transaction, process) = view.ghost().conflict?;
     let outcome = *view.ghost().decided.get(&(transaction, process))?;
     let (other, otherwise) = view.ghost().opposed(transaction, process, outcome)?;
@@ -102,7 +102,7 @@ fn agreement(view: &Seen<'_>) -> Option<Violation> {
 }
 
 /// A process commits one transaction at a time, so the latest commit is the one to look at.
-fn commit_validity(view: &Seen<'_>) -> Option<Violation> {
+fn commit_validity(view: &Global<'_>) -> Option<Violation> {
     let (transaction, process) = view.ghost().latest_commit?;
     let said_yes = |cohort: &ProcessId| view.ghost().yes.get(&transaction).is_some_and(|yes| yes.contains(cohort));
     let cohort = cohorts(view).find(|cohort| !said_yes(cohort))?;
@@ -110,20 +110,20 @@ fn commit_validity(view: &Seen<'_>) -> Option<Violation> {
     Some(Violation { process: Some(process), variable: "log", sentence })
 }
 
-fn abort_validity(view: &Seen<'_>) -> Option<Violation> {
-    let transaction = view.ghost().spurned.0?;
+fn abort_validity(view: &Global<'_>) -> Option<Violation> {
+    let transaction = view.ghost().needless_abort.0?;
     let sentence =
         format!("{COORDINATOR} aborted transaction {transaction}, although it had a yes from every participant");
     Some(Violation { process: Some(COORDINATOR), variable: "log", sentence })
 }
 
-fn stable_decisions(view: &Seen<'_>) -> Option<Violation> {
+fn stable_decisions(view: &Global<'_>) -> Option<Violation> {
     let (transaction, process) = view.ghost().changed?;
     let sentence = format!("{process} changed its decision on transaction {transaction}");
     Some(Violation { process: Some(process), variable: "log", sentence })
 }
 
-fn everyone_decides(view: &Seen<'_>) -> LivenessProgress {
+fn everyone_decides(view: &Global<'_>) -> LivenessProgress {
     if let Some(TwoPhaseCommit::Coordinator(coordinator)) = view.process(COORDINATOR)
         && let Some(transaction) = coordinator.voting()
     {
@@ -143,18 +143,18 @@ fn everyone_decides(view: &Seen<'_>) -> LivenessProgress {
     ))
 }
 
-fn cohorts(view: &Seen<'_>) -> impl Iterator<Item = ProcessId> + use<> {
+fn cohorts(view: &Global<'_>) -> impl Iterator<Item = ProcessId> + use<> {
     ProcessId::all(view.count()).filter(|&process| process != COORDINATOR)
 }
 
-fn live_cohorts<'a>(view: &'a Seen<'_>) -> impl Iterator<Item = (ProcessId, &'a super::Cohort)> + 'a {
+fn live_cohorts<'a>(view: &'a Global<'_>) -> impl Iterator<Item = (ProcessId, &'a super::Cohort)> + 'a {
     view.live().filter_map(|(id, process)| match process {
         TwoPhaseCommit::Cohort(cohort) => Some((id, cohort)),
         TwoPhaseCommit::Coordinator(_) => None,
     })
 }
 
-fn two_outcomes(view: &Seen<'_>) -> Evidence {
+fn two_outcomes(view: &Global<'_>) -> Evidence {
     let pair = view.ghost().conflict.and_then(|(transaction, process)| {
         let outcome = *view.ghost().decided.get(&(transaction, process))?;
         let (other, _) = view.ghost().opposed(transaction, process, outcome)?;
@@ -164,7 +164,7 @@ fn two_outcomes(view: &Seen<'_>) -> Evidence {
 }
 
 /// A process that has committed, and a participant that has not said yes.
-fn missing_yes(view: &Seen<'_>) -> Evidence {
+fn missing_yes(view: &Global<'_>) -> Evidence {
     let pair = view.ghost().latest_commit.and_then(|(transaction, process)| {
         let yes = view.ghost().yes.get(&transaction);
         let cohort = cohorts(view).find(|cohort| yes.is_none_or(|yes| !yes.contains(cohort)))?;

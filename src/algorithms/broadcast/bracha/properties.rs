@@ -31,24 +31,24 @@ pub fn all() -> &'static [Property<Bracha>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, Bracha>;
+type Global<'a> = GlobalState<'a, Bracha>;
 
-fn correct<'a>(view: &'a Seen<'_>) -> impl Iterator<Item = (ProcessId, &'a Bracha)> + 'a {
+fn correct<'a>(view: &'a Global<'_>) -> impl Iterator<Item = (ProcessId, &'a Bracha)> + 'a {
     view.live().filter(|(id, _)| view.is_correct(*id))
 }
 
-fn delivered<'a>(view: &'a Seen<'_>) -> impl Iterator<Item = (ProcessId, Content)> + 'a {
+fn delivered<'a>(view: &'a Global<'_>) -> impl Iterator<Item = (ProcessId, Content)> + 'a {
     correct(view).filter_map(|(id, process)| Some((id, process.delivered?)))
 }
 
-fn agreement(view: &Seen<'_>) -> Option<Violation> {
+fn agreement(view: &Global<'_>) -> Option<Violation> {
     let (first, m) = delivered(view).next()?;
     let (other, differs) = delivered(view).find(|(_, content)| *content != m)?;
     let sentence = format!("{first} delivers {m}, {other} delivers {differs}");
     Some(Violation { process: Some(other), variable: "delivered", sentence })
 }
 
-fn integrity(view: &Seen<'_>) -> Option<Violation> {
+fn integrity(view: &Global<'_>) -> Option<Violation> {
     if !view.is_correct(SENDER) {
         return None;
     }
@@ -58,16 +58,16 @@ fn integrity(view: &Seen<'_>) -> Option<Violation> {
     Some(Violation { process: Some(id), variable: "delivered", sentence })
 }
 
-fn validity(view: &Seen<'_>) -> LivenessProgress {
+fn validity(view: &Global<'_>) -> LivenessProgress {
     let is_sent = view.is_correct(SENDER) && view.process(SENDER).is_some_and(|sender| sender.sent.is_some());
     if is_sent { all_deliver(view) } else { LivenessProgress::Reached }
 }
 
-fn totality(view: &Seen<'_>) -> LivenessProgress {
+fn totality(view: &Global<'_>) -> LivenessProgress {
     if delivered(view).next().is_some() { all_deliver(view) } else { LivenessProgress::Reached }
 }
 
-fn all_deliver(view: &Seen<'_>) -> LivenessProgress {
+fn all_deliver(view: &Global<'_>) -> LivenessProgress {
     let Some((id, _)) = correct(view).find(|(_, process)| process.delivered.is_none()) else {
         return LivenessProgress::Reached;
     };

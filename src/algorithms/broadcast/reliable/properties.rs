@@ -81,11 +81,11 @@ pub fn all<P: super::Payload>() -> &'static [Property<Reliable<P>>] {
     }
 }
 
-type Seen<'a, P> = GlobalState<'a, Reliable<P>>;
+type Global<'a, P> = GlobalState<'a, Reliable<P>>;
 
 /// Is there a message that meets the condition and that a correct process has not delivered?
 fn missing<P: super::Payload>(
-    view: &Seen<'_, P>,
+    view: &Global<'_, P>,
     counts: fn(&Set<ProcessId>, BroadcastId, &Set<ProcessId>) -> bool,
 ) -> LivenessProgress {
     let correct: Set<ProcessId> = view.live().filter(|(_, state)| !state.recovered).map(|(id, _)| id).collect();
@@ -98,7 +98,7 @@ fn missing<P: super::Payload>(
 }
 
 /// How long it takes at most after the last crash until all have what one has.
-fn repair<P: super::Payload>(view: &Seen<'_, P>, delay: u64) -> u64 {
+fn repair<P: super::Payload>(view: &Global<'_, P>, delay: u64) -> u64 {
     let detection = match view.options().relays {
         RelayMode::Lazy => view.options().detector.detection(delay),
         RelayMode::BestEffort | RelayMode::Eager => 0,

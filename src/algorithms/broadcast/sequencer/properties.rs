@@ -74,9 +74,9 @@ pub fn all() -> &'static [Property<TotalOrder>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, TotalOrder>;
+type Global<'a> = GlobalState<'a, TotalOrder>;
 
-fn everybody_delivers(view: &Seen<'_>) -> LivenessProgress {
+fn everybody_delivers(view: &Global<'_>) -> LivenessProgress {
     let members = || view.live().filter(|(_, process)| !process.recovered);
     let late = view.ghost().deliveries.all().find_map(|(key, by)| {
         let (id, _) = members().find(|(id, _)| !by.contains(id))?;

@@ -39,19 +39,19 @@ pub fn all() -> &'static [Property<Uniform>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, Uniform>;
+type Global<'a> = GlobalState<'a, Uniform>;
 
-fn correct<'a>(view: &'a Seen<'a>) -> impl Iterator<Item = (ProcessId, &'a Uniform)> {
+fn correct<'a>(view: &'a Global<'a>) -> impl Iterator<Item = (ProcessId, &'a Uniform)> {
     view.live().filter(|(_, state)| !state.recovered)
 }
 
 /// Whether too many processes have crashed for majority-ack to promise anything.
-fn too_many_crashed(view: &Seen<'_>) -> bool {
+fn too_many_crashed(view: &Global<'_>) -> bool {
     !view.options().all_ack && correct(view).count() < usize::from(view.majority())
 }
 
 /// A process that is up holds all that it has delivered, so its own events cannot violate this.
-fn held(view: &Seen<'_>) -> Option<Violation> {
+fn held(view: &Global<'_>) -> Option<Violation> {
     let forgets_nothing = |(_, process): (_, &Uniform)| !process.recovered;
     if view.touched().is_some_and(forgets_nothing) || too_many_crashed(view) || correct(view).next().is_none() {
         return None;
@@ -66,7 +66,7 @@ fn held(view: &Seen<'_>) -> Option<Violation> {
 }
 
 /// Progress towards every correct process having delivered the messages that are `due`.
-fn missing(view: &Seen<'_>, due: fn((ProcessId, u32), &Set<ProcessId>, ProcessId) -> bool) -> LivenessProgress {
+fn missing(view: &Global<'_>, due: fn((ProcessId, u32), &Set<ProcessId>, ProcessId) -> bool) -> LivenessProgress {
     for (key, by) in view.ghost().all() {
         if let Some((id, _)) = correct(view).find(|(id, _)| due(key, by, *id) && !by.contains(id)) {
             let why = format!("{id} has not delivered {}", name(key));

@@ -56,21 +56,21 @@ pub fn all() -> &'static [Property<RemoteCall>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, RemoteCall>;
+type Global<'a> = GlobalState<'a, RemoteCall>;
 
-fn executed_at_most_once(view: &Seen<'_>) -> Option<Violation> {
+fn executed_at_most_once(view: &Global<'_>) -> Option<Violation> {
     let (client, number) = view.ghost().twice?;
     let sentence = format!("call {number} of {client} was executed twice");
     Some(Violation { process: Some(SERVER), variable: "total", sentence })
 }
 
-fn the_answer_is_to_this_call(view: &Seen<'_>) -> Option<Violation> {
+fn the_answer_is_to_this_call(view: &Global<'_>) -> Option<Violation> {
     let (client, number) = view.ghost().untrue?;
     let sentence = format!("{client} has the answer of an earlier call {number}, and this one was not executed");
     Some(Violation { process: Some(client), variable: "waiting", sentence })
 }
 
-fn every_call_is_answered(view: &Seen<'_>) -> LivenessProgress {
+fn every_call_is_answered(view: &Global<'_>) -> LivenessProgress {
     let Some((client, _)) = view.live().find(|(_, process)| !process.waiting.is_empty()) else {
         return LivenessProgress::Reached;
     };

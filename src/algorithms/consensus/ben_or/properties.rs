@@ -53,32 +53,32 @@ pub fn all() -> &'static [Property<BenOr>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, BenOr>;
+type Global<'a> = GlobalState<'a, BenOr>;
 
-fn agreement(view: &Seen<'_>) -> Option<Violation> {
+fn agreement(view: &Global<'_>) -> Option<Violation> {
     let (first, before) = view.ghost().first?;
     let (other, value) = view.ghost().other?;
     let sentence = format!("{first} has decided {before}, and {other} decides {value}");
     Some(Violation { process: Some(other), variable: "decided", sentence })
 }
 
-fn validity(view: &Seen<'_>) -> Option<Violation> {
+fn validity(view: &Global<'_>) -> Option<Violation> {
     let (id, value) = view.ghost().first?;
     let ones = view.options().ones;
-    let stranger = if value == 1 { ones == 0 } else { ones >= view.count() };
-    stranger.then(|| {
+    let is_nobodys_input = if value == 1 { ones == 0 } else { ones >= view.count() };
+    is_nobodys_input.then(|| {
         let sentence = format!("{id} decides {value}, and all began with the other value");
         Violation { process: Some(id), variable: "decided", sentence }
     })
 }
 
-fn one_proposal(view: &Seen<'_>) -> Option<Violation> {
+fn one_proposal(view: &Global<'_>) -> Option<Violation> {
     let (id, round) = view.ghost().two_values?;
     let sentence = format!("{id} proposes another value in round {round} than somebody else");
     Some(Violation { process: Some(id), variable: "x", sentence })
 }
 
-fn decides(view: &Seen<'_>) -> LivenessProgress {
+fn decides(view: &Global<'_>) -> LivenessProgress {
     let undecided = |(_, process): &(ProcessId, &BenOr)| process.decided.is_none() && !process.halted;
     let Some((id, _)) = view.live().find(undecided) else { return LivenessProgress::Reached };
     let (up, enough) = (view.live().count(), usize::from(view.count()) - view.options().failures);
@@ -93,7 +93,7 @@ fn decides(view: &Seen<'_>) -> LivenessProgress {
     LivenessProgress::NotYet(format!("{id} has not decided"))
 }
 
-fn two_decisions(view: &Seen<'_>) -> Evidence {
+fn two_decisions(view: &Global<'_>) -> Evidence {
     let (first, other) = (view.ghost().first, view.ghost().other);
     Evidence::between(first.map(|(id, _)| id).zip(other.map(|(id, _)| id)))
 }

@@ -27,33 +27,36 @@ pub(super) fn all() -> &'static [Property<General>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, General>;
+type Global<'a> = GlobalState<'a, General>;
 
 /// Every loyal lieutenant who has decided, and how.
-fn decisions<'a>(view: &'a Seen<'_>) -> impl Iterator<Item = (ProcessId, Order)> + 'a {
+fn decisions<'a>(view: &'a Global<'_>) -> impl Iterator<Item = (ProcessId, Order)> + 'a {
     let loyal = view.live().filter(|(id, _)| *id != COMMANDER && view.is_correct(*id));
     loyal.filter_map(|(id, general)| Some((id, general.decision?)))
 }
 
-fn agreement(view: &Seen<'_>) -> Option<Violation> {
+fn agreement(view: &Global<'_>) -> Option<Violation> {
     let (first, order) = decisions(view).next()?;
     let (other, differs) = decisions(view).find(|(_, decision)| *decision != order)?;
     let sentence = format!("{first} decides to {}, {other} to {}", order.label(), differs.label());
     Some(Violation { process: Some(other), variable: "decision", sentence })
 }
 
-fn validity(view: &Seen<'_>) -> Option<Violation> {
+fn validity(view: &Global<'_>) -> Option<Violation> {
     if !view.is_correct(COMMANDER) {
         return None;
     }
     let order = view.options().order;
-    let (rebel, decision) = decisions(view).find(|(_, decision)| *decision != order)?;
-    let sentence =
-        format!("{rebel} decides to {}, but the loyal commander's order was to {}", decision.label(), order.label());
-    Some(Violation { process: Some(rebel), variable: "decision", sentence })
+    let (lieutenant, decision) = decisions(view).find(|(_, decision)| *decision != order)?;
+    let sentence = format!(
+        "{lieutenant} decides to {}, but the loyal commander's order was to {}",
+        decision.label(),
+        order.label()
+    );
+    Some(Violation { process: Some(lieutenant), variable: "decision", sentence })
 }
 
-fn every_loyal_general_decides(view: &Seen<'_>) -> LivenessProgress {
+fn every_loyal_general_decides(view: &Global<'_>) -> LivenessProgress {
     let undecided = view.live().find(|(id, general)| view.is_correct(*id) && general.decision.is_none());
     match undecided {
         None => LivenessProgress::Reached,
@@ -64,13 +67,13 @@ fn every_loyal_general_decides(view: &Seen<'_>) -> LivenessProgress {
     }
 }
 
-fn two_orders(view: &Seen<'_>) -> Evidence {
+fn two_orders(view: &Global<'_>) -> Evidence {
     let first = decisions(view).next();
     let other = decisions(view).find(|(_, decision)| first.is_some_and(|(_, order)| order != *decision));
     Evidence::between(first.map(|(id, _)| id).zip(other.map(|(id, _)| id)))
 }
 
-fn disobedience(view: &Seen<'_>) -> Evidence {
-    let rebel = decisions(view).find(|(_, decision)| *decision != view.options().order);
-    Evidence::between(rebel.map(|(rebel, _)| (COMMANDER, rebel)))
+fn disobedience(view: &Global<'_>) -> Evidence {
+    let lieutenant = decisions(view).find(|(_, decision)| *decision != view.options().order);
+    Evidence::between(lieutenant.map(|(lieutenant, _)| (COMMANDER, lieutenant)))
 }

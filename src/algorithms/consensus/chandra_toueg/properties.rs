@@ -42,22 +42,22 @@ pub fn all() -> &'static [Property<ChandraToueg>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, ChandraToueg>;
+type Global<'a> = GlobalState<'a, ChandraToueg>;
 
-fn agreement(view: &Seen<'_>) -> Option<Violation> {
+fn agreement(view: &Global<'_>) -> Option<Violation> {
     let ((first, v), (other, differs)) = view.ghost().differing()?;
     let sentence = format!("{first} decides {v}, {other} decides {differs}");
     Some(Violation { process: Some(other), variable: "decided", sentence })
 }
 
-fn validity(view: &Seen<'_>) -> Option<Violation> {
+fn validity(view: &Global<'_>) -> Option<Violation> {
     let made_up = |(_, v): &(&ProcessId, &Proposal)| !(1..=u32::from(view.count())).contains(*v);
     let (&process, v) = view.ghost().0.iter().find(made_up)?;
     let sentence = format!("{process} decides {v}, which nobody has proposed");
     Some(Violation { process: Some(process), variable: "decided", sentence })
 }
 
-fn everybody_decides(view: &Seen<'_>) -> LivenessProgress {
+fn everybody_decides(view: &Global<'_>) -> LivenessProgress {
     let Some((id, process)) = view.live().find(|(_, process)| process.decided.is_none()) else {
         return LivenessProgress::Reached;
     };

@@ -7,11 +7,11 @@ use super::*;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
     instances: Map<Instance, History>,
-    agreement: Option<Breach>,
-    validity: Option<Breach>,
-    visibility: Option<Breach>,
-    consistency: Option<Breach>,
-    linearizability: Option<Breach>,
+    agreement: Option<ObservedViolation>,
+    validity: Option<ObservedViolation>,
+    visibility: Option<ObservedViolation>,
+    consistency: Option<ObservedViolation>,
+    linearizability: Option<ObservedViolation>,
 }
 
 /// What has become of one instance.
@@ -28,7 +28,7 @@ struct History {
 
 /// Violation of a property by `process`, which contradicts `other`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-struct Breach {
+struct ObservedViolation {
     process: ProcessId,
     other: ProcessId,
     sentence: String,
@@ -59,7 +59,7 @@ impl Ghost {
     }
 
     fn observe_commit(&mut self, process: ProcessId, instance: Instance, proposal: &Proposal) {
-        let breach = |other, sentence| Some(Breach { process, other, sentence });
+        let violation = |other, sentence| Some(ObservedViolation { process, other, sentence });
         let (other, first) =
             self.history(instance).committed.get_or_insert_with(|| (process, proposal.clone())).clone();
         if first != *proposal {
@@ -72,16 +72,16 @@ impl Ghost {
                     dependencies(proposal)
                 )
             };
-            self.agreement = breach(other, sentence);
+            self.agreement = violation(other, sentence);
         }
         if ![Command::NoOp, self.history(instance).proposed].contains(&proposal.command) {
-            self.validity = breach(process, format!("{} was not proposed as {instance}", proposal.command));
+            self.validity = violation(process, format!("{} was not proposed as {instance}", proposal.command));
         }
         let unordered = self.committed_conflicts(first.command).find(|(rival, theirs)| {
             *rival != instance && !first.deps.contains(rival) && !theirs.deps.contains(&instance)
         });
         if let Some((rival, _)) = unordered {
-            self.visibility = breach(process, format!("neither of {rival} and {instance} depends on the other"));
+            self.visibility = violation(process, format!("neither of {rival} and {instance} depends on the other"));
         }
     }
 
@@ -91,7 +91,7 @@ impl Ghost {
         if let Some(earlier) = self.history(instance).earlier.iter().find(|earlier| !before.contains(earlier)) {
             let sentence =
                 format!("{process} executes {instance} before {earlier}, which was committed before {instance} began");
-            self.linearizability = Some(Breach { process, other: process, sentence });
+            self.linearizability = Some(ObservedViolation { process, other: process, sentence });
         }
         let conflicts =
             |other: &&Instance| state.committed(**other).is_some_and(|theirs| theirs.command.conflicts_with(command));
@@ -103,7 +103,7 @@ impl Ghost {
                 && history.proposed.conflicts_with(command)
             {
                 let sentence = format!("{other} executes {rival} first, {process} executes {instance} first");
-                self.consistency.get_or_insert(Breach { process, other, sentence });
+                self.consistency.get_or_insert(ObservedViolation { process, other, sentence });
             }
         }
         self.history(instance).executed.get_or_insert((process, place));
@@ -155,12 +155,18 @@ pub fn all() -> &'static [Property<EPaxos>] {
     }
 }
 
-fn violation(breach: Option<&Breach>, variable: &'static str) -> Option<Violation> {
-    breach.map(|breach| Violation { process: Some(breach.process), variable, sentence: breach.sentence.clone() })
+fn violation(violation: Option<&ObservedViolation>, variable: &'static str) -> Option<Violation> {
+    violation.map(|violation| Violation {
+        process: Some(violation.process),
+        variable,
+        sentence: violation.sentence.clone(),
+    })
 }
 
-fn evidence(breach: Option<&Breach>) -> Evidence {
-    Evidence::between(breach.map(|breach| (breach.other, breach.process)).filter(|(one, other)| one != other))
+fn evidence(violation: Option<&ObservedViolation>) -> Evidence {
+    Evidence::between(
+        violation.map(|violation| (violation.other, violation.process)).filter(|(one, other)| one != other),
+    )
 }
 
 fn commands_are_executed(view: &GlobalState<'_, EPaxos>) -> LivenessProgress {

@@ -4,10 +4,10 @@ use super::appearance::{dependencies, quorum};
 use super::*;
 use crate::algorithms::words::waited;
 
-type Step<'a> = ToldStep<'a, EPaxos>;
+type Told<'a> = ToldStep<'a, EPaxos>;
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &Step<'_>) -> Option<String> {
+pub fn tell(step: &Told<'_>) -> Option<String> {
     let (me, is) = (step.me, step.after);
     Some(match &step.cause {
         StepCause::Start => "There is no leader: any replica may take a write.".to_owned(),
@@ -39,7 +39,7 @@ pub fn tell(step: &Step<'_>) -> Option<String> {
     })
 }
 
-fn arrival(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<String> {
+fn arrival(step: &Told<'_>, from: ProcessId, message: &Message) -> Option<String> {
     let (me, instance) = (step.me, message.instance());
     if let Some(reason) = step.ignored() {
         return Some(format!("{me} ignores {from}’s message about {instance}: {reason}."));
@@ -116,7 +116,7 @@ fn arrival(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<String
 }
 
 /// What a commit lets the replica execute, or what it has to wait for.
-fn execution(step: &Step<'_>, instance: Instance) -> String {
+fn execution(step: &Told<'_>, instance: Instance) -> String {
     let (me, is) = (step.me, step.after);
     if let Err(missing) = is.closure(instance) {
         let waits = if is.has_executed(instance) { "does not wait" } else { "must wait" };

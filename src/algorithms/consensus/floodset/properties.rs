@@ -34,16 +34,16 @@ pub fn all() -> &'static [Property<FloodSet>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, FloodSet>;
+type Global<'a> = GlobalState<'a, FloodSet>;
 
-fn agreement(view: &Seen<'_>) -> Option<Violation> {
+fn agreement(view: &Global<'_>) -> Option<Violation> {
     let (first, before) = view.ghost().first?;
     let (other, value) = view.ghost().other?;
     let sentence = format!("{first} has decided {before}, and {other} decides {value}");
     Some(Violation { process: Some(other), variable: "decided", sentence })
 }
 
-fn validity(view: &Seen<'_>) -> Option<Violation> {
+fn validity(view: &Global<'_>) -> Option<Violation> {
     let (id, value) = view.ghost().first?;
     let is_input = ProcessId::all(view.count()).any(|process| input(process, view.options()) == value);
     (!is_input).then(|| {
@@ -52,14 +52,14 @@ fn validity(view: &Seen<'_>) -> Option<Violation> {
     })
 }
 
-fn decides(view: &Seen<'_>) -> LivenessProgress {
+fn decides(view: &Global<'_>) -> LivenessProgress {
     match view.live().find(|(_, process)| process.decided.is_none() && !process.values.is_empty()) {
         None => LivenessProgress::Reached,
         Some((id, _)) => LivenessProgress::NotYet(format!("{id} has not decided")),
     }
 }
 
-fn two_decisions(view: &Seen<'_>) -> Evidence {
+fn two_decisions(view: &Global<'_>) -> Evidence {
     let (first, other) = (view.ghost().first, view.ghost().other);
     Evidence::between(first.map(|(id, _)| id).zip(other.map(|(id, _)| id)))
 }

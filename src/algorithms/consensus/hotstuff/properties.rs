@@ -18,7 +18,7 @@ impl Ghost {
     }
 }
 
-type Seen<'a> = GlobalState<'a, HotStuff>;
+type Global<'a> = GlobalState<'a, HotStuff>;
 
 pub fn all() -> &'static [Property<HotStuff>] {
     const {
@@ -40,32 +40,32 @@ pub fn all() -> &'static [Property<HotStuff>] {
     }
 }
 
-fn is_correct(all: &Seen<'_>, id: ProcessId) -> bool {
+fn is_correct(all: &Global<'_>, id: ProcessId) -> bool {
     all.is_correct(id) && all.process(id).is_some_and(|replica| replica.part != Part::Gone)
 }
 
 /// The correct replica that has just moved, and one that has committed a conflicting block. A liar's commits count too, because
 /// only its messages are forged.
-fn conflict<'a>(all: &Seen<'a>) -> Option<[(ProcessId, &'a Block); 2]> {
+fn conflict<'a>(all: &Global<'a>) -> Option<[(ProcessId, &'a Block); 2]> {
     let (id, HotStuff { committed: own, .. }) = all.touched().filter(|(id, _)| all.is_correct(*id))?;
     let rivals = all.ghost().committed.iter().filter(|(_, block)| !own.extends(block) && !block.extends(own));
     let (&other, block) = rivals.min_by_key(|(other, _)| (!all.is_correct(**other), **other == id))?;
     Some([(id, own), (other, block)])
 }
 
-fn agreement(all: &Seen<'_>) -> Option<Violation> {
+fn agreement(all: &Global<'_>) -> Option<Violation> {
     let [(id, own), (other, rival)] = conflict(all)?;
     let sentence = format!("{id} commits {}, and {other} {} of another branch", own.in_words(), rival.in_words());
     Some(Violation { process: Some(id), variable: "committed", sentence })
 }
 
-fn two_chains(all: &Seen<'_>) -> Evidence {
+fn two_chains(all: &Global<'_>) -> Evidence {
     let pair = conflict(all).map(|[(id, _), (other, _)]| (id, other)).filter(|(id, other)| id != other);
     let read = all.live().map(|(id, replica)| (id, Held::cells(replica.cells(&replica.committed)))).collect();
     Evidence { heading: "what each has committed".to_owned(), read, ..Evidence::between(pair) }
 }
 
-fn one_certificate(all: &Seen<'_>) -> Option<Violation> {
+fn one_certificate(all: &Global<'_>) -> Option<Violation> {
     let (id, HotStuff { highest, .. }) = all.touched()?;
     let is_rival =
         |block: &Block| block.chain.iter().any(|entry| entry.view == highest.view()) && !block.extends(highest);
@@ -74,7 +74,7 @@ fn one_certificate(all: &Seen<'_>) -> Option<Violation> {
     Some(Violation { process: Some(id), variable: "highest", sentence })
 }
 
-fn every_command_executed(all: &Seen<'_>) -> LivenessProgress {
+fn every_command_executed(all: &Global<'_>) -> LivenessProgress {
     let correct = || all.live().filter(|(id, _)| is_correct(all, *id));
     let Some((id, command)) = correct().find_map(|(id, replica)| Some((id, replica.pending.first()?))) else {
         return LivenessProgress::Reached;

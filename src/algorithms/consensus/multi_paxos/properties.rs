@@ -33,7 +33,7 @@ impl Ghost {
 const fn safety(
     name: &'static str,
     promise: &'static str,
-    check: fn(&Seen<'_>) -> Option<Violation>,
+    check: fn(&Global<'_>) -> Option<Violation>,
 ) -> Property<MultiPaxos> {
     Property::always(name, promise, check).under(Synchrony::Asynchronous, FailureModel::CrashRecovery)
 }
@@ -61,15 +61,15 @@ pub fn all() -> &'static [Property<MultiPaxos>] {
 /// Number of failed attempts to lead after which liveness counts as violated.
 const ATTEMPTS: u64 = 12;
 
-type Seen<'a> = GlobalState<'a, MultiPaxos>;
+type Global<'a> = GlobalState<'a, MultiPaxos>;
 
-fn agreement(view: &Seen<'_>) -> Option<Violation> {
+fn agreement(view: &Global<'_>) -> Option<Violation> {
     let (id, place) = view.ghost().conflict?;
     let sentence = format!("{id} takes another command for chosen at place {place} than somebody before");
     Some(Violation { process: Some(id), variable: "log", sentence })
 }
 
-fn executed_once(view: &Seen<'_>) -> Option<Violation> {
+fn executed_once(view: &Global<'_>) -> Option<Violation> {
     let (id, process) = view.touched()?;
     let executed = &process.executed.0;
     let (_, twice) = executed.iter().enumerate().find(|(place, command)| executed[..*place].contains(command))?;
@@ -77,7 +77,7 @@ fn executed_once(view: &Seen<'_>) -> Option<Violation> {
     Some(Violation { process: Some(id), variable: "executed", sentence })
 }
 
-fn every_command_executed(view: &Seen<'_>) -> LivenessProgress {
+fn every_command_executed(view: &Global<'_>) -> LivenessProgress {
     let Some((id, _)) = view.live().find(|(_, process)| process.client.open.is_some()) else {
         return LivenessProgress::Reached;
     };

@@ -79,16 +79,16 @@ pub fn all() -> &'static [Property<Paxos>] {
 /// Number of failed ballots in a row after which liveness counts as violated.
 const ATTEMPTS: u64 = 10;
 
-type Seen<'a> = GlobalState<'a, Paxos>;
+type Global<'a> = GlobalState<'a, Paxos>;
 
-fn agreement(view: &Seen<'_>) -> Option<Violation> {
+fn agreement(view: &Global<'_>) -> Option<Violation> {
     let (process, value) = view.ghost().conflict?;
     let (first, before) = view.ghost().learned?;
     let sentence = format!("{process} learned that {value} is chosen, after {first} had learned that {before} is");
     Some(Violation { process: Some(process), variable: "chosen", sentence })
 }
 
-fn validity(view: &Seen<'_>) -> Option<Violation> {
+fn validity(view: &Global<'_>) -> Option<Violation> {
     let learned = view.ghost().learned.into_iter().chain(view.ghost().conflict);
     let (process, value) = learned.into_iter().find(|(_, value)| !view.ghost().proposed.contains(value))?;
     let sentence = format!("{process} learned that {value} is chosen, which nobody proposed");
@@ -96,7 +96,7 @@ fn validity(view: &Seen<'_>) -> Option<Violation> {
 }
 
 /// Whether anybody has learned it or not.
-fn one_value_is_chosen(view: &Seen<'_>) -> Option<Violation> {
+fn one_value_is_chosen(view: &Global<'_>) -> Option<Violation> {
     let (ghost, quorums) = (view.ghost(), Quorums::judged(view.options(), view.count()));
     let fast = ghost.accepted_fast.iter().filter(|(_, by)| Some(by.len() as u16) >= quorums.fast_votes);
     let classic = ghost.accepted.iter().filter(|(_, (_, by))| by.len() >= usize::from(quorums.votes));
@@ -109,7 +109,7 @@ fn one_value_is_chosen(view: &Seen<'_>) -> Option<Violation> {
     Some(Violation { process: None, variable: "accepted", sentence })
 }
 
-fn every_proposer_decides(view: &Seen<'_>) -> LivenessProgress {
+fn every_proposer_decides(view: &Global<'_>) -> LivenessProgress {
     let Some((id, proposer)) = view.live().find(|(_, process)| process.own.is_some()) else {
         return LivenessProgress::Reached;
     };
@@ -128,7 +128,7 @@ fn every_proposer_decides(view: &Seen<'_>) -> LivenessProgress {
     LivenessProgress::NotYet(format!("{id} has proposed and does not know what is chosen"))
 }
 
-fn two_values(view: &Seen<'_>) -> Evidence {
+fn two_values(view: &Global<'_>) -> Evidence {
     let (first, other) = (view.ghost().learned, view.ghost().conflict);
     Evidence::between(first.map(|(id, _)| id).zip(other.map(|(id, _)| id)))
 }

@@ -37,8 +37,8 @@ impl Appearance for Pbft {
             Self::Replica(replica) => replica.held(options),
             Self::Client(client) if client.is_busy() => {
                 let enough = (options.faulty() as u16 + 1, options.replicas);
-                let wish = client.client.open.map_or(String::new(), |request| request.words());
-                Held::state(wish).counting(HeldCount::new("answers", client.replies.keys(), enough))
+                let open_request = client.client.open.map_or(String::new(), |request| request.words());
+                Held::state(open_request).counting(HeldCount::new("answers", client.replies.keys(), enough))
             }
             Self::Client(_) => Held::default(),
             Self::Gone => Held::state("has forgotten everything"),

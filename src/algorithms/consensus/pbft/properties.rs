@@ -33,7 +33,7 @@ pub fn all() -> &'static [Property<Pbft>] {
             Property::always(
                 "atomicity",
                 "Clients see one variable: each operation has a place in one order, after all that ended before it began.",
-                |view: &Seen<'_>| view.ghost().clients.violation(),
+                |view: &Global<'_>| view.ghost().clients.violation(),
             ).in_short("as if there were only one copy")
             .under(Synchrony::Asynchronous, FailureModel::Byzantine),
             Property::always("true answers", "No client believes an answer that no correct replica would give.", true_answers).in_short("no client believes a lie")
@@ -48,16 +48,16 @@ pub fn all() -> &'static [Property<Pbft>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, Pbft>;
+type Global<'a> = GlobalState<'a, Pbft>;
 
-fn correct<'a>(view: &'a Seen<'_>) -> impl Iterator<Item = (ProcessId, &'a Replica)> + 'a {
+fn correct<'a>(view: &'a Global<'_>) -> impl Iterator<Item = (ProcessId, &'a Replica)> + 'a {
     view.live().filter(|(id, _)| view.is_correct(*id)).filter_map(|(id, process)| match process {
         Pbft::Replica(replica) => Some((id, replica)),
         Pbft::Client(_) | Pbft::Gone => None,
     })
 }
 
-fn agreement(view: &Seen<'_>) -> Option<Violation> {
+fn agreement(view: &Global<'_>) -> Option<Violation> {
     let (id, _) = view.touched()?;
     let (_, moved) = correct(view).find(|(other, _)| *other == id)?;
     let number = moved.executed.len();
@@ -73,7 +73,7 @@ fn agreement(view: &Seen<'_>) -> Option<Violation> {
     Some(Violation { process: Some(id), variable: "executed", sentence })
 }
 
-fn true_answers(view: &Seen<'_>) -> Option<Violation> {
+fn true_answers(view: &Global<'_>) -> Option<Violation> {
     let (id, _) = view.touched()?;
     let believed = view.ghost().believed.get(&id)?;
     let answers = correct(view).filter_map(|(other, replica)| Some((other, replica.log.answer(believed.place)?)));
@@ -82,7 +82,7 @@ fn true_answers(view: &Seen<'_>) -> Option<Violation> {
     Some(Violation { process: Some(id), variable: "operation", sentence })
 }
 
-fn every_request_executed(view: &Seen<'_>) -> LivenessProgress {
+fn every_request_executed(view: &Global<'_>) -> LivenessProgress {
     let asks = |process: &Pbft| matches!(process, Pbft::Client(client) if client.is_busy());
     let Some((id, _)) = view.live().find(|(_, process)| asks(process)) else { return LivenessProgress::Reached };
     let (right, enough) = (correct(view).count(), view.options().quorum());
@@ -93,7 +93,7 @@ fn every_request_executed(view: &Seen<'_>) -> LivenessProgress {
 }
 
 /// The replica that has just executed a request, and one that has another under the same number.
-fn two_requests(view: &Seen<'_>) -> Evidence {
+fn two_requests(view: &Global<'_>) -> Evidence {
     let moved = view.touched().and_then(|(id, _)| correct(view).find(|(other, _)| *other == id));
     let pair = moved.and_then(|(id, replica)| {
         let place = replica.executed.len().checked_sub(1)?;

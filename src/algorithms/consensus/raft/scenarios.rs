@@ -76,7 +76,7 @@ fn data_centre(plan: Plan) -> Plan {
 
 pub fn scenarios() -> Vec<BuiltinScenario> {
     vec![
-        two_crowns(),
+        two_leaders(),
         cold_start(),
         leader_crashes(),
         split_vote(),
@@ -101,7 +101,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     .collect()
 }
 
-fn two_crowns() -> BuiltinScenario {
+fn two_leaders() -> BuiltinScenario {
     let script = Script::quiet(5)
         .with(|plan| data_centre(plan).seed(1072).set("heartbeat", 60))
         .election(10, A)

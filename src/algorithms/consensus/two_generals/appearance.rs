@@ -33,10 +33,10 @@ impl Appearance for TwoGenerals {
     fn summary(&self, _: u16) -> ProcessSummary {
         let mut summary = ProcessSummary::default();
         if let Some(plan) = self.plan {
-            let rungs = self.got.last().copied().unwrap_or(1);
-            let of = rungs as u16;
+            let knowledge_depth = self.got.last().copied().unwrap_or(1);
+            let of = knowledge_depth as u16;
             summary.pips.push(QuorumProgress { label: "deep".to_owned(), have: of, of, enough: 0 });
-            summary.notes.push(("knows", Value::text(knowledge(rungs))));
+            summary.notes.push(("knows", Value::text(knowledge(knowledge_depth))));
             summary.notes.push(("attack at", plan.into()));
         }
         summary.notes.extend(self.decision.map(|decision| ("decision", decision.label().into())));

@@ -22,13 +22,13 @@ pub fn all() -> &'static [Property<TwoGenerals>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, TwoGenerals>;
+type Global<'a> = GlobalState<'a, TwoGenerals>;
 
-fn decision(view: &Seen<'_>, process: ProcessId) -> Option<Decision> {
+fn decision(view: &Global<'_>, process: ProcessId) -> Option<Decision> {
     view.process(process)?.decision
 }
 
-fn agreement(view: &Seen<'_>) -> Option<Violation> {
+fn agreement(view: &Global<'_>) -> Option<Violation> {
     let [a, b] = [ProcessId(0), ProcessId(1)];
     let (attacker, other) = match (decision(view, a)?, decision(view, b)?) {
         (Decision::Attack, Decision::Hold) => (a, b),
@@ -39,7 +39,7 @@ fn agreement(view: &Seen<'_>) -> Option<Violation> {
     Some(Violation { process: Some(attacker), variable: "decision", sentence })
 }
 
-fn validity(view: &Seen<'_>) -> Option<Violation> {
+fn validity(view: &Global<'_>) -> Option<Violation> {
     let (id, general) = view.touched()?;
     (general.decision == Some(Decision::Attack) && !*view.ghost()).then(|| Violation {
         process: Some(id),
@@ -48,7 +48,7 @@ fn validity(view: &Seen<'_>) -> Option<Violation> {
     })
 }
 
-fn non_triviality(view: &Seen<'_>) -> Option<Violation> {
+fn non_triviality(view: &Global<'_>) -> Option<Violation> {
     let everything_came = view.live().count() == 2 && view.live().all(|(_, it)| it.misses(view.options()).is_none());
     let (id, _) = view.live().find(|(_, general)| general.decision == Some(Decision::Hold))?;
     (*view.ghost() && everything_came).then(|| Violation {
@@ -58,7 +58,7 @@ fn non_triviality(view: &Seen<'_>) -> Option<Violation> {
     })
 }
 
-fn both_decide(view: &Seen<'_>) -> LivenessProgress {
+fn both_decide(view: &Global<'_>) -> LivenessProgress {
     let crashed = ProcessId::all(view.count()).find(|&process| !view.is_up(process));
     if let Some(crashed) = crashed {
         return LivenessProgress::Blocked(format!("{crashed} is crashed"));

@@ -58,16 +58,16 @@ pub fn all() -> &'static [Property<ViewstampedReplication>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, ViewstampedReplication>;
+type Global<'a> = GlobalState<'a, ViewstampedReplication>;
 
-fn replicas<'a>(all: &'a Seen<'_>) -> impl Iterator<Item = &'a Replica> {
+fn replicas<'a>(all: &'a Global<'_>) -> impl Iterator<Item = &'a Replica> {
     all.live().filter_map(|(_, process)| match process {
         ViewstampedReplication::Replica(replica) => Some(replica),
         ViewstampedReplication::Client { .. } => None,
     })
 }
 
-fn commits_survive(all: &Seen<'_>) -> Option<Violation> {
+fn commits_survive(all: &Global<'_>) -> Option<Violation> {
     for Replica { me, view, log, .. } in replicas(all).filter(|replica| replica.is_primary()) {
         for (place, (command, committed_in)) in all.ghost().committed.iter().enumerate() {
             if committed_in < view && log.0.get(place) != Some(command) {
@@ -79,30 +79,30 @@ fn commits_survive(all: &Seen<'_>) -> Option<Violation> {
     None
 }
 
-fn agreement(all: &Seen<'_>) -> Option<Violation> {
+fn agreement(all: &Global<'_>) -> Option<Violation> {
     let (replica, op) = all.ghost().differing?;
     let sentence = format!("{replica} executes another operation {op} than was executed before");
     Some(Violation { process: Some(replica), variable: "log", sentence })
 }
 
-fn at_most_once(all: &Seen<'_>) -> Option<Violation> {
+fn at_most_once(all: &Global<'_>) -> Option<Violation> {
     let (command, replica) = all.ghost().repeated?;
     let sentence = format!("{replica} executes {} a second time", named(&command));
     Some(Violation { process: Some(replica), variable: "log", sentence })
 }
 
-fn every_operation_ends(all: &Seen<'_>) -> LivenessProgress {
+fn every_operation_ends(all: &Global<'_>) -> LivenessProgress {
     let asks = |process: &_| matches!(process, ViewstampedReplication::Client { client, .. } if client.open.is_some());
     progress(all, all.live().find(|(_, process)| asks(process)).map(|(id, _)| id), "waits for an answer")
 }
 
-fn replicas_catch_up(all: &Seen<'_>) -> LivenessProgress {
+fn replicas_catch_up(all: &Global<'_>) -> LivenessProgress {
     let committed = all.ghost().committed.len() as u32;
     let behind = replicas(all).find(|replica| replica.status == Status::Recovering || replica.commit < committed);
     progress(all, behind.map(|replica| replica.me), "is behind")
 }
 
-fn progress(all: &Seen<'_>, waiting: Option<ProcessId>, words: &str) -> LivenessProgress {
+fn progress(all: &Global<'_>, waiting: Option<ProcessId>, words: &str) -> LivenessProgress {
     let Some(id) = waiting else { return LivenessProgress::Reached };
     if replicas(all).filter(|replica| replica.status != Status::Recovering).count() < all.options().group.majority() {
         return LivenessProgress::Blocked(format!("{id} {words}, and no majority is up and has its memory"));

@@ -30,7 +30,11 @@ impl Ghost {
     }
 }
 
-const fn safety(name: &'static str, promise: &'static str, check: fn(&Seen<'_>) -> Option<Violation>) -> Property<Zab> {
+const fn safety(
+    name: &'static str,
+    promise: &'static str,
+    check: fn(&Global<'_>) -> Option<Violation>,
+) -> Property<Zab> {
     Property::always(name, promise, check).under(Synchrony::Asynchronous, FailureModel::CrashRecovery)
 }
 
@@ -61,15 +65,15 @@ pub fn all() -> &'static [Property<Zab>] {
 /// Number of failed attempts to lead after which liveness counts as violated.
 const ATTEMPTS: u64 = 12;
 
-type Seen<'a> = GlobalState<'a, Zab>;
+type Global<'a> = GlobalState<'a, Zab>;
 
-fn total_order(view: &Seen<'_>) -> Option<Violation> {
+fn total_order(view: &Global<'_>) -> Option<Violation> {
     let (id, place) = view.ghost().conflict?;
     let sentence = format!("{id} delivers something else at place {place} than somebody before");
     Some(Violation { process: Some(id), variable: "history", sentence })
 }
 
-fn primary_order(view: &Seen<'_>) -> Option<Violation> {
+fn primary_order(view: &Global<'_>) -> Option<Violation> {
     let follows = |before: &Transaction, next: &Transaction| match next.epoch == before.epoch {
         true => next.counter == before.counter + 1,
         false => next.epoch > before.epoch && next.counter == 1,
@@ -80,7 +84,7 @@ fn primary_order(view: &Seen<'_>) -> Option<Violation> {
     Some(Violation { process: None, variable: "history", sentence })
 }
 
-fn every_change_delivered(view: &Seen<'_>) -> LivenessProgress {
+fn every_change_delivered(view: &Global<'_>) -> LivenessProgress {
     let Some((id, _)) = view.live().find(|(_, process)| process.client.open.is_some()) else {
         return LivenessProgress::Reached;
     };

@@ -86,8 +86,8 @@ fn lead(process: ProcessId) -> Action {
 }
 
 fn proposal_at_one() -> Plan {
-    let doom = Fault::CrashAfterSends { process: A, sends: 1, kind: None };
-    write(Plan::new(&CARD).at(ms(90)).fault(doom), 100, A, 5)
+    let armed_crash = Fault::CrashAfterSends { process: A, sends: 1, kind: None };
+    write(Plan::new(&CARD).at(ms(90)).fault(armed_crash), 100, A, 5)
 }
 
 /// A is cut off, and writes. Then B leads, and writes too.
@@ -122,8 +122,8 @@ fn gap(plan: Plan) -> Plan {
 /// A and B commit a change while C is down. B leads next, and C crashes between its second and its third write.
 fn half_written(plan: Plan) -> Plan {
     let plan = write(plan.at(ms(65)).crash(C), 80, A, 1).at(ms(125)).crash(A).at(ms(145)).recover(C);
-    let doom = Fault::CrashAfterEffects { process: C, count: 2, of: EffectFilter::Stores };
-    let plan = plan.at(ms(146)).fault(doom).at(ms(150)).act(lead(B)).at(ms(220)).crash(B);
+    let armed_crash = Fault::CrashAfterEffects { process: C, count: 2, of: EffectFilter::Stores };
+    let plan = plan.at(ms(146)).fault(armed_crash).at(ms(150)).act(lead(B)).at(ms(220)).crash(B);
     let plan = plan.at(ms(230)).recover(C).at(ms(230)).recover(A).at(ms(240)).act(lead(A));
     write(plan, 350, C, 7)
 }

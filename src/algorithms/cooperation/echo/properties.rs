@@ -43,9 +43,9 @@ pub fn all() -> &'static [Property<Echo>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, Echo>;
+type Global<'a> = GlobalState<'a, Echo>;
 
-fn all_have_heard(view: &Seen<'_>) -> Option<Violation> {
+fn all_have_heard(view: &Global<'_>) -> Option<Violation> {
     let (id, process) = view.touched()?;
     process.waves.get(&id).filter(|wave| wave.is_over)?;
     let reached = view.ghost().reached.get(&id)?;
@@ -67,10 +67,10 @@ fn connected(graph: &[Vec<ProcessId>], from: ProcessId) -> Vec<ProcessId> {
     found
 }
 
-fn tree(view: &Seen<'_>) -> Option<Violation> {
+fn tree(view: &Global<'_>) -> Option<Violation> {
     let (id, process) = view.touched()?;
     let parent = |initiator: &ProcessId, process: ProcessId| view.process(process)?.waves.get(initiator)?.parent;
-    let astray = |(initiator, _): &(&ProcessId, &Wave)| {
+    let has_broken_tree = |(initiator, _): &(&ProcessId, &Wave)| {
         let mut at = id;
         for _ in 0..view.count() {
             match parent(initiator, at) {
@@ -80,12 +80,12 @@ fn tree(view: &Seen<'_>) -> Option<Violation> {
         }
         true
     };
-    let (initiator, _) = process.waves.iter().find(astray)?;
+    let (initiator, _) = process.waves.iter().find(has_broken_tree)?;
     let sentence = format!("the parents of {id} do not lead to {initiator}");
     Some(Violation { process: Some(id), variable: "parent", sentence })
 }
 
-fn wave_returns(view: &Seen<'_>) -> LivenessProgress {
+fn wave_returns(view: &Global<'_>) -> LivenessProgress {
     let waits = |(id, process): &(ProcessId, &Echo)| process.waves.get(id).is_some_and(|wave| !wave.is_over);
     let Some((id, _)) = view.live().find(waits) else { return LivenessProgress::Reached };
     match ProcessId::all(view.count()).find(|&process| !view.is_up(process)) {

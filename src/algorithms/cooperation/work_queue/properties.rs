@@ -79,10 +79,10 @@ pub fn all() -> &'static [Property<WorkQueue>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, WorkQueue>;
+type Global<'a> = GlobalState<'a, WorkQueue>;
 
 /// At worst every other worker is down and is lent the task first, and then one worker does all tasks.
-fn after_all_leases(view: &Seen<'_>, delay: u64) -> u64 {
+fn after_all_leases(view: &Global<'_>, delay: u64) -> u64 {
     let options = view.options();
     let tasks = match view.process(SUPERVISOR) {
         Some(WorkQueue::Supervisor(supervisor)) => supervisor.tasks.len() as u64,
@@ -92,25 +92,25 @@ fn after_all_leases(view: &Seen<'_>, delay: u64) -> u64 {
     leases + (tasks + 1) * (options.work + 6 * delay) + 2 * options.resend
 }
 
-fn one_result(view: &Seen<'_>) -> Option<Violation> {
+fn one_result(view: &Global<'_>) -> Option<Violation> {
     let (task, before, after) = view.ghost().replaced?;
     let sentence = format!("task {task} was done by {before}, and {SUPERVISOR} replaced that result by one of {after}");
     Some(Violation { process: Some(SUPERVISOR), variable: "tasks", sentence })
 }
 
-fn no_stale_output(view: &Seen<'_>) -> Option<Violation> {
+fn no_stale_output(view: &Global<'_>) -> Option<Violation> {
     let (Lease { task, token }, newest) = view.ghost().stale?;
     let sentence = format!("the output of task {task} with token {newest} was replaced by one with token {token}");
     Some(Violation { process: Some(STORAGE), variable: "outputs", sentence })
 }
 
-fn one_payment(view: &Seen<'_>) -> Option<Violation> {
+fn one_payment(view: &Global<'_>) -> Option<Violation> {
     let task = view.ghost().paid_twice?;
     let sentence = format!("the payment of task {task} was made twice");
     Some(Violation { process: Some(STORAGE), variable: "outputs", sentence })
 }
 
-fn every_task_is_done(view: &Seen<'_>) -> LivenessProgress {
+fn every_task_is_done(view: &Global<'_>) -> LivenessProgress {
     let Some(WorkQueue::Supervisor(supervisor)) = view.process(SUPERVISOR) else {
         return LivenessProgress::Blocked(format!("{SUPERVISOR}, which has the queue, is crashed"));
     };

@@ -48,15 +48,15 @@ pub fn all() -> &'static [Property<Merkle>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, Merkle>;
+type Global<'a> = GlobalState<'a, Merkle>;
 
 /// Each replica has compared itself with all others.
-fn everybody_met(view: &Seen<'_>, delay: u64) -> u64 {
+fn everybody_met(view: &Global<'_>, delay: u64) -> u64 {
     let options = view.options();
     u64::from(view.count()) * options.period + 2 * u64::from(options.depth + 4) * delay
 }
 
-fn same_root(view: &Seen<'_>) -> Option<Violation> {
+fn same_root(view: &Global<'_>) -> Option<Violation> {
     let (id, touched) = view.touched()?;
     let hidden = |(_, other): &(ProcessId, &Merkle)| {
         other.hashes.at(tree::ROOT) == touched.hashes.at(tree::ROOT) && other.store != touched.store
@@ -66,13 +66,13 @@ fn same_root(view: &Seen<'_>) -> Option<Violation> {
     Some(Violation { process: Some(id), variable: "root", sentence })
 }
 
-fn nothing_lost(view: &Seen<'_>) -> Option<Violation> {
+fn nothing_lost(view: &Global<'_>) -> Option<Violation> {
     let (id, key) = view.ghost().lost?;
     let sentence = format!("{id} had a newer version of key {key} before");
     Some(Violation { process: Some(id), variable: "store", sentence })
 }
 
-fn agree(view: &Seen<'_>) -> LivenessProgress {
+fn agree(view: &Global<'_>) -> LivenessProgress {
     let mut live = view.live();
     let Some((first, replica)) = live.next() else { return LivenessProgress::Reached };
     match live.find(|(_, other)| other.store != replica.store) {

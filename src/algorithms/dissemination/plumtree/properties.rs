@@ -27,9 +27,9 @@ pub fn all() -> &'static [Property<Plumtree>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, Plumtree>;
+type Global<'a> = GlobalState<'a, Plumtree>;
 
-fn everybody_delivers(view: &Seen<'_>) -> LivenessProgress {
+fn everybody_delivers(view: &Global<'_>) -> LivenessProgress {
     let member = |id: ProcessId| view.process(id).filter(|member| !member.recovered);
     for (id, process) in view.live().filter(|(_, process)| !process.recovered) {
         for neighbour in &view.options().graph[id.index()] {

@@ -357,8 +357,9 @@ impl RumorMongering {
         spread.count += 1;
         let count = spread.count;
         let options = ctx.options();
-        let tired = if options.coin { ctx.random_below(u64::from(options.k)) == 0 } else { count >= options.k };
-        if tired {
+        let loses_interest =
+            if options.coin { ctx.random_below(u64::from(options.k)) == 0 } else { count >= options.k };
+        if loses_interest {
             ctx.step("remove");
             self.remove(rumor, ctx);
         }

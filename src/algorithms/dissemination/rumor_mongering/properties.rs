@@ -16,7 +16,7 @@ pub struct Ghost {
     invented: Option<(ProcessId, u32)>,
     revived: Option<(ProcessId, u32)>,
     /// Fewest unnecessary contacts after which a process lost interest.
-    least_vain: Option<u32>,
+    fewest_unnecessary_contacts: Option<u32>,
 }
 
 impl Ghost {
@@ -43,13 +43,14 @@ impl Ghost {
             }
             Indication::LoseInterest(rumor) => {
                 let count = state.known.get(&rumor).map_or(0, |spread| spread.count);
-                self.least_vain = Some(self.least_vain.map_or(count, |least| least.min(count)));
+                self.fewest_unnecessary_contacts =
+                    Some(self.fewest_unnecessary_contacts.map_or(count, |least| least.min(count)));
             }
         }
     }
 }
 
-type V<'a> = GlobalState<'a, RumorMongering>;
+type Global<'a> = GlobalState<'a, RumorMongering>;
 
 pub(super) fn properties() -> &'static [Property<RumorMongering>] {
     const {
@@ -81,23 +82,23 @@ fn violation(what: Option<(ProcessId, u32)>, sentence: fn(ProcessId, u32) -> Str
     Some(Violation { process: Some(process), variable: "known", sentence: sentence(process, rumor) })
 }
 
-fn no_duplication(view: &V<'_>) -> Option<Violation> {
+fn no_duplication(view: &Global<'_>) -> Option<Violation> {
     violation(view.ghost().twice, |process, rumor| format!("{process} delivers rumour {rumor} a second time"))
 }
 
-fn no_creation(view: &V<'_>) -> Option<Violation> {
+fn no_creation(view: &Global<'_>) -> Option<Violation> {
     violation(view.ghost().invented, |process, rumor| {
         format!("{process} delivers rumour {rumor}, which nobody ever learned")
     })
 }
 
-fn no_resurrection(view: &V<'_>) -> Option<Violation> {
+fn no_resurrection(view: &Global<'_>) -> Option<Violation> {
     violation(view.ghost().revived, |process, rumor| {
         format!("rumour {rumor} was deleted at {process}, and an old copy has brought it back")
     })
 }
 
-fn knowledge_only_grows(view: &V<'_>) -> Option<Violation> {
+fn knowledge_only_grows(view: &Global<'_>) -> Option<Violation> {
     let (process, state) = view.touched()?;
     let mut heard = view.ghost().heard.range((process, 0)..=(process, u32::MAX));
     let forgotten = heard.find(|(_, rumor)| !state.known.contains_key(rumor));
@@ -105,7 +106,7 @@ fn knowledge_only_grows(view: &V<'_>) -> Option<Violation> {
 }
 
 /// Every rumour that somebody up knows should be known to everybody up, its certificate where there is one.
-fn everyone_knows(view: &V<'_>) -> LivenessProgress {
+fn everyone_knows(view: &Global<'_>) -> LivenessProgress {
     let known: Set<Item> = view.live().flat_map(|(_, state)| state.items()).collect();
     let newest = known.iter().filter(|item| item.dead || !known.contains(&Item { dead: true, ..**item }));
     let lacks = |item: &Item| view.live().filter(|(_, state)| state.is_news(*item)).count();
@@ -127,7 +128,11 @@ fn everyone_knows(view: &V<'_>) -> LivenessProgress {
             "{state} ({percent} %) and never will: nobody who knows it has a new partner"
         ));
     }
-    if view.ghost().least_vain.is_some_and(|vain| vain < least_vain(view.options())) {
+    if view
+        .ghost()
+        .fewest_unnecessary_contacts
+        .is_some_and(|contacts| contacts < fewest_unnecessary_contacts(view.options()))
+    {
         return LivenessProgress::NotYet(format!(
             "{state} ({percent} %): the others lost interest before it was old news"
         ));
@@ -139,6 +144,6 @@ fn everyone_knows(view: &V<'_>) -> LivenessProgress {
 }
 
 /// Fewest unnecessary contacts after which the rule allows a process to lose interest.
-fn least_vain(options: &Options) -> u32 {
+fn fewest_unnecessary_contacts(options: &Options) -> u32 {
     if options.coin { 1 } else { options.k }
 }

@@ -105,7 +105,7 @@ fn received(step: &ToldStep<'_, RumorMongering>, from: ProcessId, message: &Mess
         items.map_or(String::new(), |items| what(items))
     };
     let new: Vec<Item> = items.iter().copied().filter(|item| was.is_news(*item)).collect();
-    let buried = new.iter().find(|item| item.dead).map(|item| item.rumor);
+    let deleted_rumor = new.iter().find(|item| item.dead).map(|item| item.rumor);
     Some(match message {
         Message::PullRequest(_) if step.did("wake") => {
             format!("{from} asks {me} for news, but knows more than {me} itself: {me} goes on asking others.")
@@ -132,7 +132,7 @@ fn received(step: &ToldStep<'_, RumorMongering>, from: ProcessId, message: &Mess
         Message::Stale(_) => {
             format!("{from} knew of {told} already. {me} does not stop yet, and goes on telling others.")
         }
-        Message::Push(_) | Message::PullResponse(_) => match buried {
+        Message::Push(_) | Message::PullResponse(_) => match deleted_rumor {
             _ if new.iter().any(|item| !item.dead) => {
                 format!("{from} has news for {me}: {me} keeps {}, and from now on tells others too.", what(&new))
             }

@@ -32,10 +32,10 @@ pub fn all() -> &'static [Property<Bully>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, Bully>;
+type Global<'a> = GlobalState<'a, Bully>;
 
 /// Only the process that just moved can have come to lead.
-fn one_leader(view: &Seen<'_>) -> Option<Violation> {
+fn one_leader(view: &Global<'_>) -> Option<Violation> {
     let (id, _) = view.touched().filter(|(_, process)| process.leads())?;
     let (other, _) = view.live().find(|&(other, process)| other != id && process.leads())?;
     let (lower, higher) = (id.min(other), id.max(other));
@@ -46,14 +46,14 @@ fn one_leader(view: &Seen<'_>) -> Option<Violation> {
     Some(Violation { process: Some(id), variable: "leader", sentence })
 }
 
-fn nobody_passed_over(view: &Seen<'_>) -> Option<Violation> {
+fn nobody_passed_over(view: &Global<'_>) -> Option<Violation> {
     let (id, _) = view.touched().filter(|(_, process)| process.leads())?;
     let (higher, _) = view.live().find(|&(other, process)| other > id && !process.recovered)?;
     let sentence = format!("{id} leads, but {higher} is higher and up");
     Some(Violation { process: Some(id), variable: "leader", sentence })
 }
 
-fn everybody_follows_the_highest(view: &Seen<'_>) -> LivenessProgress {
+fn everybody_follows_the_highest(view: &Global<'_>) -> LivenessProgress {
     let Some((highest, _)) = view.live().last() else { return LivenessProgress::Reached };
     if let Some((id, _)) = view.live().find(|(_, process)| process.state != State::Normal) {
         return LivenessProgress::NotYet(format!("{id} takes part in an election that is not over"));
@@ -71,13 +71,13 @@ fn everybody_follows_the_highest(view: &Seen<'_>) -> LivenessProgress {
 }
 
 /// At worst the process that has just answered crashes: the others wait for it in vain, and elect once more.
-fn last_election(view: &Seen<'_>, delay: u64) -> u64 {
+fn last_election(view: &Global<'_>, delay: u64) -> u64 {
     let options = view.options();
     options.coordinator_timeout + options.answer_timeout + 4 * delay
 }
 
 /// The leader, and a higher process that is up.
-fn higher_one(view: &Seen<'_>) -> Evidence {
+fn higher_one(view: &Global<'_>) -> Evidence {
     let leader = view.touched().map(|(id, _)| id);
     let higher = view.live().find(|(other, process)| Some(*other) > leader && !process.recovered);
     Evidence::between(leader.zip(higher.map(|(other, _)| other)))

@@ -54,15 +54,15 @@ pub fn all() -> &'static [Property<ChangRoberts>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, ChangRoberts>;
+type Global<'a> = GlobalState<'a, ChangRoberts>;
 
-fn one_leader(view: &Seen<'_>) -> Option<Violation> {
+fn one_leader(view: &Global<'_>) -> Option<Violation> {
     let Ghost { first: Some(first), second: Some(second), .. } = *view.ghost() else { return None };
     let sentence = format!("{first} and {second} both take themselves for the leader");
     Some(Violation { process: Some(second), variable: "leader", sentence })
 }
 
-fn the_greatest_leads(view: &Seen<'_>) -> Option<Violation> {
+fn the_greatest_leads(view: &Global<'_>) -> Option<Violation> {
     let (process, id) = view.ghost().latest?;
     let greatest = greatest(view);
     (id != greatest).then(|| Violation {
@@ -75,7 +75,7 @@ fn the_greatest_leads(view: &Seen<'_>) -> Option<Violation> {
 /// Only the process that just moved can have sent one more. A process counts anew from each ELECTED, and whom that
 /// has not reached yet still counts for the election before; as every process sends at most as many as when all start
 /// at once, the sum obeys the bound all the same.
-fn few_messages(view: &Seen<'_>) -> Option<Violation> {
+fn few_messages(view: &Global<'_>) -> Option<Violation> {
     let (id, _) = view.touched()?;
     let count = u32::from(view.count());
     let most = count * (count + 1) / 2;
@@ -87,7 +87,7 @@ fn few_messages(view: &Seen<'_>) -> Option<Violation> {
     })
 }
 
-fn everyone_knows_the_leader(view: &Seen<'_>) -> LivenessProgress {
+fn everyone_knows_the_leader(view: &Global<'_>) -> LivenessProgress {
     let greatest = Some(greatest(view));
     let mut live = view.live();
     if live.all(|(_, process)| !process.participant && process.leader == greatest) {
@@ -105,10 +105,10 @@ fn everyone_knows_the_leader(view: &Seen<'_>) -> LivenessProgress {
 }
 
 /// An identifier needs at most N−1 hops to wake the greatest process, whose own needs N, and so does the announcement.
-fn two_laps_and_one(view: &Seen<'_>, delay: u64) -> u64 {
+fn two_laps_and_one(view: &Global<'_>, delay: u64) -> u64 {
     (3 * u64::from(view.count()) - 1) * delay
 }
 
-fn greatest(view: &Seen<'_>) -> u32 {
+fn greatest(view: &Global<'_>) -> u32 {
     view.options().ids.iter().copied().fold(0, u32::max)
 }

@@ -34,30 +34,30 @@ pub fn all() -> &'static [Property<Heartbeat>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, Heartbeat>;
+type Global<'a> = GlobalState<'a, Heartbeat>;
 
 /// Only the process that has just moved can have begun to suspect somebody.
-fn strong_accuracy(view: &Seen<'_>) -> Option<Violation> {
+fn strong_accuracy(view: &Global<'_>) -> Option<Violation> {
     let (id, process) = view.touched().filter(|_| !view.options().adaptive)?;
     let crashed_once = |q: &ProcessId| view.process(*q).is_none_or(|other| other.recovered);
-    let wronged = process.suspected.keys().find(|q| !crashed_once(q))?;
-    let sentence = format!("{id} suspects {wronged}, which has not crashed");
+    let suspect = process.suspected.keys().find(|q| !crashed_once(q))?;
+    let sentence = format!("{id} suspects {suspect}, which has not crashed");
     Some(Violation { process: Some(id), variable: "suspected", sentence })
 }
 
 /// ◇P may be wrong at first: is it now, or until when was it?
-fn not_always(view: &Seen<'_>) -> Option<String> {
+fn not_always(view: &Global<'_>) -> Option<String> {
     if !view.options().adaptive {
         return None;
     }
-    match (view.live().find_map(wronged_by(view)), view.ghost().0) {
+    match (view.live().find_map(false_suspicion(view)), view.ghost().0) {
         (Some(now), _) => Some(format!("◇P promises it only from some time on, and {now}")),
         (None, Some(last)) => Some(format!("◇P promises it only from some time on: here from {last} on, so far")),
         (None, None) => None,
     }
 }
 
-fn strong_completeness(view: &Seen<'_>) -> LivenessProgress {
+fn strong_completeness(view: &Global<'_>) -> LivenessProgress {
     let crashed = || ProcessId::all(view.count()).filter(|&q| !view.is_up(q));
     let trusts = |(id, process): (ProcessId, &Heartbeat)| {
         crashed()
@@ -68,7 +68,7 @@ fn strong_completeness(view: &Seen<'_>) -> LivenessProgress {
 }
 
 /// How long after a crash the last correct process suspects at the latest, once delays keep to `delay`.
-fn detection(view: &Seen<'_>, delay: u64) -> u64 {
+fn detection(view: &Global<'_>, delay: u64) -> u64 {
     let options = view.options();
     let timeout = view.live().map(|(_, process)| process.longest_timeout()).max().unwrap_or(0);
     match (options.push, options.adaptive) {
@@ -79,22 +79,22 @@ fn detection(view: &Seen<'_>, delay: u64) -> u64 {
     }
 }
 
-fn eventual_strong_accuracy(view: &Seen<'_>) -> LivenessProgress {
-    view.live().find_map(wronged_by(view)).map_or(LivenessProgress::Reached, LivenessProgress::NotYet)
+fn eventual_strong_accuracy(view: &Global<'_>) -> LivenessProgress {
+    view.live().find_map(false_suspicion(view)).map_or(LivenessProgress::Reached, LivenessProgress::NotYet)
 }
 
 /// Sentence about a process that is suspected although it is up.
-fn wronged_by<'a>(view: &'a Seen<'_>) -> impl Fn((ProcessId, &Heartbeat)) -> Option<String> + 'a {
+fn false_suspicion<'a>(view: &'a Global<'_>) -> impl Fn((ProcessId, &Heartbeat)) -> Option<String> + 'a {
     move |(id, process)| {
-        let wronged = process.suspected.keys().find(|q| view.is_up(**q))?;
-        Some(format!("{id} suspects {wronged}, which is up"))
+        let suspect = process.suspected.keys().find(|q| view.is_up(**q))?;
+        Some(format!("{id} suspects {suspect}, which is up"))
     }
 }
 
 /// While a timeout does not fit, delays up to `delay` allow another mistake at any time, so there is no telling when the
 /// last one comes. But no mistake lasts longer than a few periods, and each makes a timeout longer, so there cannot be
 /// more of them than fit in between.
-fn learning(view: &Seen<'_>, delay: u64) -> u64 {
+fn learning(view: &Global<'_>, delay: u64) -> u64 {
     let options = view.options();
     let enough = if options.push { options.period + delay } else { 2 * delay };
     let allowed = enough.saturating_sub(options.timeout) / options.step + 2;

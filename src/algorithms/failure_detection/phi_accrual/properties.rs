@@ -24,7 +24,7 @@ pub fn all() -> &'static [Property<PhiAccrual>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, PhiAccrual>;
+type Global<'a> = GlobalState<'a, PhiAccrual>;
 
 impl PhiAccrual {
     pub(super) fn suspected<'a>(&'a self, options: &Options) -> impl Iterator<Item = ProcessId> + 'a {
@@ -33,7 +33,7 @@ impl PhiAccrual {
     }
 }
 
-fn completeness(view: &Seen<'_>) -> LivenessProgress {
+fn completeness(view: &Global<'_>) -> LivenessProgress {
     let trusts = |(id, process): (ProcessId, &PhiAccrual)| {
         let mut crashed = ProcessId::all(view.count()).filter(|other| !view.is_up(*other));
         let missed = crashed.find(|other| !process.suspected(view.options()).any(|suspected| suspected == *other))?;
@@ -42,10 +42,10 @@ fn completeness(view: &Seen<'_>) -> LivenessProgress {
     view.live().find_map(trusts).map_or(LivenessProgress::Reached, LivenessProgress::NotYet)
 }
 
-fn accuracy(view: &Seen<'_>) -> LivenessProgress {
+fn accuracy(view: &Global<'_>) -> LivenessProgress {
     let wrongs = |(id, process): (ProcessId, &PhiAccrual)| {
-        let wronged = process.suspected(view.options()).find(|other| view.is_up(*other))?;
-        Some(format!("{id} suspects {wronged}, which is up"))
+        let suspect = process.suspected(view.options()).find(|other| view.is_up(*other))?;
+        Some(format!("{id} suspects {suspect}, which is up"))
     };
     view.live().find_map(wrongs).map_or(LivenessProgress::Reached, LivenessProgress::NotYet)
 }

@@ -32,33 +32,33 @@ pub fn all() -> &'static [Property<Swim>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, Swim>;
+type Global<'a> = GlobalState<'a, Swim>;
 
 /// Only the member that has just moved can have removed somebody.
-fn accuracy(view: &Seen<'_>) -> Option<Violation> {
+fn accuracy(view: &Global<'_>) -> Option<Violation> {
     let (id, process) = view.touched().filter(|_| view.options().is_timely)?;
-    let sentence = wronged(view, id, process)?;
+    let sentence = false_removal(view, id, process)?;
     Some(Violation { process: Some(id), variable: "failed", sentence })
 }
 
 /// Sentence about a member that this process has removed although it is up.
-fn wronged(view: &Seen<'_>, id: ProcessId, process: &Swim) -> Option<String> {
+fn false_removal(view: &Global<'_>, id: ProcessId, process: &Swim) -> Option<String> {
     let mut removed = process.members.iter().filter(|(_, belief)| belief.status == Status::Failed);
-    let (wronged, _) = removed.find(|(member, _)| view.is_up(**member))?;
-    Some(format!("{id} has removed {wronged}, which has not crashed"))
+    let (member, _) = removed.find(|(member, _)| view.is_up(**member))?;
+    Some(format!("{id} has removed {member}, which has not crashed"))
 }
 
 /// Suspicions make such mistakes rare, and no more (section 4.2).
-fn not_certain(view: &Seen<'_>) -> Option<String> {
+fn not_certain(view: &Global<'_>) -> Option<String> {
     if view.options().is_timely {
         return None;
     }
-    let now = view.live().find_map(|(id, process)| wronged(view, id, process));
+    let now = view.live().find_map(|(id, process)| false_removal(view, id, process));
     let now = now.unwrap_or_else(|| "nobody who is up is removed just now".to_owned());
     Some(format!("where answers may be lost or late, mistakes are rare and not excluded: {now}"))
 }
 
-fn own_incarnation(view: &Seen<'_>) -> Option<Violation> {
+fn own_incarnation(view: &Global<'_>) -> Option<Violation> {
     let (id, process) = view.touched()?;
     let wrong =
         |(member, known): &(&ProcessId, u32)| view.process(**member).is_some_and(|member| member.incarnation < *known);
@@ -68,11 +68,11 @@ fn own_incarnation(view: &Seen<'_>) -> Option<Violation> {
 }
 
 /// Members that still belong to the group: neither crashed nor removed.
-fn group<'a>(view: &'a Seen<'_>) -> impl Iterator<Item = (ProcessId, &'a Swim)> + 'a {
+fn group<'a>(view: &'a Global<'_>) -> impl Iterator<Item = (ProcessId, &'a Swim)> + 'a {
     view.live().filter(|(_, process)| !process.removed)
 }
 
-fn strong_completeness(view: &Seen<'_>) -> LivenessProgress {
+fn strong_completeness(view: &Global<'_>) -> LivenessProgress {
     for (id, process) in group(view) {
         let mut known = process.members.iter().filter(|(_, belief)| belief.status != Status::Failed);
         if let Some((crashed, _)) = known.find(|(member, _)| !view.is_up(**member)) {
@@ -84,16 +84,16 @@ fn strong_completeness(view: &Seen<'_>) -> LivenessProgress {
 
 /// In a round of N − 1 periods each member pings every other one. So after at most 2N − 3 periods it pings whoever has
 /// crashed, and one period later it suspects it. News from before the crash can take a suspicion back once.
-fn detection(view: &Seen<'_>, delay: u64) -> u64 {
+fn detection(view: &Global<'_>, delay: u64) -> u64 {
     let options = view.options();
     2 * (2 * u64::from(view.count()) + options.suspicion) * options.period + delay
 }
 
-fn suspicions_end(view: &Seen<'_>) -> LivenessProgress {
+fn suspicions_end(view: &Global<'_>) -> LivenessProgress {
     for (id, process) in group(view) {
         let mut doubted = process.members.iter().filter(|(_, belief)| belief.status != Status::Alive);
-        if let Some((wronged, _)) = doubted.find(|(member, _)| view.is_up(**member)) {
-            return LivenessProgress::NotYet(format!("{id} does not trust {wronged}, which is up"));
+        if let Some((member, _)) = doubted.find(|(member, _)| view.is_up(**member)) {
+            return LivenessProgress::NotYet(format!("{id} does not trust {member}, which is up"));
         }
     }
     LivenessProgress::Reached

@@ -29,13 +29,13 @@ pub fn all() -> &'static [Property<Calvin>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, Calvin>;
+type Global<'a> = GlobalState<'a, Calvin>;
 
 fn differ(one: &Calvin, other: &Calvin) -> bool {
     one.place.partition == other.place.partition && one.finished.iter().zip(&other.finished).any(|(a, b)| a != b)
 }
 
-fn replicas_agree(view: &Seen<'_>) -> Option<Violation> {
+fn replicas_agree(view: &Global<'_>) -> Option<Violation> {
     let (id, node) = view.touched()?;
     let (other, _) = view.live().find(|(_, other)| differ(node, other))?;
     let sentence = format!("{other} and {id} have different results for {}", account(node.place.partition));
@@ -43,7 +43,7 @@ fn replicas_agree(view: &Seen<'_>) -> Option<Violation> {
 }
 
 /// The serial run of the masters' logs, as far as it concerns one partition: each transaction with the balance after it.
-fn serial_run(view: &Seen<'_>, place: Place) -> Vec<(Transaction, u32)> {
+fn serial_run(view: &Global<'_>, place: Place) -> Vec<(Transaction, u32)> {
     let logs: Vec<InputLog> = ProcessId::all(place.partitions).map(|master| view.stable(master)).collect();
     let mut balances = vec![OPENING_BALANCE; logs.len()];
     let mut run = Vec::new();
@@ -67,7 +67,7 @@ fn serial_run(view: &Seen<'_>, place: Place) -> Vec<(Transaction, u32)> {
     run
 }
 
-fn serializable(view: &Seen<'_>) -> Option<Violation> {
+fn serializable(view: &Global<'_>) -> Option<Violation> {
     let (id, node) = view.touched().filter(|(_, node)| !node.finished.is_empty())?;
     let serial = serial_run(view, node.place);
     let (position, (ran, has)) =
@@ -81,7 +81,7 @@ fn serializable(view: &Seen<'_>) -> Option<Violation> {
 }
 
 /// A node depends on the masters and on its own replica, so no other crash excuses it.
-fn every_transaction_ends(view: &Seen<'_>) -> LivenessProgress {
+fn every_transaction_ends(view: &Global<'_>) -> LivenessProgress {
     let mut progress = LivenessProgress::Reached;
     for (id, node) in view.live().filter(|(_, node)| !node.place.is_spare()) {
         let logged = serial_run(view, node.place).get(node.finished.len()).map(|&(transaction, _)| transaction);

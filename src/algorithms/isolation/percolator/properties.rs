@@ -53,15 +53,15 @@ pub fn all() -> &'static [Property<Percolator>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, Percolator>;
+type Global<'a> = GlobalState<'a, Percolator>;
 
-fn all_or_nothing(view: &Seen<'_>) -> Option<Violation> {
+fn all_or_nothing(view: &Global<'_>) -> Option<Violation> {
     let (process, here, there) = view.ghost().wrong?;
     let sentence = format!("{process} reads {here} and {there}, which is not {} in all", total());
     Some(Violation { process: Some(process), variable: "read", sentence })
 }
 
-fn no_transfer_is_lost(view: &Seen<'_>) -> Option<Violation> {
+fn no_transfer_is_lost(view: &Global<'_>) -> Option<Violation> {
     let transferred = view.ghost().transferred;
     if transferred == 0 {
         return None;
@@ -72,7 +72,7 @@ fn no_transfer_is_lost(view: &Seen<'_>) -> Option<Violation> {
     (transferred + left > AT_FIRST[0]).then_some(Violation { process: Some(PRIMARY), variable: "write", sentence })
 }
 
-fn every_transaction_ends(view: &Seen<'_>) -> LivenessProgress {
+fn every_transaction_ends(view: &Global<'_>) -> LivenessProgress {
     let is_open = |process: &Percolator| matches!(process, Percolator::Client(client) if client.phase != Phase::None);
     let Some((id, _)) = view.live().find(|(_, process)| is_open(process)) else { return LivenessProgress::Reached };
     match [ORACLE, PRIMARY, SECONDARY].into_iter().find(|server| !view.is_up(*server)) {

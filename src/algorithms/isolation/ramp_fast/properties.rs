@@ -23,10 +23,10 @@ pub fn all() -> &'static [Property<RampFast>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, RampFast>;
+type Global<'a> = GlobalState<'a, RampFast>;
 
 /// The observer's write sets, if a write has just begun.
-pub fn with_new_write_set(view: &Seen<'_>) -> Option<Map<Timestamp, Set<Item>>> {
+pub fn with_new_write_set(view: &Global<'_>) -> Option<Map<Timestamp, Set<Item>>> {
     let (_, RampFast::Client(client)) = view.touched()? else { return None };
     (client.phase == Phase::Preparing && !view.ghost().contains_key(&client.timestamp)).then(|| {
         let mut write_sets = view.ghost().clone();
@@ -35,7 +35,7 @@ pub fn with_new_write_set(view: &Seen<'_>) -> Option<Map<Timestamp, Set<Item>>> 
     })
 }
 
-fn read_atomicity(view: &Seen<'_>) -> Option<Violation> {
+fn read_atomicity(view: &Global<'_>) -> Option<Violation> {
     let (id, RampFast::Client(client)) = view.touched()? else { return None };
     if client.is_reading() {
         return None;
@@ -53,13 +53,13 @@ fn read_atomicity(view: &Seen<'_>) -> Option<Violation> {
 }
 
 /// Whether the writer still waits for PREPARED, or crashed while it sent PREPARE: then the observer never saw the write.
-fn is_being_prepared(view: &Seen<'_>, timestamp: Timestamp) -> bool {
+fn is_being_prepared(view: &Global<'_>, timestamp: Timestamp) -> bool {
     let prepares = |client: &Client| (client.phase, client.timestamp) == (Phase::Preparing, timestamp);
     !view.ghost().contains_key(&timestamp)
         || view.live().any(|(_, process)| matches!(process, RampFast::Client(client) if prepares(client)))
 }
 
-fn every_transaction_ends(view: &Seen<'_>) -> LivenessProgress {
+fn every_transaction_ends(view: &Global<'_>) -> LivenessProgress {
     let mut progress = LivenessProgress::Reached;
     for (id, process) in view.live() {
         let RampFast::Client(client) = process else { continue };

@@ -24,21 +24,21 @@ pub fn all() -> &'static [Property<WriteSkew>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, WriteSkew>;
+type Global<'a> = GlobalState<'a, WriteSkew>;
 
 /// A transaction is aborted only because another one has committed, so at worst they commit one after the other.
-fn one_after_the_other(view: &Seen<'_>, delay: u64) -> u64 {
+fn one_after_the_other(view: &Global<'_>, delay: u64) -> u64 {
     u64::from(view.count()) * (view.options().think + 4 * delay)
 }
 
-fn somebody_is_on_call(view: &Seen<'_>) -> Option<Violation> {
+fn somebody_is_on_call(view: &Global<'_>) -> Option<Violation> {
     let (id, WriteSkew::Database(database)) = view.touched()? else { return None };
     let sentence = "nobody is on call any more".to_owned();
     database.on_call().is_empty().then_some(Violation { process: Some(id), variable: "on call", sentence })
 }
 
 /// The two who signed off last.
-fn the_last_two(view: &Seen<'_>) -> Evidence {
+fn the_last_two(view: &Global<'_>) -> Evidence {
     let Some(WriteSkew::Database(database)) = view.process(DATABASE) else { return Evidence::default() };
     let mut written: Vec<(Commit, ProcessId)> =
         database.rows.iter().map(|(&doctor, row)| (row.written, doctor)).collect();
@@ -49,7 +49,7 @@ fn the_last_two(view: &Seen<'_>) -> Evidence {
     }
 }
 
-fn every_request_is_decided(view: &Seen<'_>) -> LivenessProgress {
+fn every_request_is_decided(view: &Global<'_>) -> LivenessProgress {
     let is_open =
         |process: &WriteSkew| matches!(process, WriteSkew::Doctor(doctor) if doctor.transaction != Transaction::None);
     match view.live().find(|(_, process)| is_open(process)) {

@@ -13,7 +13,7 @@ pub struct Ghost {
 }
 
 /// Compares the server's queue with the order in which requests arrived.
-pub(super) fn watch(view: &Seen<'_>) -> Option<Ghost> {
+pub(super) fn watch(view: &Global<'_>) -> Option<Ghost> {
     let (_, CentralServerMutex::Server(server)) = view.touched()? else { return None };
     if server.queue == view.ghost().arrived {
         return None;
@@ -51,11 +51,11 @@ pub fn all() -> &'static [Property<CentralServerMutex>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, CentralServerMutex>;
+type Global<'a> = GlobalState<'a, CentralServerMutex>;
 
 /// A request reaches the server after one delay. Before it, each of the other clients is inside at most once, and each entry
 /// takes a GRANT and a RELEASE.
-fn everybody_once(view: &Seen<'_>, delay: u64) -> u64 {
+fn everybody_once(view: &Global<'_>, delay: u64) -> u64 {
     u64::from(view.count()) * (view.options().section + 2 * delay) + delay
 }
 
@@ -63,17 +63,17 @@ fn is_in(process: &CentralServerMutex, state: State) -> bool {
     matches!(process, CentralServerMutex::Client(now) if *now == state)
 }
 
-fn mutual_exclusion(view: &Seen<'_>) -> Option<Violation> {
+fn mutual_exclusion(view: &Global<'_>) -> Option<Violation> {
     two_inside(view, |process| is_in(process, State::Held))
 }
 
-fn first_come(view: &Seen<'_>) -> Option<Violation> {
+fn first_come(view: &Global<'_>) -> Option<Violation> {
     let (granted, first) = view.ghost().passed_over?;
     let sentence = format!("{granted} was granted the critical section before {first}, whose request arrived first");
     Some(Violation { process: Some(SERVER), variable: "queue", sentence })
 }
 
-fn every_request_enters(view: &Seen<'_>) -> LivenessProgress {
+fn every_request_enters(view: &Global<'_>) -> LivenessProgress {
     let Some((id, _)) = view.live().find(|(_, process)| is_in(process, State::Wanted)) else {
         return LivenessProgress::Reached;
     };

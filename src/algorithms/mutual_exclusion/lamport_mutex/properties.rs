@@ -27,22 +27,22 @@ pub fn all() -> &'static [Property<LamportMutex>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, LamportMutex>;
+type Global<'a> = GlobalState<'a, LamportMutex>;
 
 /// A request is acknowledged after two delays. Before it, each of the others is inside at most once, and its RELEASE takes one.
-fn everybody_once(view: &Seen<'_>, delay: u64) -> u64 {
+fn everybody_once(view: &Global<'_>, delay: u64) -> u64 {
     u64::from(view.count()) * (view.options().section + delay) + 2 * delay
 }
 
-fn mutual_exclusion(view: &Seen<'_>) -> Option<Violation> {
+fn mutual_exclusion(view: &Global<'_>) -> Option<Violation> {
     two_inside(view, |process| process.state == State::Held)
 }
 
-fn entries_in_stamp_order(view: &Seen<'_>) -> Option<Violation> {
+fn entries_in_stamp_order(view: &Global<'_>) -> Option<Violation> {
     view.ghost().violation()
 }
 
-fn every_request_enters(view: &Seen<'_>) -> LivenessProgress {
+fn every_request_enters(view: &Global<'_>) -> LivenessProgress {
     let Some((id, process)) = view.live().find(|(_, process)| process.state == State::Wanted) else {
         return LivenessProgress::Reached;
     };

@@ -55,15 +55,15 @@ pub fn all() -> &'static [Property<LeaseLock>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, LeaseLock>;
+type Global<'a> = GlobalState<'a, LeaseLock>;
 
 /// At worst a lease has to run out before each client's update, and once more for one that has crashed.
-fn after_all_leases(view: &Seen<'_>, delay: u64) -> u64 {
+fn after_all_leases(view: &Global<'_>, delay: u64) -> u64 {
     let options = view.options();
     u64::from(view.count() - 1) * (options.lease + options.work + 2 * options.retry + 8 * delay)
 }
 
-fn no_update_is_lost(view: &Seen<'_>) -> Option<Violation> {
+fn no_update_is_lost(view: &Global<'_>) -> Option<Violation> {
     let done = view.ghost().done;
     if done == 0 {
         return None;
@@ -76,13 +76,13 @@ fn no_update_is_lost(view: &Seen<'_>) -> Option<Violation> {
     (done > value).then_some(Violation { process: Some(STORAGE), variable: "file", sentence })
 }
 
-fn one_lease(view: &Seen<'_>) -> Option<Violation> {
+fn one_lease(view: &Global<'_>) -> Option<Violation> {
     let (first, second) = view.ghost().both?;
     let sentence = format!("{SERVICE} lends the lock to {second} while the lease of {first} goes on");
     Some(Violation { process: Some(SERVICE), variable: "lock", sentence })
 }
 
-fn every_update_is_done(view: &Seen<'_>) -> LivenessProgress {
+fn every_update_is_done(view: &Global<'_>) -> LivenessProgress {
     let is_busy =
         |process: &LeaseLock| matches!(process, LeaseLock::Client(client) if client.state != ClientState::Idle);
     let Some((id, _)) = view.live().find(|(_, process)| is_busy(process)) else { return LivenessProgress::Reached };

@@ -22,14 +22,14 @@ pub fn all() -> &'static [Property<Maekawa>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, Maekawa>;
+type Global<'a> = GlobalState<'a, Maekawa>;
 
-fn mutual_exclusion(view: &Seen<'_>) -> Option<Violation> {
+fn mutual_exclusion(view: &Global<'_>) -> Option<Violation> {
     two_inside(view, |process| process.state == State::Held)
 }
 
 /// Only the process that just moved can have learnt of a lock.
-fn one_lock(view: &Seen<'_>) -> Option<Violation> {
+fn one_lock(view: &Global<'_>) -> Option<Violation> {
     let (id, process) = view.touched()?;
     let others = || view.live().filter(|(other, _)| *other != id);
     let both = |member: &ProcessId| Some((*member, others().find(|(_, other)| other.locked.contains(member))?.0));
@@ -38,7 +38,7 @@ fn one_lock(view: &Seen<'_>) -> Option<Violation> {
     Some(Violation { process: Some(id), variable: "locked", sentence })
 }
 
-fn every_request_enters(view: &Seen<'_>) -> LivenessProgress {
+fn every_request_enters(view: &Global<'_>) -> LivenessProgress {
     let waiting = || view.live().filter(|(_, process)| process.state == State::Wanted);
     let missing = |process: &Maekawa| {
         process.quorum.iter().copied().find(|member| !process.locked.contains(member) && !view.is_up(*member))

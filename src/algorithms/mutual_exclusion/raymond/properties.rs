@@ -2,7 +2,7 @@
 
 use super::*;
 
-type Seen<'a> = GlobalState<'a, Raymond>;
+type Global<'a> = GlobalState<'a, Raymond>;
 
 pub fn all() -> &'static [Property<Raymond>] {
     const {
@@ -30,23 +30,23 @@ pub fn all() -> &'static [Property<Raymond>] {
 }
 
 /// Time in which everybody enters once, if each request and the token cross the whole tree.
-fn everybody_once(view: &Seen<'_>, delay: u64) -> u64 {
+fn everybody_once(view: &Global<'_>, delay: u64) -> u64 {
     let processes = u64::from(view.count());
     processes * (view.options().section + 2 * processes * delay)
 }
 
-fn both_inside(view: &Seen<'_>) -> Evidence {
+fn both_inside(view: &Global<'_>) -> Evidence {
     Evidence::against(view, |a, b| a.state == State::Held && b.state == State::Held)
 }
 
-fn mutual_exclusion(view: &Seen<'_>) -> Option<Violation> {
+fn mutual_exclusion(view: &Global<'_>) -> Option<Violation> {
     let (id, other) = both_inside(view).between?;
     let sentence = format!("{id} is in the critical section while {other} is");
     Some(Violation { process: Some(id), variable: "state", sentence })
 }
 
 /// Pointers in a tree end at a process that points to itself, or at two that point to each other, of whom the lower counts.
-fn pointers_lead_to_the_token(view: &Seen<'_>) -> Option<Violation> {
+fn pointers_lead_to_the_token(view: &Global<'_>) -> Option<Violation> {
     let mut ends = view.live().filter(|(id, process)| {
         *id <= process.holder && view.process(process.holder).is_some_and(|next| next.holder == *id)
     });
@@ -55,7 +55,7 @@ fn pointers_lead_to_the_token(view: &Seen<'_>) -> Option<Violation> {
     Some(Violation { process: Some(second), variable: "holder", sentence })
 }
 
-fn queued_once(view: &Seen<'_>) -> Option<Violation> {
+fn queued_once(view: &Global<'_>) -> Option<Violation> {
     let (id, process) = view.touched()?;
     let (last, _) = process.queue.split_last().filter(|(last, earlier)| earlier.contains(last))?;
     Some(Violation {
@@ -65,7 +65,7 @@ fn queued_once(view: &Seen<'_>) -> Option<Violation> {
     })
 }
 
-fn every_request_enters(view: &Seen<'_>) -> LivenessProgress {
+fn every_request_enters(view: &Global<'_>) -> LivenessProgress {
     let Some((id, _)) = view.live().find(|(_, process)| process.state == State::Wanted) else {
         return LivenessProgress::Reached;
     };

@@ -26,17 +26,17 @@ pub fn all() -> &'static [Property<RicartAgrawala>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, RicartAgrawala>;
+type Global<'a> = GlobalState<'a, RicartAgrawala>;
 
-fn mutual_exclusion(view: &Seen<'_>) -> Option<Violation> {
+fn mutual_exclusion(view: &Global<'_>) -> Option<Violation> {
     two_inside(view, |process| process.state == State::Held)
 }
 
-fn entries_in_stamp_order(view: &Seen<'_>) -> Option<Violation> {
+fn entries_in_stamp_order(view: &Global<'_>) -> Option<Violation> {
     view.ghost().violation()
 }
 
-fn every_request_enters(view: &Seen<'_>) -> LivenessProgress {
+fn every_request_enters(view: &Global<'_>) -> LivenessProgress {
     let waiting = || view.live().filter(|(_, process)| process.state == State::Wanted);
     let missing = |process: &RicartAgrawala| process.awaiting.iter().copied().find(|&other| !view.is_up(other));
     if let Some((id, crashed)) = waiting().find_map(|(id, process)| Some((id, missing(process)?))) {

@@ -49,32 +49,32 @@ pub fn all() -> &'static [Property<SuzukiKasami>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, SuzukiKasami>;
+type Global<'a> = GlobalState<'a, SuzukiKasami>;
 
 /// A request is known everywhere after one delay. Until it is served, each of the others is inside at most once, with a
 /// delay for the token before and one on the way when all began.
-fn everybody_once(view: &Seen<'_>, delay: u64) -> u64 {
+fn everybody_once(view: &Global<'_>, delay: u64) -> u64 {
     u64::from(view.count()) * (view.options().section + delay) + 2 * delay
 }
 
-fn mutual_exclusion(view: &Seen<'_>) -> Option<Violation> {
+fn mutual_exclusion(view: &Global<'_>) -> Option<Violation> {
     two_inside(view, |process| process.state == State::Held)
 }
 
 /// Only the process that just moved can have got the token.
-fn one_token(view: &Seen<'_>) -> Option<Violation> {
+fn one_token(view: &Global<'_>) -> Option<Violation> {
     let (id, _) = view.touched().filter(|(_, process)| process.token.is_some())?;
     let (other, _) = view.live().find(|(other, process)| *other != id && process.token.is_some())?;
     Some(Violation { process: Some(id), variable: "LN", sentence: format!("{id} and {other} both have a token") })
 }
 
-fn nobody_enters_unasked(view: &Seen<'_>) -> Option<Violation> {
+fn nobody_enters_unasked(view: &Global<'_>) -> Option<Violation> {
     let id = view.ghost().unasked?;
     let sentence = format!("{id} entered without having asked");
     Some(Violation { process: Some(id), variable: "state", sentence })
 }
 
-fn every_request_enters(view: &Seen<'_>) -> LivenessProgress {
+fn every_request_enters(view: &Global<'_>) -> LivenessProgress {
     let Some((id, _)) = view.live().find(|(_, process)| process.state == State::Wanted) else {
         return LivenessProgress::Reached;
     };

@@ -21,18 +21,18 @@ pub fn all() -> &'static [Property<TokenRingMutex>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, TokenRingMutex>;
+type Global<'a> = GlobalState<'a, TokenRingMutex>;
 
 /// The token has to go round once, and each process may be inside when it comes by.
-fn one_round(view: &Seen<'_>, delay: u64) -> u64 {
+fn one_round(view: &Global<'_>, delay: u64) -> u64 {
     u64::from(view.count()) * (view.options().section + delay)
 }
 
-fn mutual_exclusion(view: &Seen<'_>) -> Option<Violation> {
+fn mutual_exclusion(view: &Global<'_>) -> Option<Violation> {
     two_inside(view, |process| process.state == State::Held)
 }
 
-fn every_request_enters(view: &Seen<'_>) -> LivenessProgress {
+fn every_request_enters(view: &Global<'_>) -> LivenessProgress {
     let Some((id, _)) = view.live().find(|(_, process)| process.state == State::Wanted) else {
         return LivenessProgress::Reached;
     };

@@ -23,7 +23,7 @@ impl Ghost {
 }
 
 /// Judges an answer, and notes which lookups the ring may mislead.
-pub(super) fn watch(view: &Seen<'_>) -> Option<Ghost> {
+pub(super) fn watch(view: &Global<'_>) -> Option<Ghost> {
     let known = &view.ghost().disturbed;
     if let Some((id, key, owner)) = view.ghost().answer {
         let mut ghost = Ghost { answer: None, ..view.ghost().clone() };
@@ -75,31 +75,31 @@ pub fn all() -> &'static [Property<Chord>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, Chord>;
+type Global<'a> = GlobalState<'a, Chord>;
 
 /// Long enough for each node to notice all that others have to tell it, and to look up all its fingers.
-fn some_rounds(view: &Seen<'_>, delay: u64) -> u64 {
+fn some_rounds(view: &Global<'_>, delay: u64) -> u64 {
     let options = view.options();
     let rounds = 2 * u64::from(view.count()) + 2 * u64::from(options.ring.bits());
     rounds * (options.period + 4 * options.timeout + 4 * delay)
 }
 
-fn members<'a>(view: &'a Seen<'_>) -> impl Iterator<Item = (ProcessId, &'a Chord)> + 'a {
+fn members<'a>(view: &'a Global<'_>) -> impl Iterator<Item = (ProcessId, &'a Chord)> + 'a {
     view.live().filter(|(_, node)| node.is_member)
 }
 
-fn is_member(view: &Seen<'_>, id: ProcessId) -> bool {
+fn is_member(view: &Global<'_>, id: ProcessId) -> bool {
     view.process(id).is_some_and(|node| node.is_member)
 }
 
 /// First successor that is up; the node itself if none is.
-fn next(view: &Seen<'_>, id: ProcessId) -> ProcessId {
+fn next(view: &Global<'_>, id: ProcessId) -> ProcessId {
     let successors = view.process(id).map_or(&[][..], |node| &node.successors);
     successors.iter().copied().find(|other| is_member(view, *other)).unwrap_or(id)
 }
 
 /// A node whose next node is not the true one, with that one.
-fn out_of_order(view: &Seen<'_>) -> Option<(ProcessId, ProcessId)> {
+fn out_of_order(view: &Global<'_>) -> Option<(ProcessId, ProcessId)> {
     let ring = view.options().ring;
     members(view).find_map(|(id, node)| {
         let true_next = ring.after(id, members(view).map(|(other, _)| other)).first().copied()?;
@@ -107,7 +107,7 @@ fn out_of_order(view: &Seen<'_>) -> Option<(ProcessId, ProcessId)> {
     })
 }
 
-fn one_ring(view: &Seen<'_>) -> Option<Violation> {
+fn one_ring(view: &Global<'_>) -> Option<Violation> {
     // A walk of as many steps as there are nodes ends on a ring.
     let walk = |from: ProcessId| (0..view.count()).fold(from, |at, _| next(view, at));
     let (first, _) = members(view).next()?;
@@ -129,20 +129,20 @@ fn one_ring(view: &Seen<'_>) -> Option<Violation> {
         .then(|| violation(start, format!("the successors of {start} lead around the ring more than once")))
 }
 
-fn owner_found(view: &Seen<'_>) -> Option<Violation> {
+fn owner_found(view: &Global<'_>) -> Option<Violation> {
     let (id, key, owner, true_owner) = view.ghost().wrong?;
     let sentence = format!("{id} was told that key {key} is at {owner}, and it is at {true_owner}");
     Some(Violation { process: Some(id), variable: "found", sentence })
 }
 
-fn lookup_ends(view: &Seen<'_>) -> LivenessProgress {
+fn lookup_ends(view: &Global<'_>) -> LivenessProgress {
     match view.live().find(|(_, node)| node.lookup.is_some()) {
         None => LivenessProgress::Reached,
         Some((id, _)) => LivenessProgress::NotYet(format!("{id} still looks for a key")),
     }
 }
 
-fn ring_in_order(view: &Seen<'_>) -> LivenessProgress {
+fn ring_in_order(view: &Global<'_>) -> LivenessProgress {
     match out_of_order(view) {
         None => LivenessProgress::Reached,
         Some((id, next)) => LivenessProgress::NotYet(format!("{id} does not know that {next} follows it")),

@@ -46,16 +46,16 @@ pub fn all() -> &'static [Property<ConsistentHashing>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, ConsistentHashing>;
+type Global<'a> = GlobalState<'a, ConsistentHashing>;
 
-fn only_to_the_newcomer(view: &Seen<'_>) -> Option<Violation> {
+fn only_to_the_newcomer(view: &Global<'_>) -> Option<Violation> {
     let (from, to) = view.ghost().needless?;
     let sentence = format!("{from} had to hand keys over to {to}, which was there before");
     Some(Violation { process: Some(from), variable: "keys", sentence })
 }
 
 /// The ring as it is: each node knows best whether it is on it.
-fn ring(view: &Seen<'_>) -> Ring {
+fn ring(view: &Global<'_>) -> Ring {
     let mut ring = Ring::default();
     for (node, _) in view.live().filter(|(node, process)| process.ring.nodes().contains(node)) {
         ring.join(node, view.options().places(node));
@@ -64,12 +64,12 @@ fn ring(view: &Seen<'_>) -> Ring {
 }
 
 /// Blocked progress, if a node has crashed.
-fn crashed(view: &Seen<'_>) -> Option<LivenessProgress> {
+fn crashed(view: &Global<'_>) -> Option<LivenessProgress> {
     let down = ProcessId::all(view.count()).find(|&node| !view.is_up(node))?;
     Some(LivenessProgress::Blocked(format!("{down} is crashed")))
 }
 
-fn each_key_at_its_owner(view: &Seen<'_>) -> LivenessProgress {
+fn each_key_at_its_owner(view: &Global<'_>) -> LivenessProgress {
     if let Some(blocked) = crashed(view) {
         return blocked;
     }
@@ -89,7 +89,7 @@ fn each_key_at_its_owner(view: &Seen<'_>) -> LivenessProgress {
     LivenessProgress::Reached
 }
 
-fn one_ring(view: &Seen<'_>) -> LivenessProgress {
+fn one_ring(view: &Global<'_>) -> LivenessProgress {
     if let Some(blocked) = crashed(view) {
         return blocked;
     }

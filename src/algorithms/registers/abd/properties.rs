@@ -86,23 +86,23 @@ pub fn all() -> &'static [Property<Abd>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, Abd>;
+type Global<'a> = GlobalState<'a, Abd>;
 
-fn regularity(view: &Seen<'_>) -> Option<Violation> {
+fn regularity(view: &Global<'_>) -> Option<Violation> {
     let (process, TaggedValue { tag, value }, later) = view.ghost().stale?;
     let [tag, later] = [tag, later].map(|tag| tag.to_value());
     let sentence = format!("{process} read {value} with tag {tag}, which was overwritten with tag {later} before");
     Some(Violation { process: Some(process), variable: "val", sentence })
 }
 
-fn atomicity(view: &Seen<'_>) -> Option<Violation> {
+fn atomicity(view: &Global<'_>) -> Option<Violation> {
     let (process, tag, floor) = view.ghost().inversion?;
     let [tag, floor] = [tag, floor].map(|tag| tag.to_value());
     let sentence = format!("{process}'s operation has tag {tag}, and one that ended before it began has {floor}");
     Some(Violation { process: Some(process), variable: "ts", sentence })
 }
 
-fn every_operation_ends(view: &Seen<'_>) -> LivenessProgress {
+fn every_operation_ends(view: &Global<'_>) -> LivenessProgress {
     let Some((id, _)) = view.live().find(|(_, process)| process.operation.is_some()) else {
         return LivenessProgress::Reached;
     };

@@ -77,7 +77,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             headline: "Reads that need one replica and writes that need all three: what does each cost?",
             look: "R + W = 4 > 3, so the one replica that a read asks, its own, has every write that has ended. But a read \
                    writes back too, to all three; and one crash would stop every operation.",
-            ..read(write(dials(1, 3), 0, B, 5), 60, C).shows(5..19, ENDS)
+            ..read(write(quorums(1, 3), 0, B, 5), 60, C).shows(5..19, ENDS)
         },
         BuiltinScenario {
             id: "quorums-apart",
@@ -151,7 +151,7 @@ fn overtaking(plan: Plan) -> Plan {
     plan.network(Network { fifo: false, ..PRESETS[0].network })
 }
 
-fn dials(read: i64, write: i64) -> Plan {
+fn quorums(read: i64, write: i64) -> Plan {
     Plan::new(&CARD).set("read-quorum", read).set("write-quorum", write)
 }
 
@@ -187,7 +187,7 @@ fn lossy() -> Plan {
 }
 
 fn quorums_apart() -> Plan {
-    let plan = write(fault(dials(2, 2).processes(4), 0, Fault::Isolate { group: vec![A, B] }), 0, A, 8);
+    let plan = write(fault(quorums(2, 2).processes(4), 0, Fault::Isolate { group: vec![A, B] }), 0, A, 8);
     read(plan, 60, D)
 }
 

@@ -112,9 +112,9 @@ pub fn all() -> &'static [Property<Dynamo>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, Dynamo>;
+type Global<'a> = GlobalState<'a, Dynamo>;
 
-fn no_write_is_lost(view: &Seen<'_>) -> Option<Violation> {
+fn no_write_is_lost(view: &Global<'_>) -> Option<Violation> {
     let ghost = view.ghost();
     if ghost.written.is_empty() {
         return None;
@@ -133,27 +133,27 @@ fn no_write_is_lost(view: &Seen<'_>) -> Option<Violation> {
     Some(Violation { process: Some(dot.replica), variable: "store", sentence })
 }
 
-fn fresh_reads(view: &Seen<'_>) -> Option<Violation> {
+fn fresh_reads(view: &Global<'_>) -> Option<Violation> {
     let (client, dot) = view.ghost().stale?;
     let value = in_words(view.ghost().written.get(&dot).copied().unwrap_or_default());
     let sentence = format!("{client} has read neither {value}, which was written before, nor what has replaced it");
     Some(Violation { process: Some(client), variable: "context", sentence })
 }
 
-fn deleted_stays_deleted(view: &Seen<'_>) -> Option<Violation> {
+fn deleted_stays_deleted(view: &Global<'_>) -> Option<Violation> {
     let (client, value) = (*view.ghost().resurrected)?;
     let sentence = format!("{client} has read {value}, which was deleted before");
     Some(Violation { process: Some(client), variable: "context", sentence })
 }
 
-fn every_operation_ends(view: &Seen<'_>) -> LivenessProgress {
+fn every_operation_ends(view: &Global<'_>) -> LivenessProgress {
     match view.live().find(|(_, process)| process.asking.is_some()) {
         None => LivenessProgress::Reached,
         Some((id, _)) => LivenessProgress::NotYet(format!("{id}'s client still waits")),
     }
 }
 
-fn replicas_converge(view: &Seen<'_>) -> LivenessProgress {
+fn replicas_converge(view: &Global<'_>) -> LivenessProgress {
     let stores: Vec<Siblings> =
         ProcessId::all(view.options().replicas).map(|replica| view.stable(replica).store).collect();
     let mut all = Siblings::default();

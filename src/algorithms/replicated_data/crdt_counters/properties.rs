@@ -51,9 +51,9 @@ pub fn all() -> &'static [Property<CrdtCounters>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, CrdtCounters>;
+type Global<'a> = GlobalState<'a, CrdtCounters>;
 
-fn every_update_counts_once(view: &Seen<'_>) -> Option<Violation> {
+fn every_update_counts_once(view: &Global<'_>) -> Option<Violation> {
     let (id, replica) = view.touched()?;
     let object = replica.object();
     if matches!(object, Object::LwwRegister { .. }) {
@@ -69,7 +69,7 @@ fn every_update_counts_once(view: &Seen<'_>) -> Option<Violation> {
     (value != due).then(|| Violation { process: Some(id), variable: "value", sentence: sentence() })
 }
 
-fn replaced_for_good(view: &Seen<'_>) -> Option<Violation> {
+fn replaced_for_good(view: &Global<'_>) -> Option<Violation> {
     let (id, replica) = view.touched()?;
     let Object::LwwRegister { x: Some(x), t } = replica.object() else { return None };
     let assignments = || view.ghost().among(replica.updates());

@@ -2,7 +2,7 @@
 
 use super::*;
 
-type Seen<'a> = GlobalState<'a, CrdtRga>;
+type Global<'a> = GlobalState<'a, CrdtRga>;
 
 /// What the observer remembers.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -48,23 +48,23 @@ pub fn all() -> &'static [Property<CrdtRga>] {
     }
 }
 
-fn diverged(view: &Seen<'_>) -> Evidence {
+fn diverged(view: &Global<'_>) -> Evidence {
     Evidence::against(view, |a, b| a.applied == b.applied && a.list != b.list)
 }
 
-fn strong_convergence(view: &Seen<'_>) -> Option<Violation> {
+fn strong_convergence(view: &Global<'_>) -> Option<Violation> {
     let (id, other) = diverged(view).between?;
     let sentence = format!("{id} and {other} have the same letters in different orders");
     Some(Violation { process: Some(id), variable: "list", sentence })
 }
 
-fn inserted_where_typed(view: &Seen<'_>) -> Option<Violation> {
+fn inserted_where_typed(view: &Global<'_>) -> Option<Violation> {
     let (id, letter, position) = view.ghost().misplaced?;
     let sentence = format!("{id} typed {letter} at position {position}, and it appears further right");
     Some(Violation { process: Some(id), variable: "text", sentence })
 }
 
-fn agreement(view: &Seen<'_>) -> LivenessProgress {
+fn agreement(view: &Global<'_>) -> LivenessProgress {
     let Some((first, ours)) = view.live().next() else {
         return LivenessProgress::Blocked("every replica is crashed".to_owned());
     };

@@ -42,16 +42,16 @@ pub fn all() -> &'static [Property<Chain>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, Chain>;
+type Global<'a> = GlobalState<'a, Chain>;
 
 /// The master misses whoever is down, up to four delays mend the chain, and a command goes through all of it.
-fn after_the_chain_is_mended(view: &Seen<'_>, delay: u64) -> u64 {
+fn after_the_chain_is_mended(view: &Global<'_>, delay: u64) -> u64 {
     let options = view.options();
     options.timeout + options.period + (8 + 2 * u64::from(view.count())) * delay
 }
 
 /// Servers that the master counts on, from the head to the tail.
-fn chain<'a>(view: &'a Seen<'_>) -> Vec<(ProcessId, &'a Server)> {
+fn chain<'a>(view: &'a Global<'_>) -> Vec<(ProcessId, &'a Server)> {
     let Some(Chain::Master(master)) = view.process(view.options().parts.watcher()) else { return Vec::new() };
     let server = |id: &ProcessId| match view.process(*id) {
         Some(Chain::Server(server)) => Some((*id, server)),
@@ -60,17 +60,17 @@ fn chain<'a>(view: &'a Seen<'_>) -> Vec<(ProcessId, &'a Server)> {
     master.chain.iter().filter_map(server).collect()
 }
 
-fn update_propagation(view: &Seen<'_>) -> Option<Violation> {
+fn update_propagation(view: &Global<'_>) -> Option<Violation> {
     let (_, Chain::Server(_)) = view.touched()? else { return None };
     let chain = chain(view);
     let pairs = chain.iter().zip(chain.iter().skip(1));
-    let mut strays = pairs.filter(|((_, before), (_, after))| !after.history.is_prefix_of(&before.history));
-    let ((before, _), (after, _)) = strays.next()?;
+    let mut diverged = pairs.filter(|((_, before), (_, after))| !after.history.is_prefix_of(&before.history));
+    let ((before, _), (after, _)) = diverged.next()?;
     let sentence = format!("the updates of {after} are not a beginning of those of {before}, which comes before it");
     Some(Violation { process: Some(*after), variable: "Hist", sentence })
 }
 
-fn every_operation_ends(view: &Seen<'_>) -> LivenessProgress {
+fn every_operation_ends(view: &Global<'_>) -> LivenessProgress {
     let asks = |process: &Chain| matches!(process, Chain::Client { client, .. } if client.open.is_some());
     let Some((id, _)) = view.live().find(|(_, process)| asks(process)) else { return LivenessProgress::Reached };
     let watcher = view.options().parts.watcher();

@@ -40,21 +40,21 @@ pub fn all() -> &'static [Property<Craq>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, Craq>;
+type Global<'a> = GlobalState<'a, Craq>;
 
 /// An update goes through the chain, and a read takes four messages.
-fn through_the_chain(view: &Seen<'_>, delay: u64) -> u64 {
+fn through_the_chain(view: &Global<'_>, delay: u64) -> u64 {
     (u64::from(view.options().servers) + 4) * delay
 }
 
-fn clean_at_the_tail(view: &Seen<'_>) -> Option<Violation> {
+fn clean_at_the_tail(view: &Global<'_>) -> Option<Violation> {
     let (id, Craq::Server(server)) = view.touched()? else { return None };
     let Some(Craq::Server(tail)) = view.process(view.options().tail()) else { return None };
     let sentence = format!("{id} takes version {} for clean, and the tail has only {}", server.clean, tail.clean);
     (server.clean > tail.clean).then_some(Violation { process: Some(id), variable: "clean", sentence })
 }
 
-fn every_operation_ends(view: &Seen<'_>) -> LivenessProgress {
+fn every_operation_ends(view: &Global<'_>) -> LivenessProgress {
     let asks = |process: &Craq| matches!(process, Craq::Client(client) if client.open.is_some());
     let Some((id, _)) = view.live().find(|(_, process)| asks(process)) else { return LivenessProgress::Reached };
     match ProcessId::all(view.options().servers).find(|server| !view.is_up(*server)) {

@@ -44,14 +44,14 @@ pub fn all() -> &'static [Property<PrimaryBackup>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, PrimaryBackup>;
+type Global<'a> = GlobalState<'a, PrimaryBackup>;
 
 /// Time that no run reaches, in microseconds.
 const NEVER: u64 = 1 << 50;
 
 /// The view service notices who is down, makes a view, and the client asks its primary. With a timeout that correct
 /// servers miss, views may change for ever.
-fn after_the_last_view(view: &Seen<'_>, delay: u64) -> u64 {
+fn after_the_last_view(view: &Global<'_>, delay: u64) -> u64 {
     let options = view.options();
     if options.timeout <= options.period + delay {
         return NEVER;
@@ -59,29 +59,29 @@ fn after_the_last_view(view: &Seen<'_>, delay: u64) -> u64 {
     options.timeout + options.period + 16 * delay
 }
 
-fn servers<'a>(view: &'a Seen<'_>) -> impl Iterator<Item = (ProcessId, &'a Server)> + 'a {
+fn servers<'a>(view: &'a Global<'_>) -> impl Iterator<Item = (ProcessId, &'a Server)> + 'a {
     view.live().filter_map(|(id, process)| match process {
         PrimaryBackup::Server(server) => Some((id, server)),
         PrimaryBackup::ViewService(_) | PrimaryBackup::Client { .. } => None,
     })
 }
 
-fn backups_follow(view: &Seen<'_>) -> Option<Violation> {
+fn backups_follow(view: &Global<'_>) -> Option<Violation> {
     let (_, PrimaryBackup::Server(moved)) = view.touched()? else { return None };
     let number = moved.number();
     let (_, primary) = servers(view).find(|(_, server)| server.number() == number && server.is_primary)?;
-    let strays = |(_, server): &(ProcessId, &Server)| {
+    let has_diverged = |(_, server): &(ProcessId, &Server)| {
         server.number() == number
             && server.synced == number
             && !server.is_primary
             && !server.log.is_prefix_of(&primary.log)
     };
-    let (id, _) = servers(view).find(strays)?;
+    let (id, _) = servers(view).find(has_diverged)?;
     let sentence = format!("{id} has something in view {number} that its primary does not have");
     Some(Violation { process: Some(id), variable: "log", sentence })
 }
 
-fn every_operation_ends(view: &Seen<'_>) -> LivenessProgress {
+fn every_operation_ends(view: &Global<'_>) -> LivenessProgress {
     let asks =
         |process: &PrimaryBackup| matches!(process, PrimaryBackup::Client { client, .. } if client.open.is_some());
     let Some((id, _)) = view.live().find(|(_, process)| asks(process)) else { return LivenessProgress::Reached };

@@ -143,6 +143,6 @@ fn too_early(plan: Plan) -> Plan {
 /// Of what A sends first, only the answer leaves.
 fn asynchronous() -> Plan {
     let plan = Plan::new(&CARD).set("asynchronous", 1);
-    let doom = Fault::CrashAfterSends { process: A, sends: 1, kind: None };
-    plan.at(0).fault(doom).at(0).request(E, Write(5)).at(ms(50)).request(E, Read)
+    let armed_crash = Fault::CrashAfterSends { process: A, sends: 1, kind: None };
+    plan.at(0).fault(armed_crash).at(0).request(E, Write(5)).at(ms(50)).request(E, Read)
 }

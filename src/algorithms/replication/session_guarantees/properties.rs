@@ -77,9 +77,9 @@ pub fn all() -> &'static [Property<SessionGuarantees>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, SessionGuarantees>;
+type Global<'a> = GlobalState<'a, SessionGuarantees>;
 
-fn broken(view: &Seen<'_>, guarantee: Guarantee) -> Option<Violation> {
+fn broken(view: &Global<'_>, guarantee: Guarantee) -> Option<Violation> {
     let &(client, server) = view.ghost().broken.get(&guarantee)?;
     let sentence = match guarantee {
         Guarantee::ReadYourWrites => format!("{client} reads at {server}, and does not find what it wrote itself"),
@@ -92,7 +92,7 @@ fn broken(view: &Seen<'_>, guarantee: Guarantee) -> Option<Violation> {
     Some(Violation { process: Some(server), variable: "writes", sentence })
 }
 
-fn every_operation_ends(view: &Seen<'_>) -> LivenessProgress {
+fn every_operation_ends(view: &Global<'_>) -> LivenessProgress {
     let asks =
         |process: &SessionGuarantees| matches!(process, SessionGuarantees::Client(client) if client.open.is_some());
     let Some((id, _)) = view.live().find(|(_, process)| asks(process)) else { return LivenessProgress::Reached };

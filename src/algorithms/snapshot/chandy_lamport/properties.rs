@@ -92,9 +92,9 @@ pub fn all() -> &'static [Property<ChandyLamport>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, ChandyLamport>;
+type Global<'a> = GlobalState<'a, ChandyLamport>;
 
-fn consistent_cut(view: &Seen<'_>) -> Option<Violation> {
+fn consistent_cut(view: &Global<'_>) -> Option<Violation> {
     let (snapshot, from, to) = view.ghost().orphan?;
     let sentence = format!(
         "{to} received a payment before it recorded for snapshot {snapshot}, and {from} made that payment after it had"
@@ -102,7 +102,7 @@ fn consistent_cut(view: &Seen<'_>) -> Option<Violation> {
     Some(Violation { process: Some(to), variable: "recorded", sentence })
 }
 
-fn channel_states(view: &Seen<'_>) -> Option<Violation> {
+fn channel_states(view: &Global<'_>) -> Option<Violation> {
     let (snapshot, from, to) = view.ghost().wrong?;
     let was = view.ghost().in_transit.get(&(snapshot, to, from)).map_or(&[][..], Vec::as_slice);
     let was = Value::List(was.iter().map(|&amount| amount.into()).collect());
@@ -111,7 +111,7 @@ fn channel_states(view: &Seen<'_>) -> Option<Violation> {
     Some(Violation { process: Some(to), variable: "channel", sentence })
 }
 
-fn money_is_conserved(view: &Seen<'_>) -> Option<Violation> {
+fn money_is_conserved(view: &Global<'_>) -> Option<Violation> {
     let snapshot = view.ghost().latest?;
     let &(parts, money) = view.ghost().complete.get(&snapshot)?;
     let whole = u64::from(view.options().money) * u64::from(view.options().holders);
@@ -122,7 +122,7 @@ fn money_is_conserved(view: &Seen<'_>) -> Option<Violation> {
     })
 }
 
-fn every_snapshot_completes(view: &Seen<'_>) -> LivenessProgress {
+fn every_snapshot_completes(view: &Global<'_>) -> LivenessProgress {
     let latest = view.live().filter_map(|(_, process)| process.latest()).map(|(number, _)| number).fold(0, u32::max);
     let part = |process: &ChandyLamport, number| process.snapshots.get(&number).cloned();
     let lacks = |process: &ChandyLamport| {
@@ -141,7 +141,7 @@ fn every_snapshot_completes(view: &Seen<'_>) -> LivenessProgress {
     }
 }
 
-fn diameter_and_one(view: &Seen<'_>, delay: u64) -> u64 {
+fn diameter_and_one(view: &Global<'_>, delay: u64) -> u64 {
     let diameter = if view.options().ring { u64::from(view.count()) - 1 } else { 1 };
     (diameter + 1) * delay
 }

@@ -13,7 +13,7 @@ pub struct Ghost {
 }
 
 /// Notes who sends out a probe while it is in a deadlock.
-pub(super) fn watch(view: &Seen<'_>) -> Option<Ghost> {
+pub(super) fn watch(view: &Global<'_>) -> Option<Ghost> {
     let (id, process) = view.touched()?;
     if process.probes == view.ghost().probes.get(&id).copied().unwrap_or(0) {
         return None;
@@ -44,10 +44,10 @@ pub fn all() -> &'static [Property<ChandyMisraHaas>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, ChandyMisraHaas>;
+type Global<'a> = GlobalState<'a, ChandyMisraHaas>;
 
 /// Whether the process waits for itself, through others. A wait lasts from the arrival of the request until the grant is sent.
-fn is_deadlocked(view: &Seen<'_>, id: ProcessId) -> bool {
+fn is_deadlocked(view: &Global<'_>, id: ProcessId) -> bool {
     let waits = |from: ProcessId| {
         let process = view.process(from);
         let all = process.into_iter().flat_map(|process| process.waits_for.iter().copied());
@@ -63,21 +63,21 @@ fn is_deadlocked(view: &Seen<'_>, id: ProcessId) -> bool {
     found.contains(&id)
 }
 
-fn no_false_alarm(view: &Seen<'_>) -> Option<Violation> {
-    let alarmed = view.live().filter(|(_, process)| process.deadlocked);
-    let (id, _) = alarmed.into_iter().find(|(id, _)| !is_deadlocked(view, *id))?;
+fn no_false_alarm(view: &Global<'_>) -> Option<Violation> {
+    let reporting = view.live().filter(|(_, process)| process.deadlocked);
+    let (id, _) = reporting.into_iter().find(|(id, _)| !is_deadlocked(view, *id))?;
     let sentence = format!("{id} reports a deadlock, and is not on a circle of waits");
     Some(Violation { process: Some(id), variable: "deadlocked", sentence })
 }
 
-fn probes_rest(view: &Seen<'_>) -> Option<Violation> {
+fn probes_rest(view: &Global<'_>) -> Option<Violation> {
     let (id, process) = view.touched()?;
     let (initiator, number) = process.repeated.0?;
     let sentence = format!("{id} has passed probe {number} of {initiator} on twice");
     Some(Violation { process: Some(id), variable: "seen", sentence })
 }
 
-fn deadlock_found(view: &Seen<'_>) -> LivenessProgress {
+fn deadlock_found(view: &Global<'_>) -> LivenessProgress {
     let unaware = |id: &&ProcessId| view.process(**id).is_some_and(|process| !process.deadlocked);
     let Some(id) = view.ghost().due.iter().find(unaware) else { return LivenessProgress::Reached };
     match ProcessId::all(view.count()).find(|&process| !view.is_up(process)) {

@@ -24,9 +24,9 @@ pub fn all() -> &'static [Property<DijkstraScholten>] {
 /// No computation has more tasks.
 const MOST_TASKS: u64 = 30;
 
-type Seen<'a> = GlobalState<'a, DijkstraScholten>;
+type Global<'a> = GlobalState<'a, DijkstraScholten>;
 
-fn end_is_end(view: &Seen<'_>) -> Option<Violation> {
+fn end_is_end(view: &Global<'_>) -> Option<Violation> {
     view.process(ROOT).filter(|root| root.announced)?;
     if let Some((id, _)) = view.live().find(|(_, process)| !process.tasks.is_empty()) {
         let sentence = format!("{ROOT} has announced the end, and {id} works");
@@ -42,7 +42,7 @@ fn end_is_end(view: &Seen<'_>) -> Option<Violation> {
     })
 }
 
-fn one_tree(view: &Seen<'_>) -> Option<Violation> {
+fn one_tree(view: &Global<'_>) -> Option<Violation> {
     let lost = |(_, process): &(ProcessId, &DijkstraScholten)| {
         let parent = process.parent.filter(|_| process.engaged).and_then(|parent| view.process(parent));
         parent.is_some_and(|parent| !parent.engaged)
@@ -52,7 +52,7 @@ fn one_tree(view: &Seen<'_>) -> Option<Violation> {
     Some(Violation { process: Some(id), variable: "parent", sentence })
 }
 
-fn end_is_announced(view: &Seen<'_>) -> LivenessProgress {
+fn end_is_announced(view: &Global<'_>) -> LivenessProgress {
     let engaged = view.live().find(|(_, process)| process.engaged);
     let Some((id, _)) = engaged else {
         // Only the root announces the end.

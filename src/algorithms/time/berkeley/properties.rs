@@ -29,11 +29,11 @@ pub fn all() -> &'static [Property<Berkeley>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, Berkeley>;
+type Global<'a> = GlobalState<'a, Berkeley>;
 
 /// The estimates of the round that is just over, and the processes that they are about. Nothing while one of them has
 /// not been adjusted yet.
-fn finished<'a>(view: &Seen<'a>) -> Option<&'a Berkeley> {
+fn finished<'a>(view: &Global<'a>) -> Option<&'a Berkeley> {
     let master = view.process(MASTER)?;
     let done = |process: &ProcessId| {
         let adjusted = view.process(*process).and_then(|client| client.adjusted);
@@ -44,7 +44,7 @@ fn finished<'a>(view: &Seen<'a>) -> Option<&'a Berkeley> {
 }
 
 /// Judged in the step in which the last of them was adjusted, before the clocks have drifted apart again.
-fn precision(view: &Seen<'_>) -> Option<Violation> {
+fn precision(view: &Global<'_>) -> Option<Violation> {
     let (id, touched) = view.touched()?;
     let just_now = touched.adjusted.is_some_and(|adjusted| adjusted.shows == view.clock(id));
     let master = finished(view).filter(|_| just_now)?;
@@ -70,7 +70,7 @@ fn precision(view: &Seen<'_>) -> Option<Violation> {
     None
 }
 
-fn outliers_do_not_count(view: &Seen<'_>) -> Option<Violation> {
+fn outliers_do_not_count(view: &Global<'_>) -> Option<Violation> {
     let master = finished(view)?;
     let tolerance = view.options().tolerance;
     let agreeing = largest_agreeing(&master.estimates, tolerance);
@@ -83,7 +83,7 @@ fn outliers_do_not_count(view: &Seen<'_>) -> Option<Violation> {
     Some(Violation { process: Some(process), variable: "adjusted", sentence })
 }
 
-fn every_clock_is_adjusted(view: &Seen<'_>) -> LivenessProgress {
+fn every_clock_is_adjusted(view: &Global<'_>) -> LivenessProgress {
     if !view.is_up(MASTER) {
         return LivenessProgress::Blocked(format!("the master, {MASTER}, is crashed"));
     }

@@ -28,10 +28,10 @@ pub fn all() -> &'static [Property<Cristian>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, Cristian>;
+type Global<'a> = GlobalState<'a, Cristian>;
 
 /// Judged in the step in which the answer was accepted: only then does the clock show what it was set to.
-fn within_error(view: &Seen<'_>) -> Option<Violation> {
+fn within_error(view: &Global<'_>) -> Option<Violation> {
     let (id, process) = view.touched()?;
     let reading =
         process.reading.filter(|reading| view.clock(id).0 == reading.t1.0.saturating_add_signed(reading.stepped))?;
@@ -44,14 +44,14 @@ fn within_error(view: &Seen<'_>) -> Option<Violation> {
     Some(Violation { process: Some(id), variable: "target", sentence })
 }
 
-fn never_back(view: &Seen<'_>) -> Option<Violation> {
+fn never_back(view: &Global<'_>) -> Option<Violation> {
     let (id, process) = view.touched()?;
     let reading = process.reading.filter(|reading| reading.stepped < 0)?;
     let sentence = format!("{id} set its clock back by {} µs", reading.stepped.unsigned_abs());
     Some(Violation { process: Some(id), variable: "gap", sentence })
 }
 
-fn every_client_reads(view: &Seen<'_>) -> LivenessProgress {
+fn every_client_reads(view: &Global<'_>) -> LivenessProgress {
     if !view.is_up(SERVER) {
         return LivenessProgress::Blocked(format!("the server, {SERVER}, is crashed"));
     }

@@ -30,13 +30,13 @@ pub fn all() -> &'static [Property<HybridClock>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, HybridClock>;
+type Global<'a> = GlobalState<'a, HybridClock>;
 
 fn violation(process: ProcessId, variable: &'static str, sentence: String) -> Option<Violation> {
     Some(Violation { process: Some(process), variable, sentence })
 }
 
-fn causality(view: &Seen<'_>) -> Option<Violation> {
+fn causality(view: &Global<'_>) -> Option<Violation> {
     let latest = view.ghost().latest()?;
     let before = view.ghost().before().find(|before| before.stamp >= latest.stamp)?;
     let sentence = format!(
@@ -46,19 +46,19 @@ fn causality(view: &Seen<'_>) -> Option<Violation> {
     violation(latest.process, "l", sentence)
 }
 
-fn not_behind(view: &Seen<'_>) -> Option<Violation> {
+fn not_behind(view: &Global<'_>) -> Option<Violation> {
     let (id, HybridClock { stamp, pt, .. }) = view.touched()?;
     let pt = pt.filter(|pt| stamp.l < *pt)?;
     violation(id, "l", format!("l of {id} is {}, and its clock shows {pt}", stamp.l))
 }
 
-fn close(view: &Seen<'_>) -> Option<Violation> {
+fn close(view: &Global<'_>) -> Option<Violation> {
     let (id, HybridClock { stamp, pt, .. }) = view.touched()?;
     let pt = pt.filter(|pt| stamp.l > pt.after(view.options().max_offset))?;
     violation(id, "l", format!("l of {id} is {}, and its clock shows only {pt}", stamp.l))
 }
 
-fn bounded_counter(view: &Seen<'_>) -> Option<Violation> {
+fn bounded_counter(view: &Global<'_>) -> Option<Violation> {
     let latest = view.ghost().latest().filter(|latest| latest.stamp.c > 0)?;
     // The initial l is 0, so at time 0 the start counts like an event.
     let raising =

@@ -28,13 +28,13 @@ pub fn all() -> &'static [Property<LamportClock>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, LamportClock>;
+type Global<'a> = GlobalState<'a, LamportClock>;
 
-fn violation(view: &Seen<'_>, sentence: String) -> Option<Violation> {
+fn violation(view: &Global<'_>, sentence: String) -> Option<Violation> {
     Some(Violation { process: view.touched().map(|(id, _)| id), variable: "L", sentence })
 }
 
-fn clock_condition(view: &Seen<'_>) -> Option<Violation> {
+fn clock_condition(view: &Global<'_>) -> Option<Violation> {
     let latest = view.ghost().latest()?;
     let before = view.ghost().before().find(|before| before.stamp >= latest.stamp)?;
     let sentence = format!(
@@ -44,13 +44,13 @@ fn clock_condition(view: &Seen<'_>) -> Option<Violation> {
     violation(view, sentence)
 }
 
-fn only_advances(view: &Seen<'_>) -> Option<Violation> {
+fn only_advances(view: &Global<'_>) -> Option<Violation> {
     let latest = view.ghost().latest()?;
     let before = view.ghost().earlier().next_back().filter(|before| before.stamp >= latest.stamp)?;
     violation(view, format!("the clock of {} went from {} to {}", latest.process, before.stamp, latest.stamp))
 }
 
-fn unique_stamps(view: &Seen<'_>) -> Option<Violation> {
+fn unique_stamps(view: &Global<'_>) -> Option<Violation> {
     let latest = view.ghost().latest()?;
     let same = view.ghost().earlier().find(|earlier| earlier.stamp == latest.stamp)?;
     let stamp = in_total_order(*latest.stamp, latest.process);

@@ -32,13 +32,13 @@ pub fn all() -> &'static [Property<NtpOffset>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, NtpOffset>;
+type Global<'a> = GlobalState<'a, NtpOffset>;
 
-fn clients<'a>(view: &Seen<'a>) -> Option<&'a NtpOffset> {
+fn clients<'a>(view: &Global<'a>) -> Option<&'a NtpOffset> {
     view.touched().filter(|(id, _)| *id == CLIENT).map(|(_, client)| client)
 }
 
-fn within_half_the_delay(view: &Seen<'_>) -> Option<Violation> {
+fn within_half_the_delay(view: &Global<'_>) -> Option<Violation> {
     let client = clients(view)?;
     for server in client.servers.keys() {
         // Only the sample of this very step is judged.
@@ -56,7 +56,7 @@ fn within_half_the_delay(view: &Seen<'_>) -> Option<Violation> {
     None
 }
 
-fn most_are_believed(view: &Seen<'_>) -> Option<Violation> {
+fn most_are_believed(view: &Global<'_>) -> Option<Violation> {
     let client = clients(view)?;
     let offset = client.offset?;
     let heard = || client.servers.iter().filter(|(_, server)| !server.samples.is_empty()).map(|(id, _)| *id);
@@ -76,7 +76,7 @@ fn most_are_believed(view: &Seen<'_>) -> Option<Violation> {
     Some(Violation { process: Some(CLIENT), variable: "θ", sentence })
 }
 
-fn time_is_found(view: &Seen<'_>) -> LivenessProgress {
+fn time_is_found(view: &Global<'_>) -> LivenessProgress {
     let up = view.live().filter(|(id, _)| *id != CLIENT).count();
     match view.process(CLIENT) {
         None => LivenessProgress::Blocked("the client is crashed".to_owned()),

@@ -29,7 +29,7 @@ pub fn all() -> &'static [Property<VectorClocks>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, VectorClocks>;
+type Global<'a> = GlobalState<'a, VectorClocks>;
 
 fn violation(process: ProcessId, sentence: String) -> Option<Violation> {
     Some(Violation { process: Some(process), variable: "V", sentence })
@@ -37,7 +37,7 @@ fn violation(process: ProcessId, sentence: String) -> Option<Violation> {
 
 /// The vectors of one process grow, so it is enough to look at the last event of each process that happened before
 /// this one, at the first that did not, and at the last of all.
-fn exactly_happened_before(view: &Seen<'_>) -> Option<Violation> {
+fn exactly_happened_before(view: &Global<'_>) -> Option<Violation> {
     let history = view.ghost();
     let latest = history.latest()?;
     let says = |earlier: &StampedEvent<'_, Vector>| earlier.stamp.happened_before(latest.stamp);
@@ -58,7 +58,7 @@ fn exactly_happened_before(view: &Seen<'_>) -> Option<Violation> {
     violation(latest.process, sentence)
 }
 
-fn own_entry_counts(view: &Seen<'_>) -> Option<Violation> {
+fn own_entry_counts(view: &Global<'_>) -> Option<Violation> {
     let StampedEvent { process, number, stamp } = view.ghost().latest()?;
     let own = *stamp.0.0.get(process.index())?;
     if own == number {
@@ -67,7 +67,7 @@ fn own_entry_counts(view: &Seen<'_>) -> Option<Violation> {
     violation(process, format!("event {number} of {process} has {own} in its own entry"))
 }
 
-fn nobody_knows_more(view: &Seen<'_>) -> Option<Violation> {
+fn nobody_knows_more(view: &Global<'_>) -> Option<Violation> {
     for (owner, own) in view.live() {
         let of = owner.index();
         let more = |other: &VectorClocks| other.vector.0.0[of] > own.vector.0.0[of];

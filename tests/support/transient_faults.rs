@@ -9,35 +9,35 @@ use orrery::sim::{Action, Plan, PropertyStatus};
 
 use super::{Dice, Run};
 
-const STORMY_STEPS: u32 = 120;
-const MOST_CALM_STEPS: u32 = 3_000;
+const STEPS_WITH_FAULTS: u32 = 120;
+const MOST_STEPS_AFTER_FAULTS: u32 = 3_000;
 
 /// Asserts of each seed that every property holds or comes about, and of all together that they take every step of the card.
 /// `plan` gives the plan of a seed, and the processes that may crash in it.
-pub fn all_is_well_after_storms(entry: &CatalogEntry, seeds: u64, plan: impl Fn(u64) -> (Plan, Range<u16>)) {
+pub fn properties_hold_after_faults(entry: &CatalogEntry, seeds: u64, plan: impl Fn(u64) -> (Plan, Range<u16>)) {
     let mut untaken: Vec<&str> =
         entry.card.pseudocode.iter().map(|line| line.label).filter(|label| !label.is_empty()).collect();
     let mut note = |run: &Run| untaken.retain(|label| !did(run, label));
     for seed in 0..seeds {
-        let (plan, mortal) = plan(seed);
+        let (plan, may_crash) = plan(seed);
         let (mut run, mut dice) = (Run::new(entry, &plan.seed(seed)), Dice::new(seed));
-        for _ in 0..STORMY_STEPS {
-            match stormy(entry, &run, &mortal, &mut dice) {
+        for _ in 0..STEPS_WITH_FAULTS {
+            match random_action(entry, &run, &may_crash, &mut dice) {
                 Some(action) => _ = run.apply(&action), // What cannot happen is refused.
                 None => _ = run.advance(),
             }
             note(&run);
         }
-        for process in mortal.map(ProcessId).filter(|_| entry.card.failures == FailureModel::CrashRecovery) {
+        for process in may_crash.map(ProcessId).filter(|_| entry.card.failures == FailureModel::CrashRecovery) {
             _ = run.apply(&Action::Fault(Fault::Recover { process }));
         }
-        for _ in 0..MOST_CALM_STEPS {
-            if is_well(&run) || !run.advance() {
+        for _ in 0..MOST_STEPS_AFTER_FAULTS {
+            if all_properties_hold(&run) || !run.advance() {
                 break;
             }
             note(&run);
         }
-        assert!(is_well(&run), "seed {seed}: {:?}", run.world.property_statuses());
+        assert!(all_properties_hold(&run), "seed {seed}: {:?}", run.world.property_statuses());
     }
     assert!(untaken.is_empty(), "no run took these steps: {untaken:?}");
 }
@@ -47,16 +47,16 @@ pub fn did(run: &Run, label: &str) -> bool {
     run.step.effects.steps.iter().any(|step| step.label == label)
 }
 
-fn is_well(run: &Run) -> bool {
+fn all_properties_hold(run: &Run) -> bool {
     run.world.property_statuses().iter().all(|status| matches!(status, PropertyStatus::Holds | PropertyStatus::Reached))
 }
 
 /// A request, a message or timer out of turn, or a fault that the card bears. `None` lets the clock go on.
-fn stormy(entry: &CatalogEntry, run: &Run, mortal: &Range<u16>, dice: &mut Dice) -> Option<Action> {
+fn random_action(entry: &CatalogEntry, run: &Run, may_crash: &Range<u16>, dice: &mut Dice) -> Option<Action> {
     let process = ProcessId(dice.below(usize::from(run.world.plan().processes)) as u16);
     let is_lossy = entry.card.links == LinkGuarantee::FairLoss;
     Some(match dice.below(40) {
-        0 if mortal.contains(&process.0) => Action::Fault(Fault::Crash { process }),
+        0 if may_crash.contains(&process.0) => Action::Fault(Fault::Crash { process }),
         1..5 if entry.card.failures == FailureModel::CrashRecovery => Action::Fault(Fault::Recover { process }),
         5..12 => {
             let offers = run.world.algorithm().offers();
