@@ -1,23 +1,29 @@
 //! What a server does in words, for somebody who watches a run.
 
 use super::*;
-use crate::algorithms::words::names;
+use crate::algorithms::words::{names, whose};
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &ToldStep<'_, Raft>) -> Option<String> {
-    let (me, is) = (step.me, step.after);
-    let (term, count) = (is.current_term, step.processes);
-    let was = step.before.unwrap_or(is);
-    let led = was.part == ServerRole::Leader;
+    let me = step.me;
     if let Some(reason) = step.ignored() {
         return ignored(step, reason);
     }
-    let from = step.from().unwrap_or(me);
+    match step.cause {
+        StepCause::Start => Some("Nobody leads yet: every server waits for a leader.".to_owned()),
+        StepCause::Recovery => Some(format!("{me} is back with what was on its disk: {me} waits for a leader.")),
+        _ => election(step).or_else(|| replication(step)),
+    }
+}
+
+/// Sentence for a step that decides who leads: votes, leases and the check of the quorum.
+fn election(step: &ToldStep<'_, Raft>) -> Option<String> {
+    let (me, is, was) = (step.me, step.after, step.before.unwrap_or(step.after));
+    let (term, count, from) = (is.current_term, step.processes, step.from().unwrap_or(me));
+    let led = was.part == ServerRole::Leader;
     let leader = was.leader.map_or("its leader".to_owned(), |leader| leader.to_string());
-    let (have, of) = share(is, count, |server| is.votes.contains(&server));
-    let told = match &step.cause {
-        StepCause::Start => "Nobody leads yet: every server waits for a leader.".to_owned(),
-        StepCause::Recovery => format!("{me} is back with what was on its disk: {me} waits for a leader."),
+    let (have, of) = count_members(is, count, |server| is.votes.contains(&server));
+    Some(match &step.cause {
         _ if step.did("newer-term") && step.did("vote") && led => {
             format!("{from} asks for votes in the newer term {term}: {me} stops leading, and votes for {from}.")
         }
@@ -52,7 +58,7 @@ pub fn tell(step: &ToldStep<'_, Raft>) -> Option<String> {
             format!("{from}’s vote comes a second time: it counts only once.")
         }
         _ if step.did("count") && led => format!("{from}’s vote comes late: {me} leads already."),
-        _ if step.did("count") => format!("{me} has {have} of {of} votes: {}.", whose(me, &is.votes)),
+        _ if step.did("count") => format!("{me} has {have} of {of} votes: {}.", whose(me, is.votes.iter())),
         _ if step.did("ask-again") => {
             let silent: Vec<ProcessId> = step.sent().map(|(to, _)| to).collect();
             match &silent[..] {
@@ -74,6 +80,15 @@ pub fn tell(step: &ToldStep<'_, Raft>) -> Option<String> {
             format!("No majority has answered {me} for too long: {me} stops leading.")
         }
         _ if step.did("check-quorum") => format!("Enough servers have answered {me}: {me} goes on leading."),
+        _ => return None,
+    })
+}
+
+/// Sentence for a step that serves a client or replicates the log, or only learns of a newer term.
+fn replication(step: &ToldStep<'_, Raft>) -> Option<String> {
+    let (me, is, was) = (step.me, step.after, step.before.unwrap_or(step.after));
+    let (term, count, from) = (is.current_term, step.processes, step.from().unwrap_or(me));
+    Some(match &step.cause {
         _ if step.did("commit") => {
             let value = value(is, is.commit_index);
             let (stored, of) = stored(is, is.commit_index, count);
@@ -130,8 +145,7 @@ pub fn tell(step: &ToldStep<'_, Raft>) -> Option<String> {
         }
         _ if step.did("newer-term") => format!("{from} knows of the newer term {term}: {me} goes on in term {term}."),
         _ => return None,
-    };
-    Some(told)
+    })
 }
 
 /// Why a server does not give its vote.
@@ -216,24 +230,14 @@ fn value(server: &Raft, index: u32) -> String {
     }
 }
 
-/// How many of those who decide are in this set, and how many decide. While two groups must agree, it is the new one.
-fn share(server: &Raft, processes: u16, is_in: impl Fn(ProcessId) -> bool) -> (usize, u16) {
+/// Number of members in this set, and of all members. During a change of membership the new group counts.
+fn count_members(server: &Raft, processes: u16, is_in: impl Fn(ProcessId) -> bool) -> (usize, u16) {
     let group = if server.has_fixed_members() { Group::first(processes) } else { server.members.new };
     (group.servers().filter(|server| is_in(*server)).count(), group.size())
 }
 
-/// How many of those who decide are known to have the entry at this place, and how many decide.
+/// Number of members known to have the entry at `index`, and of all members.
 fn stored(leader: &Raft, index: u32, processes: u16) -> (usize, u16) {
     let has = |server: ProcessId| leader.match_index.get(server.index()).is_some_and(|matched| *matched >= index);
-    share(leader, processes, has)
-}
-
-/// “its own, D’s and C’s”
-fn whose(me: ProcessId, votes: &Set<ProcessId>) -> String {
-    let others = votes.iter().filter(|server| **server != me).map(|server| format!("{server}’s"));
-    let all: Vec<String> = std::iter::once("its own".to_owned()).chain(others).collect();
-    match all.split_last() {
-        Some((last, first)) if !first.is_empty() => format!("{} and {last}", first.join(", ")),
-        _ => all.join(""),
-    }
+    count_members(leader, processes, has)
 }
