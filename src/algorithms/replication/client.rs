@@ -59,6 +59,54 @@ pub struct Answer {
     pub place: u32,
 }
 
+/// Implements the trait `Indication` for a service's enum that has the variants `Begins(Request)`, `Returns(Answer)` and
+/// `Written(Answer)`, so that all services report their clients alike. Each other variant is given as
+/// `pattern => (name, kind, sentence)`.
+///
+/// The three are not an enum of their own inside the service's, because nesting them would change the digests of runs.
+macro_rules! impl_service_indication {
+    ($indication:ident { $($variant:pat => ($name:expr, $kind:expr, $sentence:expr),)* }) => {
+        #[allow(unused_variables)] // A pattern binds what any of its three expressions needs.
+        impl $crate::sim::Indication for $indication {
+            fn name(&self) -> &'static str {
+                match self {
+                    Self::Begins(_) => "begin",
+                    Self::Returns(_) => "return",
+                    Self::Written(_) => "written",
+                    $($variant => $name,)*
+                }
+            }
+
+            fn mark(&self) -> IndicationKind {
+                use IndicationKind::*;
+                match self {
+                    Self::Begins(_) => Note,
+                    Self::Returns(_) | Self::Written(_) => Deliver,
+                    $($variant => $kind,)*
+                }
+            }
+
+            fn sentence(&self) -> String {
+                match self {
+                    Self::Begins(request) => format!("begins to {}", request.words()),
+                    Self::Returns(answer) => format!("has read {}", answer.value),
+                    Self::Written(answer) => format!("has written {}", answer.value),
+                    $($variant => $sentence,)*
+                }
+            }
+
+            fn answer(&self) -> Option<ClientResponse> {
+                match self {
+                    Self::Returns(answer) => Some(ClientResponse::Ends(Some(answer.value.into()))),
+                    Self::Written(_) => Some(ClientResponse::Ends(None)),
+                    _ => None,
+                }
+            }
+        }
+    };
+}
+pub(crate) use impl_service_indication;
+
 /// A client, which does one thing at a time.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Client {

@@ -1,7 +1,7 @@
 //! What the processes of Multi-Paxos say to one another, wait for, and tell.
 
 use super::{Answer, Ballot, Command, Request, Slots};
-use crate::sim;
+use crate::algorithms::replication::client::impl_service_indication;
 use crate::sim::prelude::*;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]
@@ -71,48 +71,17 @@ pub enum Indication {
     Chosen { place: u32, command: Option<Command>, leads: Aside<bool> },
 }
 
-impl sim::Indication for Indication {
-    fn name(&self) -> &'static str {
-        match self {
-            Indication::Begins(_) => "begin",
-            Indication::Returns(_) => "return",
-            Indication::Written(_) => "written",
-            Indication::Leads(_) => "leader",
-            Indication::Chosen { .. } => "chosen",
+impl_service_indication!(Indication {
+    Self::Leads(ballot) => ("leader", Elected, format!("leads in ballot {}", ballot.to_value())),
+    Self::Chosen { place, command, leads } => (
+        "chosen",
+        if leads.0 { Decide } else { Learn },
+        match command {
+            Some(command) => format!("knows that {} is chosen for place {place}", command.short()),
+            None => format!("knows that place {place} stays empty"),
         }
-    }
-
-    fn mark(&self) -> IndicationKind {
-        match self {
-            Indication::Begins(_) => IndicationKind::Note,
-            Indication::Returns(_) | Indication::Written(_) => IndicationKind::Deliver,
-            Indication::Leads(_) => IndicationKind::Elected,
-            Indication::Chosen { leads: Aside(true), .. } => IndicationKind::Decide,
-            Indication::Chosen { .. } => IndicationKind::Learn,
-        }
-    }
-
-    fn sentence(&self) -> String {
-        match self {
-            Indication::Begins(request) => format!("begins to {}", request.words()),
-            Indication::Returns(answer) => format!("has read {}", answer.value),
-            Indication::Written(answer) => format!("has written {}", answer.value),
-            Indication::Leads(ballot) => format!("leads in ballot {}", ballot.to_value()),
-            Indication::Chosen { place, command: None, .. } => format!("knows that place {place} stays empty"),
-            Indication::Chosen { place, command: Some(command), .. } => {
-                format!("knows that {} is chosen for place {place}", command.short())
-            }
-        }
-    }
-
-    fn answer(&self) -> Option<ClientResponse> {
-        match self {
-            Indication::Returns(answer) => Some(ClientResponse::Ends(Some(answer.value.into()))),
-            Indication::Written(_) => Some(ClientResponse::Ends(None)),
-            _ => None,
-        }
-    }
-}
+    ),
+});
 
 fn named(command: &Option<Command>) -> Value {
     command.map_or(Value::Nothing, |command| Value::text(command.short()))

@@ -1,6 +1,7 @@
 //! What the processes of PBFT say to one another, wait for, and tell.
 
 use super::{Answer, Command, Numbered, Request};
+use crate::algorithms::replication::client::impl_service_indication;
 use crate::sim::prelude::*;
 
 /// The names are those of the paper. A request stands for its digest.
@@ -110,19 +111,20 @@ pub enum Timer {
     ReplyDue,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Indication)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Indication {
-    #[indication("begin", Note, "begins to {_0.words()}")]
     Begins(Request),
-    #[indication("return", Deliver, "has read {_0.value}", ends = _0.value)]
     Returns(Answer),
-    #[indication("written", Deliver, "has written {_0.value}", ends)]
     Written(Answer),
-    #[indication("execute", Decide, "executes {words(request)} as number {number}")]
     Executes { number: u32, request: Numbered },
-    #[indication("primary", Elected, "is the primary of view {_0}")]
     Leads(u32),
 }
+
+impl_service_indication!(Indication {
+    Self::Executes { number, request } =>
+        ("execute", Decide, format!("executes {} as number {number}", words(request))),
+    Self::Leads(view) => ("primary", Elected, format!("is the primary of view {view}")),
+});
 
 pub(super) fn words(request: &Numbered) -> String {
     request.map_or("nothing".to_owned(), |command| command.short())

@@ -1,7 +1,7 @@
 //! Messages, timers and indications of Viewstamped Replication.
 
 use super::CrashVector;
-use crate::algorithms::replication::client::{Answer, Command, CommandLog, Request};
+use crate::algorithms::replication::client::{Answer, Command, CommandLog, Request, impl_service_indication};
 use crate::sim::prelude::*;
 
 /// State that one replica hands to another.
@@ -104,18 +104,18 @@ pub enum Timer {
 }
 
 /// What clients and replicas report.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Indication)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Indication {
-    #[indication("begin", Note, "begins to {_0.words()}")]
     Begins(Request),
-    #[indication("return", Deliver, "has read {_0.value}", ends = _0.value)]
     Returns(Answer),
-    #[indication("written", Deliver, "has written {_0.value}", ends)]
     Written(Answer),
-    #[indication("execute", Learn, "executes {command.short()}")]
     Executes { view: u32, op: u32, command: Command },
-    #[indication("primary", Elected, "is the primary of view {_0}")]
     Primary(u32),
-    #[indication("recovered", Note, "has recovered in view {_0}")]
     Recovered(u32),
 }
+
+impl_service_indication!(Indication {
+    Self::Executes { command, .. } => ("execute", Learn, format!("executes {}", command.short())),
+    Self::Primary(view) => ("primary", Elected, format!("is the primary of view {view}")),
+    Self::Recovered(view) => ("recovered", Note, format!("has recovered in view {view}")),
+});

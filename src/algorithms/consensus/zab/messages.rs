@@ -1,7 +1,7 @@
 //! What the processes of Zab say to one another, wait for, and tell.
 
 use super::{Answer, Command, Request, Transaction};
-use crate::sim;
+use crate::algorithms::replication::client::impl_service_indication;
 use crate::sim::prelude::*;
 
 /// The names are those of the paper.
@@ -66,45 +66,11 @@ pub enum Indication {
     Delivered { place: u32, transaction: Transaction, leads: Aside<bool> },
 }
 
-impl sim::Indication for Indication {
-    fn name(&self) -> &'static str {
-        match self {
-            Indication::Begins(_) => "begin",
-            Indication::Returns(_) => "return",
-            Indication::Written(_) => "written",
-            Indication::Leads(_) => "leader",
-            Indication::Delivered { .. } => "deliver",
-        }
-    }
-
-    fn mark(&self) -> IndicationKind {
-        match self {
-            Indication::Begins(_) => IndicationKind::Note,
-            Indication::Returns(_) | Indication::Written(_) => IndicationKind::Deliver,
-            Indication::Leads(_) => IndicationKind::Elected,
-            Indication::Delivered { leads: Aside(true), .. } => IndicationKind::Decide,
-            Indication::Delivered { .. } => IndicationKind::Learn,
-        }
-    }
-
-    fn sentence(&self) -> String {
-        match self {
-            Indication::Begins(request) => format!("begins to {}", request.words()),
-            Indication::Returns(answer) => format!("has read {}", answer.value),
-            Indication::Written(answer) => format!("has written {}", answer.value),
-            Indication::Leads(epoch) => format!("leads epoch {epoch}"),
-            Indication::Delivered { transaction, .. } => format!("delivers {}", words(transaction)),
-        }
-    }
-
-    fn answer(&self) -> Option<ClientResponse> {
-        match self {
-            Indication::Returns(answer) => Some(ClientResponse::Ends(Some(answer.value.into()))),
-            Indication::Written(_) => Some(ClientResponse::Ends(None)),
-            _ => None,
-        }
-    }
-}
+impl_service_indication!(Indication {
+    Self::Leads(epoch) => ("leader", Elected, format!("leads epoch {epoch}")),
+    Self::Delivered { transaction, leads, .. } =>
+        ("deliver", if leads.0 { Decide } else { Learn }, format!("delivers {}", words(transaction))),
+});
 
 /// “E=5 (2.1)”: E writes 5, the first change of epoch 2.
 pub(super) fn words(transaction: &Transaction) -> String {

@@ -24,6 +24,7 @@ pub use scenarios::scenarios;
 pub use server::Server;
 
 use super::client::{Answer, BUSY, Client, Command, Parts, Request};
+use crate::algorithms::replication::client::impl_service_indication;
 use crate::sim::prelude::*;
 
 /// State of a process: it plays one part for good.
@@ -80,17 +81,17 @@ pub enum Message {
     Tail { change: u32 },
 }
 
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Indication)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Indication {
-    #[indication("begin", Note, "begins to {_0.words()}")]
     Begins(Request),
-    #[indication("return", Deliver, "has read {_0.value}", ends = _0.value)]
     Returns(Answer),
-    #[indication("written", Deliver, "has written {_0.value}", ends)]
     Written(Answer),
-    #[indication("remove", Abort, "takes {_0} out of the chain")]
     Removed(ProcessId),
 }
+
+impl_service_indication!(Indication {
+    Self::Removed(server) => ("remove", Abort, format!("takes {server} out of the chain")),
+});
 
 #[derive(Clone, Copy, Debug, Options)]
 pub struct Options {

@@ -22,6 +22,7 @@ pub use scenarios::scenarios;
 pub use server::{Server, Version};
 
 use super::client::{Answer, BUSY, Client, Command, Request};
+use crate::algorithms::replication::client::impl_service_indication;
 use crate::sim::prelude::*;
 
 /// State of a process: it plays one part for good.
@@ -57,15 +58,14 @@ pub enum Message {
     Reply(#[field(each = Answer::parts)] Answer),
 }
 
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Indication)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Indication {
-    #[indication("begin", Note, "begins to {_0.words()}")]
     Begins(Request),
-    #[indication("return", Deliver, "has read {_0.value}", ends = _0.value)]
     Returns(Answer),
-    #[indication("written", Deliver, "has written {_0.value}", ends)]
     Written(Answer),
 }
+
+impl_service_indication!(Indication {});
 
 #[derive(Clone, Copy, Debug, Options)]
 pub struct Options {

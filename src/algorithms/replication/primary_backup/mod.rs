@@ -25,6 +25,7 @@ pub use server::Server;
 pub use view_service::ViewService;
 
 use super::client::{Answer, BUSY, Client, Command, CommandLog, Parts, Request};
+use crate::algorithms::replication::client::impl_service_indication;
 use crate::sim::prelude::*;
 
 /// State of a process: it plays one part for good.
@@ -80,19 +81,19 @@ pub enum Message {
     Reply(#[field(each = Answer::parts)] Answer),
 }
 
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Indication)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Indication {
-    #[indication("begin", Note, "begins to {_0.words()}")]
     Begins(Request),
-    #[indication("return", Deliver, "has read {_0.value}", ends = _0.value)]
     Returns(Answer),
-    #[indication("written", Deliver, "has written {_0.value}", ends)]
     Written(Answer),
-    #[indication("view", Decide, "makes view {_0.number}: {_0.words()}")]
     View(View),
-    #[indication("primary", Elected, "is the primary of view {_0}")]
     Primary(u32),
 }
+
+impl_service_indication!(Indication {
+    Self::View(view) => ("view", Decide, format!("makes view {}: {}", view.number, view.words())),
+    Self::Primary(view) => ("primary", Elected, format!("is the primary of view {view}")),
+});
 
 #[derive(Clone, Copy, Debug, Options)]
 pub struct Options {
