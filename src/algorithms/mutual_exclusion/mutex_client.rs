@@ -49,3 +49,17 @@ pub(super) fn two_inside<A: Algorithm>(view: &GlobalState<'_, A>, is_inside: fn(
 pub(super) fn stamps(requests: &Set<LamportTimestamp>) -> Value {
     Value::List(requests.iter().map(ToValue::to_value).collect())
 }
+
+/// Progress of an algorithm with a token towards nobody waiting. Any crash may have taken the token or cut its path.
+pub(super) fn waiting_for_token<A: Algorithm>(
+    view: &GlobalState<'_, A>,
+    is_waiting: fn(&A) -> bool,
+) -> LivenessProgress {
+    let Some((id, _)) = view.live().find(|(_, process)| is_waiting(process)) else {
+        return LivenessProgress::Reached;
+    };
+    match ProcessId::all(view.count()).find(|&process| !view.is_up(process)) {
+        Some(down) => LivenessProgress::Blocked(format!("{id} waits for the token, and {down} is crashed")),
+        None => LivenessProgress::NotYet(format!("{id} still waits for the token")),
+    }
+}

@@ -1,6 +1,7 @@
 //! What Raymond's algorithm promises.
 
 use super::*;
+use crate::algorithms::mutual_exclusion::mutex_client::{two_inside, waiting_for_token};
 
 type Global<'a> = GlobalState<'a, Raymond>;
 
@@ -40,9 +41,7 @@ fn both_inside(view: &Global<'_>) -> Evidence {
 }
 
 fn mutual_exclusion(view: &Global<'_>) -> Option<Violation> {
-    let (id, other) = both_inside(view).between?;
-    let sentence = format!("{id} is in the critical section while {other} is");
-    Some(Violation { process: Some(id), variable: "state", sentence })
+    two_inside(view, |process| process.state == State::Held)
 }
 
 /// Pointers in a tree end at a process that points to itself, or at two that point to each other, of whom the lower counts.
@@ -66,11 +65,5 @@ fn queued_once(view: &Global<'_>) -> Option<Violation> {
 }
 
 fn every_request_enters(view: &Global<'_>) -> LivenessProgress {
-    let Some((id, _)) = view.live().find(|(_, process)| process.state == State::Wanted) else {
-        return LivenessProgress::Reached;
-    };
-    match ProcessId::all(view.count()).find(|&process| !view.is_up(process)) {
-        Some(down) => LivenessProgress::Blocked(format!("{id} waits for the token, and {down} is crashed")),
-        None => LivenessProgress::NotYet(format!("{id} still waits for the token")),
-    }
+    waiting_for_token(view, |process| process.state == State::Wanted)
 }

@@ -1,7 +1,7 @@
 //! What Suzuki and Kasami's algorithm promises.
 
 use super::{Indication, State, SuzukiKasami};
-use crate::algorithms::mutual_exclusion::mutex_client::two_inside;
+use crate::algorithms::mutual_exclusion::mutex_client::{two_inside, waiting_for_token};
 use crate::sim::prelude::*;
 
 /// What the observer remembers: who has asked and not entered since, and the first who entered without.
@@ -75,11 +75,5 @@ fn nobody_enters_unasked(view: &Global<'_>) -> Option<Violation> {
 }
 
 fn every_request_enters(view: &Global<'_>) -> LivenessProgress {
-    let Some((id, _)) = view.live().find(|(_, process)| process.state == State::Wanted) else {
-        return LivenessProgress::Reached;
-    };
-    match ProcessId::all(view.count()).find(|&process| !view.is_up(process)) {
-        Some(down) => LivenessProgress::Blocked(format!("{id} waits for the token, and {down} is crashed")),
-        None => LivenessProgress::NotYet(format!("{id} still waits for the token")),
-    }
+    waiting_for_token(view, |process| process.state == State::Wanted)
 }

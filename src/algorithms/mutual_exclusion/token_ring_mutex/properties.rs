@@ -1,7 +1,7 @@
 //! What mutual exclusion by a token in a ring promises.
 
 use super::{State, TokenRingMutex};
-use crate::algorithms::mutual_exclusion::mutex_client::two_inside;
+use crate::algorithms::mutual_exclusion::mutex_client::{two_inside, waiting_for_token};
 use crate::sim::prelude::*;
 
 pub fn all() -> &'static [Property<TokenRingMutex>] {
@@ -33,11 +33,5 @@ fn mutual_exclusion(view: &Global<'_>) -> Option<Violation> {
 }
 
 fn every_request_enters(view: &Global<'_>) -> LivenessProgress {
-    let Some((id, _)) = view.live().find(|(_, process)| process.state == State::Wanted) else {
-        return LivenessProgress::Reached;
-    };
-    match ProcessId::all(view.count()).find(|&process| !view.is_up(process)) {
-        Some(down) => LivenessProgress::Blocked(format!("{id} waits for the token, and {down} is crashed")),
-        None => LivenessProgress::NotYet(format!("{id} still waits for the token")),
-    }
+    waiting_for_token(view, |process| process.state == State::Wanted)
 }
