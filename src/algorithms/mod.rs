@@ -18,6 +18,7 @@ pub mod partitioning;
 pub mod registers;
 pub mod replicated_data;
 pub mod replication;
+mod script;
 pub mod snapshot;
 pub mod stable_properties;
 pub mod time;

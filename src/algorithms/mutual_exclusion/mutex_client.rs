@@ -63,3 +63,8 @@ pub(super) fn waiting_for_token<A: Algorithm>(
         None => LivenessProgress::NotYet(format!("{id} still waits for the token")),
     }
 }
+
+/// Adds requests to enter to a plan, each with its time in ms and its process.
+pub(super) fn asks(plan: Plan, order: &[(u64, ProcessId)]) -> Plan {
+    order.iter().fold(plan, |plan, &(time, process)| plan.at(ms(time)).request(process, Request::Enter))
+}

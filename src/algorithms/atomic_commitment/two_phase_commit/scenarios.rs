@@ -1,6 +1,7 @@
 //! The runs that come with two-phase commit.
 
 use super::card::CARD;
+use crate::algorithms::script::{at, fault};
 use crate::sim::prelude::*;
 
 /// The places among the requests on offer.
@@ -151,20 +152,12 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     ]
 }
 
-fn at(ms: u64) -> When {
-    When::At(Time(ms * MILLISECOND))
-}
-
 fn request(plan: Plan, ms: u64, process: ProcessId, offer: u8) -> Plan {
     plan.then(at(ms), Action::Request { process, offer, argument: 0 })
 }
 
 fn commit(plan: Plan, ms: u64) -> Plan {
     request(plan, ms, A, COMMIT)
-}
-
-fn fault(plan: Plan, ms: u64, fault: Fault) -> Plan {
-    plan.then(at(ms), Action::Fault(fault))
 }
 
 fn recover(plan: Plan, ms: u64, process: ProcessId) -> Plan {

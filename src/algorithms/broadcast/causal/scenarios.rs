@@ -1,6 +1,7 @@
 //! The runs that come with causal-order broadcast.
 
 use super::card::CARD;
+use crate::algorithms::script::{at, fault};
 use crate::sim::prelude::*;
 
 const ORDERED: ExpectedOutcome = ExpectedOutcome::Holds { reached: &["nothing waits for ever"] };
@@ -91,16 +92,8 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     ]
 }
 
-fn at(ms: u64) -> When {
-    When::At(Time(ms * MILLISECOND))
-}
-
 fn broadcast(plan: Plan, ms: u64, process: ProcessId, argument: u32) -> Plan {
     plan.then(at(ms), Action::Request { process, offer: 0, argument })
-}
-
-fn fault(plan: Plan, ms: u64, fault: Fault) -> Plan {
-    plan.then(at(ms), Action::Fault(fault))
 }
 
 fn over_best_effort() -> Plan {

@@ -1,6 +1,7 @@
 //! The runs that come with reliable broadcast.
 
 use super::CARD;
+use crate::algorithms::script::{at, fault};
 use crate::sim::prelude::*;
 
 const AGREED: ExpectedOutcome = ExpectedOutcome::Holds { reached: &["agreement", "validity"] };
@@ -83,16 +84,8 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     ]
 }
 
-fn at(ms: u64) -> When {
-    When::At(Time(ms * MILLISECOND))
-}
-
 fn broadcast(plan: Plan, ms: u64, process: ProcessId, argument: u32) -> Plan {
     plan.then(at(ms), Action::Request { process, offer: 0, argument })
-}
-
-fn fault(plan: Plan, ms: u64, fault: Fault) -> Plan {
-    plan.then(at(ms), Action::Fault(fault))
 }
 
 /// A broadcasts and crashes after two sends.

@@ -2,6 +2,7 @@
 
 use super::Request;
 use super::card::CARD;
+use crate::algorithms::script::message;
 use crate::links::PRESETS;
 use crate::sim::prelude::*;
 
@@ -94,10 +95,6 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
 
 fn broadcast(plan: Plan, time: u64, process: ProcessId, m: u32) -> Plan {
     plan.at(ms(time)).request(process, Request(m))
-}
-
-fn message(from: ProcessId, to: ProcessId, nth: u32) -> MessageId {
-    MessageId { from, to, nth, copy: 0 }
 }
 
 /// On its links messages may overtake one another.

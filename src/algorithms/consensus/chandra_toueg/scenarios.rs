@@ -1,6 +1,7 @@
 //! The runs that come with Chandra and Toueg's consensus.
 
 use super::card::CARD;
+use crate::algorithms::script::message;
 use crate::sim::prelude::*;
 
 const DECIDED: ExpectedOutcome = ExpectedOutcome::Holds { reached: &["everybody decides"] };
@@ -73,10 +74,6 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
 
 fn plan(processes: u16) -> Plan {
     Plan::new(&CARD).processes(processes)
-}
-
-fn message(from: ProcessId, to: ProcessId, nth: u32) -> MessageId {
-    MessageId { from, to, nth, copy: 0 }
 }
 
 /// A's proposal to B is late. A decides with C and crashes, and word of its decision is late too.

@@ -2,6 +2,7 @@
 
 use super::Request::{WriteX, WriteY};
 use super::card::CARD;
+use crate::algorithms::script::message;
 use crate::sim::prelude::*;
 
 const EXECUTED: ExpectedOutcome = ExpectedOutcome::Holds { reached: &["commands are executed"] };
@@ -78,10 +79,6 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
                 .shows(5..31, ExpectedOutcome::Violates("execution linearizability"))
         },
     ]
-}
-
-fn message(from: ProcessId, to: ProcessId, nth: u32) -> MessageId {
-    MessageId { from, to, nth, copy: 0 }
 }
 
 /// A and `second` write x before either has heard of the other.

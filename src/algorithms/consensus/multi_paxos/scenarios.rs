@@ -2,6 +2,7 @@
 
 use super::Request::Write;
 use super::card::CARD;
+use crate::algorithms::script::message;
 use crate::sim::prelude::*;
 
 const EXECUTED: ExpectedOutcome = ExpectedOutcome::Holds { reached: &["every command is executed"] };
@@ -94,10 +95,6 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
 
 fn write(plan: Plan, time: u64, process: ProcessId, value: u32) -> Plan {
     plan.at(ms(time)).request(process, Write(value))
-}
-
-fn message(from: ProcessId, to: ProcessId, nth: u32) -> MessageId {
-    MessageId { from, to, nth, copy: 0 }
 }
 
 /// A's first command reaches nobody, and its second one everybody. Then A crashes.

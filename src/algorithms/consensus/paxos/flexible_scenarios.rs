@@ -2,7 +2,8 @@
 
 use super::Propose;
 use super::card::CARD;
-use super::scenarios::{CHANGES, DECIDES, message};
+use super::scenarios::{CHANGES, DECIDES};
+use crate::algorithms::script::message;
 use crate::sim::prelude::*;
 
 pub fn scenarios() -> Vec<BuiltinScenario> {

@@ -1,6 +1,7 @@
 //! The runs that come with Paxos.
 
 use super::card::CARD;
+use crate::algorithms::script::{at, fault, message};
 use crate::sim::prelude::*;
 
 /// Kinds of message, by their places on the card.
@@ -132,20 +133,8 @@ fn classic() -> Vec<BuiltinScenario> {
     ]
 }
 
-fn at(ms: u64) -> When {
-    When::At(Time(ms * MILLISECOND))
-}
-
 fn propose(plan: Plan, ms: u64, process: ProcessId, value: u32) -> Plan {
     plan.then(at(ms), Action::Request { process, offer: 0, argument: value })
-}
-
-fn fault(plan: Plan, ms: u64, fault: Fault) -> Plan {
-    plan.then(at(ms), Action::Fault(fault))
-}
-
-pub(super) fn message(from: ProcessId, to: ProcessId, nth: u32) -> MessageId {
-    MessageId { from, to, nth, copy: 0 }
 }
 
 /// Crashes A right after it has sent `sends` ACCEPTs.

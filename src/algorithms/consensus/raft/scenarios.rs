@@ -3,6 +3,7 @@
 mod extensions;
 
 use super::Raft;
+use crate::algorithms::script::message;
 use crate::sim::prelude::*;
 
 /// A script in milliseconds.
@@ -63,11 +64,6 @@ impl Script {
     fn heal(self, ms: u64) -> Script {
         self.fault(ms, Fault::HealAll)
     }
-}
-
-/// The message that is the `nth` (from 0) on its link.
-fn message(from: ProcessId, to: ProcessId, nth: u32) -> MessageId {
-    MessageId { from, to, nth, copy: 0 }
 }
 
 fn data_centre(plan: Plan) -> Plan {

@@ -1,6 +1,7 @@
 //! The runs that come with the two generals.
 
 use super::card::CARD;
+use crate::algorithms::script::{at, fault};
 use crate::sim::prelude::*;
 
 const DECIDE: ExpectedOutcome = ExpectedOutcome::Holds { reached: &["both decide"] };
@@ -97,16 +98,8 @@ fn length(length: i64) -> Plan {
     Plan::new(&CARD).set("length", length)
 }
 
-fn at(ms: u64) -> When {
-    When::At(Time(ms * MILLISECOND))
-}
-
 fn propose(plan: Plan) -> Plan {
     plan.then(at(0), Action::Request { process: A, offer: 0, argument: 300 })
-}
-
-fn fault(plan: Plan, ms: u64, fault: Fault) -> Plan {
-    plan.then(at(ms), Action::Fault(fault))
 }
 
 fn drop(plan: Plan, ms: u64, from: ProcessId, to: ProcessId, nth: u32) -> Plan {

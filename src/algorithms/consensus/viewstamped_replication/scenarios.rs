@@ -2,6 +2,7 @@
 
 use super::card::CARD;
 use crate::algorithms::replication::client::Request::Write;
+use crate::algorithms::script::message;
 use crate::sim::prelude::*;
 
 const SERVED: ExpectedOutcome = ExpectedOutcome::Holds { reached: &["every operation ends", "replicas catch up"] };
@@ -73,10 +74,6 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             ..view_change_is_forgotten().variant("no-crash-vectors").shows(25..28, LOST)
         },
     ]
-}
-
-fn message(from: ProcessId, to: ProcessId, nth: u32) -> MessageId {
-    MessageId { from, to, nth, copy: 0 }
 }
 
 fn write() -> Plan {

@@ -2,6 +2,7 @@
 
 use super::Request::Submit;
 use super::card::CARD;
+use crate::algorithms::script::message;
 use crate::sim::prelude::*;
 
 const DONE: ExpectedOutcome = ExpectedOutcome::Holds { reached: &["every task is done"] };
@@ -137,10 +138,6 @@ fn plan() -> Plan {
 
 fn submit(plan: Plan, time: u64) -> Plan {
     plan.at(ms(time)).request(A, Submit)
-}
-
-fn message(from: ProcessId, to: ProcessId, nth: u32) -> MessageId {
-    MessageId { from, to, nth, copy: 0 }
 }
 
 /// C is paused at its task until D has done it.

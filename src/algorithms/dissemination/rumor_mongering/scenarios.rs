@@ -1,6 +1,7 @@
 //! The runs that come with rumour mongering.
 
 use super::card::CARD;
+use crate::algorithms::script::at;
 use crate::sim::prelude::*;
 
 const LEARN: u8 = 0;
@@ -9,10 +10,6 @@ const DELETE: u8 = 1;
 const PUSH: i64 = 0;
 const PULL: i64 = 1;
 const PUSH_PULL: i64 = 2;
-
-fn at(ms: u64) -> When {
-    When::At(Time(ms * MILLISECOND))
-}
 
 fn request(process: u16, offer: u8, rumor: u32) -> Action {
     Action::Request { process: ProcessId(process), offer, argument: rumor }

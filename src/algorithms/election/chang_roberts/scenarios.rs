@@ -1,6 +1,7 @@
 //! The runs that come with Chang and Roberts' election.
 
 use super::card::CARD;
+use crate::algorithms::script::fault;
 use crate::sim::prelude::*;
 
 /// Values of the parameter `placement`.
@@ -111,8 +112,4 @@ fn start(plan: Plan, ms: u64, process: ProcessId) -> Plan {
 
 fn all_start(plan: Plan) -> Plan {
     ProcessId::all(plan.processes).fold(plan, |plan, process| start(plan, 0, process))
-}
-
-fn fault(plan: Plan, ms: u64, fault: Fault) -> Plan {
-    plan.then(When::At(Time(ms * MILLISECOND)), Action::Fault(fault))
 }

@@ -1,6 +1,7 @@
 //! The runs that come with the heartbeat failure detector.
 
 use super::CARD;
+use crate::algorithms::script::fault;
 use crate::sim::prelude::*;
 
 const ACCURATE: &str = "eventual strong accuracy";
@@ -110,10 +111,6 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             ..any_answer().shows(30..48, ExpectedOutcome::Violates(COMPLETE))
         },
     ]
-}
-
-fn fault(plan: Plan, ms: u64, fault: Fault) -> Plan {
-    plan.then(When::At(Time(ms * MILLISECOND)), Action::Fault(fault))
 }
 
 /// ◇P, pull.

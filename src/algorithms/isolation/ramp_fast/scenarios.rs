@@ -2,6 +2,7 @@
 
 use super::Request::{Increment, ReadAll, WriteAll};
 use super::card::CARD;
+use crate::algorithms::script::message;
 use crate::sim::prelude::*;
 
 const ENDS: ExpectedOutcome = ExpectedOutcome::Holds { reached: &["every transaction ends"] };
@@ -91,10 +92,6 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
 
 fn plan() -> Plan {
     Plan::new(&CARD)
-}
-
-fn message(from: ProcessId, to: ProcessId, nth: u32) -> MessageId {
-    MessageId { from, to, nth, copy: 0 }
 }
 
 fn write(plan: Plan) -> Plan {

@@ -1,8 +1,8 @@
 //! The runs that come with mutual exclusion by a central server.
 
-use super::Request::Enter;
 use super::SERVER;
 use super::card::CARD;
+use crate::algorithms::mutual_exclusion::mutex_client::asks;
 use crate::links::PRESETS;
 use crate::sim::prelude::*;
 
@@ -99,11 +99,6 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
                 .shows(7..16, ExpectedOutcome::Violates("first come, first served"))
         },
     ]
-}
-
-/// Each client asks at its time, in ms.
-fn asks(plan: Plan, order: &[(u64, ProcessId)]) -> Plan {
-    order.iter().fold(plan, |plan, &(time, process)| plan.at(ms(time)).request(process, Enter))
 }
 
 fn to_server(from: ProcessId, nth: u32) -> MessageId {

@@ -1,7 +1,7 @@
 //! The runs that come with Lamport's mutual exclusion.
 
-use super::Request::Enter;
 use super::card::CARD;
+use crate::algorithms::mutual_exclusion::mutex_client::asks;
 use crate::sim::prelude::*;
 
 const ENTERS: ExpectedOutcome = ExpectedOutcome::Holds { reached: &["every request enters"] };
@@ -76,11 +76,6 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
                 .shows(1..4, ExpectedOutcome::Violates("every request enters"))
         },
     ]
-}
-
-/// Each process asks at its time, in ms.
-fn asks(plan: Plan, order: &[(u64, ProcessId)]) -> Plan {
-    order.iter().fold(plan, |plan, &(time, process)| plan.at(ms(time)).request(process, Enter))
 }
 
 /// A asks before B, and its REQUEST to B takes 25 ms.

@@ -1,7 +1,7 @@
 //! The runs that come with Maekawa's algorithm.
 
-use super::Request::Enter;
 use super::card::CARD;
+use crate::algorithms::mutual_exclusion::mutex_client::asks;
 use crate::sim::prelude::*;
 
 const ENTERS: ExpectedOutcome = ExpectedOutcome::Holds { reached: &["every request enters"] };
@@ -75,11 +75,6 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             ..displaced(Plan::new(&CARD).variant("no-second-failed")).shows(14..31, DEADLOCK)
         },
     ]
-}
-
-/// Each process asks at its time, in ms.
-fn asks(plan: Plan, order: &[(u64, ProcessId)]) -> Plan {
-    order.iter().fold(plan, |plan, &(time, process)| plan.at(ms(time)).request(process, Enter))
 }
 
 /// Three ask with equal clock values, the last in the order of the names first. The quorums of A and E have B and D in common.

@@ -1,7 +1,7 @@
 //! The runs that come with Ricart and Agrawala's algorithm.
 
-use super::Request::Enter;
 use super::card::CARD;
+use crate::algorithms::mutual_exclusion::mutex_client::asks;
 use crate::sim::prelude::*;
 
 const ENTERS: ExpectedOutcome = ExpectedOutcome::Holds { reached: &["every request enters"] };
@@ -79,11 +79,6 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
 
 fn clocks(first: i64, step: i64) -> Plan {
     Plan::new(&CARD).set("first-clock", first).set("clock-step", step)
-}
-
-/// Each process asks at its time, in ms.
-fn asks(plan: Plan, order: &[(u64, ProcessId)]) -> Plan {
-    order.iter().fold(plan, |plan, &(time, process)| plan.at(ms(time)).request(process, Enter))
 }
 
 fn overtaking() -> Plan {

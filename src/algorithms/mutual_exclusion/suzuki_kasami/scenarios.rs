@@ -2,6 +2,7 @@
 
 use super::Request::Enter;
 use super::card::CARD;
+use crate::algorithms::script::message;
 use crate::links::PRESETS;
 use crate::sim::prelude::*;
 
@@ -115,10 +116,6 @@ const UNASKED: ExpectedOutcome = ExpectedOutcome::Violates("nobody enters unaske
 
 fn enter(plan: Plan, time: u64, process: ProcessId) -> Plan {
     plan.at(ms(time)).request(process, Enter)
-}
-
-fn message(from: ProcessId, to: ProcessId, nth: u32) -> MessageId {
-    MessageId { from, to, nth, copy: 0 }
 }
 
 /// C asks, enters and leaves; its request to B is `late` ms late. Then B asks and gets the token from C.

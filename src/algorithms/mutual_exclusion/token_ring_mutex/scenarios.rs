@@ -1,7 +1,7 @@
 //! The runs that come with mutual exclusion by a token in a ring.
 
-use super::Request::Enter;
 use super::card::CARD;
+use crate::algorithms::mutual_exclusion::mutex_client::asks;
 use crate::sim::prelude::*;
 
 const ENTERS: ExpectedOutcome = ExpectedOutcome::Holds { reached: &["every request enters"] };
@@ -81,9 +81,4 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
                 .shows(3..5, ExpectedOutcome::Violates("every request enters"))
         },
     ]
-}
-
-/// Each process begins to wait at its time, in ms.
-fn asks(plan: Plan, order: &[(u64, ProcessId)]) -> Plan {
-    order.iter().fold(plan, |plan, &(time, process)| plan.at(ms(time)).request(process, Enter))
 }

@@ -1,6 +1,7 @@
 //! The runs that come with the register.
 
 use super::card::CARD;
+use crate::algorithms::script::{at, fault};
 use crate::links::PRESETS;
 use crate::sim::prelude::*;
 
@@ -124,20 +125,12 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     ]
 }
 
-fn at(ms: u64) -> When {
-    When::At(Time(ms * MILLISECOND))
-}
-
 fn read(plan: Plan, ms: u64, process: ProcessId) -> Plan {
     plan.then(at(ms), Action::Request { process, offer: READ, argument: 0 })
 }
 
 fn write(plan: Plan, ms: u64, process: ProcessId, value: u32) -> Plan {
     plan.then(at(ms), Action::Request { process, offer: WRITE, argument: value })
-}
-
-fn fault(plan: Plan, ms: u64, fault: Fault) -> Plan {
-    plan.then(at(ms), Action::Fault(fault))
 }
 
 /// Delays the nth message from one process to another by `by` ms.

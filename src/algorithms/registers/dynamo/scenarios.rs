@@ -2,6 +2,7 @@
 
 use super::Request::{Delete, Read, Write};
 use super::card::CARD;
+use crate::algorithms::script::message;
 use crate::links::PRESETS;
 use crate::sim::prelude::*;
 
@@ -167,10 +168,6 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
 }
 
 const LOST: ExpectedOutcome = ExpectedOutcome::Violates("no write is lost");
-
-fn message(from: ProcessId, to: ProcessId, nth: u32) -> MessageId {
-    MessageId { from, to, nth, copy: 0 }
-}
 
 fn quorums_of_one() -> Plan {
     Plan::new(&CARD).processes(3).set("read-quorum", 1).set("write-quorum", 1)

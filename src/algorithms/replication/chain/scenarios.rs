@@ -2,6 +2,7 @@
 
 use super::Request::{Read, Write};
 use super::card::CARD;
+use crate::algorithms::script::message;
 use crate::sim::prelude::*;
 
 const ENDS: ExpectedOutcome = ExpectedOutcome::Holds { reached: &["every operation ends"] };
@@ -107,10 +108,6 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
                 .shows(5..50, ExpectedOutcome::Violates("every operation ends"))
         },
     ]
-}
-
-fn message(from: ProcessId, to: ProcessId, nth: u32) -> MessageId {
-    MessageId { from, to, nth, copy: 0 }
 }
 
 /// E and F are clients, of three servers.

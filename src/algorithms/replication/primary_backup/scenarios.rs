@@ -2,6 +2,7 @@
 
 use super::Request::{Read, Write};
 use super::card::CARD;
+use crate::algorithms::script::message;
 use crate::sim::prelude::*;
 
 const ENDS: ExpectedOutcome = ExpectedOutcome::Holds { reached: &["every operation ends"] };
@@ -112,10 +113,6 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
                 .shows(6..40, ExpectedOutcome::Violates("every operation ends"))
         },
     ]
-}
-
-fn message(from: ProcessId, to: ProcessId, nth: u32) -> MessageId {
-    MessageId { from, to, nth, copy: 0 }
 }
 
 fn backup_down(plan: Plan) -> Plan {

@@ -2,6 +2,7 @@
 
 use super::Request::{Need, Probe};
 use super::card::CARD;
+use crate::algorithms::script::message;
 use crate::sim::prelude::*;
 
 const FOUND: ExpectedOutcome = ExpectedOutcome::Holds { reached: &["every deadlock is found"] };
@@ -92,10 +93,6 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
 /// The first waits for the second, and so on, one after another.
 fn waits(plan: Plan, edges: &[(ProcessId, ProcessId)]) -> Plan {
     edges.iter().zip(0..).fold(plan, |plan, (&(who, whom), place)| plan.at(ms(place)).request(who, Need(whom)))
-}
-
-fn message(from: ProcessId, to: ProcessId, nth: u32) -> MessageId {
-    MessageId { from, to, nth, copy: 0 }
 }
 
 /// A's probe and B's grant are both late. In the meantime B comes to wait for C, and C waits for A.
