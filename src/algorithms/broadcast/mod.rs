@@ -6,4 +6,5 @@ pub mod isis;
 pub mod reliable;
 pub mod sequencer;
 pub mod uniform;
+pub(super) mod values;
 mod words;

@@ -41,7 +41,3 @@ impl Appearance for Causal {
 pub(super) fn names(held: &[(ProcessId, Stamped)]) -> Value {
     held.iter().map(|(j, message)| message.name(*j)).collect::<Vec<String>>().to_value()
 }
-
-pub(super) fn in_order(delivered: &[BroadcastId]) -> Value {
-    delivered.iter().map(|&key| name(key)).collect::<Vec<String>>().to_value()
-}

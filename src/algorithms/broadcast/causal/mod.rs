@@ -36,7 +36,7 @@ pub struct Causal {
     #[variable(with = appearance::names)]
     buffer: Vec<(ProcessId, Stamped)>,
     /// In the order of their delivery.
-    #[variable(with = appearance::in_order)]
+    #[variable(with = super::values::id_list)]
     delivered: Vec<BroadcastId>,
     #[variable(used)]
     reliable: Reliable<Stamped>,

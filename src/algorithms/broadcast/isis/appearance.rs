@@ -66,7 +66,3 @@ pub(super) fn proposals(proposals: &Map<BroadcastId, Map<ProcessId, u32>>) -> Va
     };
     proposals.iter().map(entry).collect::<Vec<String>>().to_value()
 }
-
-pub(super) fn delivered(delivered: &[BroadcastId]) -> Value {
-    delivered.iter().map(|&key| name(key)).collect::<Vec<String>>().to_value()
-}

@@ -37,7 +37,7 @@ pub struct Isis {
     /// As the sender: who has proposed which number for a message of its own.
     #[variable(with = appearance::proposals)]
     proposals: Map<BroadcastId, Map<ProcessId, u32>>,
-    #[variable(with = appearance::delivered)]
+    #[variable(with = super::values::id_list)]
     delivered: Vec<BroadcastId>,
     /// Outside the model: the process is back after a crash.
     #[variable(skip)]

@@ -53,7 +53,3 @@ pub(super) fn received(received: &Map<BroadcastId, u32>) -> Value {
 pub(super) fn order(order: &Map<u32, BroadcastId>) -> Value {
     order.iter().map(|(place, &key)| format!("{place}: {}", name(key))).collect::<Vec<String>>().to_value()
 }
-
-pub(super) fn delivered(delivered: &[BroadcastId]) -> Value {
-    delivered.iter().map(|&key| name(key)).collect::<Vec<String>>().to_value()
-}

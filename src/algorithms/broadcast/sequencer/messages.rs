@@ -1,30 +1,31 @@
 //! What the processes of a sequencer's group say, are asked and tell.
 
 use crate::algorithms::broadcast::reliable::{BroadcastId, Data, name};
+use crate::algorithms::broadcast::values::{data_fields, id_value};
 use crate::sim::prelude::*;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]
 pub enum Message {
     /// To the sequencer: give it a number, and broadcast it.
     #[message("SUBMIT", "SUB", Ask)]
-    Submit(#[field(each = parts)] Data<u32>),
+    Submit(#[field(each = data_fields)] Data<u32>),
     /// The message with its number.
     #[message("SEQUENCED", "SEQ", Payload)]
     Sequenced {
         #[field(name = "number")]
         place: u32,
-        #[field(each = parts)]
+        #[field(each = data_fields)]
         data: Data<u32>,
     },
     /// The message without a number, from its sender to everybody.
     #[message("DATA", "DATA", Payload)]
-    Data(#[field(each = parts)] Data<u32>),
+    Data(#[field(each = data_fields)] Data<u32>),
     /// The number of a message that its sender has broadcast.
     #[message("ORDER", "ORD", Control)]
     Order {
         #[field(name = "number")]
         place: u32,
-        #[field(name = "message", with = named)]
+        #[field(name = "message", with = id_value)]
         key: BroadcastId,
     },
 }
@@ -40,12 +41,4 @@ pub enum Indication {
     Broadcast(Data<u32>),
     #[indication("deliver", Deliver, "delivers {_0.payload} ({name(_0.key)})")]
     Deliver(Data<u32>),
-}
-
-fn parts(data: &Data<u32>) -> [(&'static str, Value); 2] {
-    [("message", Value::text(name(data.key))), ("m", data.payload.into())]
-}
-
-fn named(key: &BroadcastId) -> Value {
-    Value::text(name(*key))
 }

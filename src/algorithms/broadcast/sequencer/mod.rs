@@ -43,7 +43,7 @@ pub struct TotalOrder {
     /// Which message has which number, from `next` on.
     #[variable(with = appearance::order)]
     order: Map<u32, BroadcastId>,
-    #[variable(with = appearance::delivered)]
+    #[variable(with = super::values::id_list)]
     delivered: Vec<BroadcastId>,
     /// Outside the model: the process is back after a crash.
     #[variable(skip)]

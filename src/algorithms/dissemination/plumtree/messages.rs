@@ -1,6 +1,7 @@
 //! What the processes of Plumtree say to one another, and for what they wait.
 
 use crate::algorithms::broadcast::reliable::{BroadcastId, Data, name};
+use crate::algorithms::broadcast::values::{data_fields, id_value};
 use crate::sim;
 use crate::sim::prelude::*;
 
@@ -8,7 +9,7 @@ use crate::sim::prelude::*;
 pub enum Message {
     #[message("GOSSIP", "GOS", Payload)]
     Gossip {
-        #[field(each = parts)]
+        #[field(each = data_fields)]
         data: Data<u32>,
         /// Over how many links the message has come.
         round: u32,
@@ -16,7 +17,7 @@ pub enum Message {
     /// I have this message. Do you need it?
     #[message("IHAVE", "HAVE", Control)]
     IHave {
-        #[field(name = "message", with = named)]
+        #[field(name = "message", with = id_value)]
         key: BroadcastId,
         round: u32,
     },
@@ -51,14 +52,6 @@ impl sim::Timer for Timer {
     fn name(self) -> &'static str {
         "missing message"
     }
-}
-
-fn parts(data: &Data<u32>) -> [(&'static str, Value); 2] {
-    [("message", Value::text(name(data.key))), ("m", data.payload.into())]
-}
-
-fn named(key: &BroadcastId) -> Value {
-    Value::text(name(*key))
 }
 
 fn wanted(key: &Option<BroadcastId>) -> Value {
