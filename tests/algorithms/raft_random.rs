@@ -8,58 +8,42 @@ use orrery::model::{IndicationKind, MILLISECOND, ProcessId, Time};
 use orrery::sim::{Action, Cause, Plan, ProcessStatus, PropertyStatus, Step, World, flags};
 
 use super::raft::*;
+use crate::support::Dice;
 
-/// A small generator (SplitMix64), so that a failure names its seed.
-struct Chance(u64);
-
-impl Chance {
-    fn next(&mut self) -> u64 {
-        self.0 = self.0.wrapping_add(0x9E37_79B9_7F4A_7C15);
-        let mut z = self.0;
-        z = (z ^ (z >> 30)).wrapping_mul(0xBF58_476D_1CE4_E5B9);
-        z = (z ^ (z >> 27)).wrapping_mul(0x94D0_49BB_1331_11EB);
-        z ^ (z >> 31)
-    }
-
-    fn below(&mut self, bound: u64) -> u64 {
-        self.next() % bound
-    }
-
-    fn process(&mut self, count: u16) -> ProcessId {
-        ProcessId(self.below(u64::from(count)) as u16)
-    }
+fn any_process(dice: &mut Dice, count: u16) -> ProcessId {
+    ProcessId(dice.below(count.into()) as u16)
 }
 
 /// A plan whose links lose, double and reorder, each more or less.
-fn random_plan(chance: &mut Chance) -> Plan {
-    let delay = match chance.below(3) {
+fn random_plan(dice: &mut Dice) -> Plan {
+    let delay = match dice.below(3) {
         0 => DelayDistribution::Constant { micros: 10_000 },
         1 => DelayDistribution::Uniform { min: 1_000, max: 40_000 },
         _ => DelayDistribution::Exponential { min: 1_000, mean: 15_000 },
     };
-    let (loss, duplicate) = ([0, 50, 200][chance.below(3) as usize], [0, 100][chance.below(2) as usize]);
-    let network = Network { loss, duplicate, fifo: chance.below(3) == 0, ..Network::of(delay) };
-    let processes = 3 + chance.below(3) as u16;
-    let plan = Plan::new(raft().card).processes(processes).seed(chance.next()).network(network);
-    plan.set("election-timeout", 40 + chance.below(100) as i64).set("election-spread", 100).set("heartbeat", 25)
+    let (loss, duplicate) = ([0, 50, 200][dice.below(3)], [0, 100][dice.below(2)]);
+    let network = Network { loss, duplicate, fifo: dice.below(3) == 0, ..Network::of(delay) };
+    let processes = 3 + dice.below(3) as u16;
+    let plan = Plan::new(raft().card).processes(processes).seed(dice.next()).network(network);
+    plan.set("election-timeout", 40 + dice.below(100) as i64).set("election-spread", 100).set("heartbeat", 25)
 }
 
 /// A fault or a request; whether it is possible is for the world to say.
-fn random_action(chance: &mut Chance, world: &World) -> Action {
+fn random_action(dice: &mut Dice, world: &World) -> Action {
     let count = world.plan().processes;
-    let process = chance.process(count);
+    let process = any_process(dice, count);
     let crashed = ProcessId::all(count).find(|&id| world.hosts()[id.index()].status() == ProcessStatus::Crashed);
-    Action::Fault(match chance.below(16) {
+    Action::Fault(match dice.below(16) {
         0 => Fault::Crash { process },
-        1 => Fault::CrashAfterSends { process, sends: 1 + chance.below(4) as u32, kind: None },
+        1 => Fault::CrashAfterSends { process, sends: 1 + dice.below(4) as u32, kind: None },
         2..=4 => Fault::Recover { process: crashed.unwrap_or(process) },
         5 => Fault::Pause { process },
         6..=7 => Fault::Resume { process },
-        8 => Fault::Isolate { group: ProcessId::all(count).filter(|_| chance.below(2) == 0).collect() },
-        9 => Fault::Cut { from: process, to: chance.process(count), both: chance.below(2) == 0 },
+        8 => Fault::Isolate { group: ProcessId::all(count).filter(|_| dice.below(2) == 0).collect() },
+        9 => Fault::Cut { from: process, to: any_process(dice, count), both: dice.below(2) == 0 },
         10..=11 => Fault::HealAll,
         _ => {
-            let argument = chance.below(1000) as u32;
+            let argument = dice.below(1000) as u32;
             let reads = world.plan().variants.is_empty() && argument.is_multiple_of(4);
             return Action::Request { process, offer: u8::from(reads), argument };
         }
@@ -68,8 +52,8 @@ fn random_action(chance: &mut Chance, world: &World) -> Action {
 
 /// One run of `steps` choices, with a fault or a request before one in twelve.
 fn random_run(seed: u64, steps: u32, variant: Option<&str>) -> World {
-    let mut chance = Chance(seed);
-    let mut plan = random_plan(&mut chance);
+    let mut dice = Dice::new(seed);
+    let mut plan = random_plan(&mut dice);
     plan = match variant {
         Some(variant) => plan.variant(variant),
         None => plan.set("pre-vote", (seed % 2) as i64),
@@ -77,8 +61,8 @@ fn random_run(seed: u64, steps: u32, variant: Option<&str>) -> World {
     let mut step = Step::default();
     let mut world = World::new((raft().behaviour)(&plan), Rc::new(plan), &mut step);
     for _ in 0..steps {
-        if chance.below(12) == 0 {
-            let action = random_action(&mut chance, &world);
+        if dice.below(12) == 0 {
+            let action = random_action(&mut dice, &world);
             // A refused action changes nothing.
             let _ = world.apply(&action, Cause::User, &mut step);
         }
