@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::support::steps::{messages_in_flight, request};
 use crate::support::{Dice, Run};
 use orrery::algorithms::registers::abd::{Indication, Request};
 use orrery::catalog::CatalogEntry;
@@ -12,8 +13,8 @@ use orrery::history::{
     SequentialSpec, check,
 };
 use orrery::links::Network;
-use orrery::model::{IndicationKind, MILLISECOND, MessageId, ProcessId, Time};
-use orrery::sim::{Action, Effect, PendingEvent, Plan, PropertyStatus, Step};
+use orrery::model::{IndicationKind, MILLISECOND, ProcessId, Time};
+use orrery::sim::{Action, Effect, Plan, PropertyStatus, Step};
 
 const SCHEDULES: u64 = 2_500;
 const DELAY: u64 = 10 * MILLISECOND;
@@ -28,10 +29,6 @@ fn entry() -> &'static CatalogEntry {
 
 fn plan() -> Plan {
     Plan::new(entry().card)
-}
-
-fn request(process: u16, offer: u8, argument: u32) -> Action {
-    Action::Request { process: ProcessId(process), offer, argument }
 }
 
 /// What clients saw: calls and answers, without tags.
@@ -86,18 +83,10 @@ impl Watch {
     }
 }
 
-fn in_flight(run: &Run) -> Vec<MessageId> {
-    let message = |waiting: &PendingEvent| match waiting {
-        PendingEvent::Message(message) => Some(message.id),
-        PendingEvent::Timer { .. } => None,
-    };
-    run.world.pending().iter().filter_map(|pending| message(&pending.what)).collect()
-}
-
 /// Anything may happen next. Each write has a value of its own.
 fn step_at_random(run: &mut Run, dice: &mut Dice, processes: u16, asked: &mut u32) {
     let process = ProcessId(dice.below(usize::from(processes)) as u16);
-    let message = dice.pick(&in_flight(run)).copied();
+    let message = dice.pick(&messages_in_flight(&run.world)).copied();
     let action = match (dice.below(100), message) {
         (0, _) => Action::Fault(Fault::Crash { process }),
         (1, _) => Action::Fault(Fault::CrashAfterSends { process, sends: 1 + dice.below(3) as u32, kind: None }),

@@ -1,7 +1,7 @@
 //! Byzantine reliable broadcast: thousands of lies within its assumptions, and the numbers of its source.
 
 use crate::support::schedules::{cost, is_broken};
-use crate::support::transient_faults::did;
+use crate::support::steps::did;
 use crate::support::{Dice, Run};
 use orrery::catalog::CatalogEntry;
 use orrery::faults::{ByzantineStrategy, Fault};

@@ -1,6 +1,7 @@
 //! Mutual exclusion by a central server: random schedules within its assumptions, and the textbook's numbers.
 
-use crate::support::mutex::{DELAY, SECTION, enter, entries, is_found_out, random_run, status};
+use crate::support::mutex::{DELAY, SECTION, enter, entries, is_found_out, random_run};
+use crate::support::schedules::status;
 use crate::support::{Dice, Run};
 use orrery::catalog::CatalogEntry;
 use orrery::links::Network;

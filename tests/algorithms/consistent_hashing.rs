@@ -1,5 +1,6 @@
 //! Consistent hashing: published examples, the numbers of the card, and random schedules.
 
+use crate::support::steps::ask;
 use crate::support::{Dice, Run};
 use orrery::algorithms::partitioning::consistent_hashing::ring::{PLACES, Ring};
 use orrery::catalog::CatalogEntry;
@@ -19,10 +20,6 @@ fn entry() -> &'static CatalogEntry {
 
 fn plan(processes: u16, on_ring: u16) -> Plan {
     Plan::new(entry().card).processes(processes).set("on-ring", i64::from(on_ring))
-}
-
-fn ask(run: &mut Run, process: u16, offer: u8, argument: u32) {
-    run.apply(&Action::Request { process: ProcessId(process), offer, argument }).expect("it may ask");
 }
 
 /// Goes on until nothing is under way. Returns how many messages were sent.

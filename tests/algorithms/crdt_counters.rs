@@ -1,11 +1,12 @@
 //! Merged counters and registers: published examples, the numbers of the card, and random schedules.
 
+use crate::support::steps::{ask, variable};
 use crate::support::{Dice, Run};
 use orrery::catalog::CatalogEntry;
 use orrery::faults::Fault;
 use orrery::links::Network;
 use orrery::model::{MILLISECOND, ProcessId, SECOND, Time};
-use orrery::sim::{Action, PendingEvent, Plan, PropertyStatus, World};
+use orrery::sim::{Action, PendingEvent, Plan, PropertyStatus};
 
 const PERIOD: u64 = 40 * MILLISECOND;
 const DELAY: u64 = 10 * MILLISECOND;
@@ -19,16 +20,6 @@ fn entry() -> &'static CatalogEntry {
 
 fn plan(object: i64) -> Plan {
     Plan::new(entry().card).set("object", object)
-}
-
-fn ask(run: &mut Run, process: u16, offer: u8, argument: u32) {
-    run.apply(&Action::Request { process: ProcessId(process), offer, argument }).expect("it may ask");
-}
-
-fn variable(world: &World, process: u16, name: &str) -> String {
-    let host = world.host(ProcessId(process)).expect("it takes part");
-    let variables = world.algorithm().variables(&**host.state.as_ref().expect("it is up"));
-    variables.into_iter().find(|variable| variable.name == name).expect("a variable").value.to_string()
 }
 
 /// Lets time pass. Returns how many messages were sent.

@@ -1,11 +1,12 @@
 //! The observed-remove set: published examples, the numbers of the card, and random schedules.
 
+use crate::support::steps::{ask, variable};
 use crate::support::{Dice, Run};
 use orrery::catalog::CatalogEntry;
 use orrery::faults::Fault;
 use orrery::links::Network;
 use orrery::model::{MILLISECOND, ProcessId, SECOND, Time};
-use orrery::sim::{Action, PendingEvent, Plan, PropertyStatus, World};
+use orrery::sim::{Action, PendingEvent, Plan, PropertyStatus};
 
 const PERIOD: u64 = 40 * MILLISECOND;
 const ADD: u8 = 0;
@@ -19,18 +20,8 @@ fn plan() -> Plan {
     Plan::new(entry().card)
 }
 
-fn ask(run: &mut Run, process: u16, offer: u8, argument: u32) {
-    run.apply(&Action::Request { process: ProcessId(process), offer, argument }).expect("it may ask");
-}
-
 fn fault(run: &mut Run, fault: Fault) {
     run.apply(&Action::Fault(fault)).expect("it can happen");
-}
-
-fn variable(world: &World, process: u16, name: &str) -> String {
-    let host = world.host(ProcessId(process)).expect("it takes part");
-    let variables = world.algorithm().variables(&**host.state.as_ref().expect("it is up"));
-    variables.into_iter().find(|variable| variable.name == name).expect("a variable").value.to_string()
 }
 
 /// Lets time pass. Returns how many messages were sent.

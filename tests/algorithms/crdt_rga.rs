@@ -1,16 +1,15 @@
 //! The replicated growable array: random edits in any order, the published example, and the numbers of the card.
 
 use crate::support::schedules::{Mix, QUIET, cost, is_broken, nothing_breaks, says};
+use crate::support::steps::sentences;
 use crate::support::{Dice, Run};
 use orrery::algorithms::replicated_data::crdt_rga::Request::{self, Delete, Insert};
 use orrery::catalog::CatalogEntry;
 use orrery::faults::Fault;
 use orrery::links::Network;
 use orrery::model::{ProcessId, Time};
-use orrery::scene::words::telling::told;
 use orrery::sim::prelude::{A, B, C, HeldCell, MessageId, ms};
 use orrery::sim::{Action, Plan};
-use orrery::trace::Recording;
 
 const SEEDS: u64 = 2_000;
 
@@ -146,16 +145,9 @@ fn a_copy_changes_nothing_whether_its_edit_is_applied_or_waits() {
     }
 }
 
-/// Sentences for all events of a short run.
-fn sentences(plan: Plan) -> String {
-    let mut recording = Recording::new((entry().behaviour)(&plan), plan.into(), Vec::new());
-    recording.record_to(30);
-    (0..recording.len()).map(|event| told(&recording, event) + "\n").collect()
-}
-
 #[test]
 fn a_tombstone_is_not_told_as_if_its_letter_were_still_there() {
     let plan = Plan::new(entry().card).processes(2).at(0).request(A, Insert(1));
-    let said = sentences(plan.at(ms(1)).request(B, Insert(1)).at(ms(2)).request(B, Delete(1)));
+    let said = sentences(entry(), 30, plan.at(ms(1)).request(B, Insert(1)).at(ms(2)).request(B, Delete(1)));
     assert!(said.contains("the tombstone stays ahead"), "{said}");
 }

@@ -1,14 +1,14 @@
 //! Dynamo's object: random schedules with loss, doubling and crashes, the published examples, and the numbers of messages.
 
-use crate::support::transient_faults::did;
+use crate::support::steps::{did, messages_in_flight, request};
 use crate::support::{Dice, Run, in_flight};
 use orrery::catalog::CatalogEntry;
 use orrery::faults::Fault;
 use orrery::links::Network;
-use orrery::model::{IndicationKind, MILLISECOND, MessageId, ProcessId, Time};
+use orrery::model::{IndicationKind, MILLISECOND, ProcessId, Time};
 use orrery::scene::words::telling::told;
 use orrery::session::{HistoryMessage, JudgementStatus, Session, SessionMessage};
-use orrery::sim::{Action, Effect, PendingEvent, Plan, PropertyStatus, Step};
+use orrery::sim::{Action, Effect, Plan, PropertyStatus, Step};
 
 const SCHEDULES: u64 = 500;
 const DELAY: u64 = 10 * MILLISECOND;
@@ -29,22 +29,10 @@ fn plan() -> Plan {
     Plan::new(entry().card)
 }
 
-fn request(process: u16, offer: u8, argument: u32) -> Action {
-    Action::Request { process: ProcessId(process), offer, argument }
-}
-
-fn messages(run: &Run) -> Vec<MessageId> {
-    let message = |waiting: &PendingEvent| match waiting {
-        PendingEvent::Message(message) => Some(message.id),
-        PendingEvent::Timer { .. } => None,
-    };
-    run.world.pending().iter().filter_map(|pending| message(&pending.what)).collect()
-}
-
 /// Anything may happen next. Each write has a value of its own.
 fn step_at_random(run: &mut Run, dice: &mut Dice, asked: &mut u32) {
     let process = ProcessId(dice.below(usize::from(run.world.plan().processes)) as u16);
-    let message = dice.pick(&messages(run)).copied();
+    let message = dice.pick(&messages_in_flight(&run.world)).copied();
     let action = match (dice.below(100), message) {
         (0, _) => Action::Fault(Fault::Crash { process }),
         (1, _) => Action::Fault(Fault::CrashAfterSends { process, sends: 1 + dice.below(3) as u32, kind: None }),

@@ -1,5 +1,6 @@
 //! Chang and Roberts' election: random schedules within its assumptions and outside them, and the paper's numbers.
 
+use crate::support::steps::step_at_random;
 use crate::support::{Dice, Run};
 use orrery::catalog::CatalogEntry;
 use orrery::faults::Fault;
@@ -136,16 +137,6 @@ fn the_textbooks_figure() {
     let outcome = elect(&plan(8, 3), [0]);
     assert_eq!(outcome.ids, [17, 24, 1, 28, 15, 9, 4, 3]);
     assert_eq!((outcome.elections, outcome.announcements), (3 + 8, 8));
-}
-
-/// Anything that can happen may happen next.
-fn step_at_random(run: &mut Run, dice: &mut Dice, starts: usize) -> bool {
-    let mut choices = run.world.enabled();
-    if dice.percent(starts) {
-        choices = run.world.requests();
-    }
-    choices.retain(|choice| choice.refused.is_none());
-    dice.pick(&choices).is_some_and(|choice| run.apply(&choice.action).is_ok())
 }
 
 fn random_run(plan: &Plan, dice: &mut Dice) -> Run {

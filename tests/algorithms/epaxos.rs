@@ -3,14 +3,15 @@
 use std::collections::BTreeMap;
 
 use crate::support::schedules::{is_broken, says, status};
+use crate::support::steps::{did, messages_in_flight};
 use crate::support::{Dice, Run};
 use orrery::algorithms::consensus::epaxos::Request::{WriteX, WriteY};
 use orrery::catalog::CatalogEntry;
 use orrery::faults::{EffectFilter, Fault};
 use orrery::links::Network;
-use orrery::model::{MessageId, ProcessId};
+use orrery::model::ProcessId;
 use orrery::sim::prelude::{A, B, C, D, E, ms};
-use orrery::sim::{Action, Effect, PendingEvent, Plan, PropertyStatus};
+use orrery::sim::{Action, Effect, Plan, PropertyStatus};
 
 const SEEDS: u64 = 2_000;
 
@@ -65,18 +66,10 @@ fn recovery_takes_four_delays_or_six_if_it_starts_over() {
     }
 }
 
-fn in_flight(run: &Run) -> Vec<MessageId> {
-    let messages = run.world.pending().iter().filter_map(|pending| match &pending.what {
-        PendingEvent::Message(message) => Some(message.id),
-        PendingEvent::Timer { .. } => None,
-    });
-    messages.collect()
-}
-
 /// Delivers the latest message of each link along this route.
 fn relay(run: &mut Run, route: &[ProcessId]) {
     for link in route.windows(2) {
-        let latest = in_flight(run).into_iter().filter(|id| [id.from, id.to] == link).max();
+        let latest = messages_in_flight(&run.world).into_iter().filter(|id| [id.from, id.to] == link).max();
         run.apply(&Action::Deliver { message: latest.expect("a message is on its way") }).expect("it can arrive");
     }
 }
@@ -125,7 +118,7 @@ fn a_vote_is_a_promise_for_a_replica_that_missed_the_prepare() {
     let run = &mut Run::new(entry(), &plan(3));
     write_x(run, A, &[A, B]);
     recover_along(run, &[B, A, B, C]);
-    assert!(took(run, "pre-accept"));
+    assert!(did(run, "pre-accept"));
     relay(run, &[A, C]);
     assert!(run.step.sent.is_empty());
 }
@@ -135,7 +128,7 @@ fn a_late_pre_accept_does_not_undo_the_accept_of_its_ballot() {
     let run = &mut Run::new(entry(), &plan(3));
     write_x(run, B, &[]);
     write_x(run, A, &[A, B, A, C]);
-    assert!(took(run, "accept"));
+    assert!(did(run, "accept"));
     relay(run, &[A, C]);
     assert!(run.step.sent.is_empty());
 }
@@ -147,7 +140,7 @@ fn a_vote_from_a_recovery_is_no_sign_of_the_fast_path() {
     write_x(run, A, &[A, B]);
     recover_along(run, &[B, A, B]);
     recover_along(run, &[B, C, B]);
-    assert!(took(run, "start over"));
+    assert!(did(run, "start over"));
 }
 
 /// B knows A.1 only as a dependency of A.2, and proposes a no-op for it. A's write may still be committed there.
@@ -159,10 +152,6 @@ fn a_write_depends_on_a_no_op_that_is_not_committed() {
     recover_along(run, &[B, C, B]);
     write_x(run, B, &[B, C, B]);
     assert!(indicates(run, "commits B.1: x=2, seq 3, deps {A.1, A.2}"));
-}
-
-fn took(run: &Run, label: &str) -> bool {
-    run.step.effects.steps.iter().any(|step| step.label == label)
 }
 
 fn indicates(run: &Run, text: &str) -> bool {
@@ -190,7 +179,7 @@ fn random_run(seed: u64, variant: Option<&str>, coverage: &mut Coverage) -> Run 
     let (mut writes, losses, timers) = (2 + dice.below(3) as u32, dice.below(30), dice.below(16));
     for _ in 0..20 * replicas {
         let process = ProcessId(dice.below(replicas.into()) as u16);
-        let action = match (dice.below(50), dice.pick(&in_flight(&run)).copied()) {
+        let action = match (dice.below(50), dice.pick(&messages_in_flight(&run.world)).copied()) {
             (0..8, _) | (_, None) if writes > 0 => {
                 writes -= 1;
                 Action::Request { process, offer: dice.percent(15).into(), argument: writes + 1 }

@@ -1,6 +1,7 @@
 //! Total-order broadcast by agreed numbers: random schedules within its assumptions and outside them, and its costs.
 
-use crate::support::{Dice, Run};
+use crate::support::Run;
+use crate::support::crashes::{broadcast, random_broadcasts};
 use orrery::catalog::CatalogEntry;
 use orrery::faults::Fault;
 use orrery::links::Network;
@@ -16,10 +17,6 @@ fn entry() -> &'static CatalogEntry {
 
 fn plan(processes: u16) -> Plan {
     Plan::new(entry().card).processes(processes)
-}
-
-fn broadcast(process: u16, m: u32) -> Action {
-    Action::Request { process: ProcessId(process), offer: 0, argument: m }
 }
 
 #[test]
@@ -41,26 +38,6 @@ fn a_broadcast_costs_three_messages_for_each_other_process() {
     }
 }
 
-/// Anything that can happen may happen next, so that messages overtake one another in every way.
-fn random_run(seed: u64, plan: &Plan) -> Run {
-    let mut dice = Dice::new(seed);
-    let count = usize::from(plan.processes);
-    let mut run = Run::new(entry(), plan);
-    for m in 0..10 {
-        run.apply(&broadcast(dice.below(count) as u16, m)).expect("it may broadcast");
-        for _ in 0..dice.below(8) {
-            deliver_any(&mut run, &mut dice);
-        }
-    }
-    while deliver_any(&mut run, &mut dice) {}
-    run
-}
-
-fn deliver_any(run: &mut Run, dice: &mut Dice) -> bool {
-    let choices = run.world.enabled();
-    dice.pick(&choices).is_some_and(|choice| run.apply(&choice.action).is_ok())
-}
-
 fn reordering(seed: u64) -> Plan {
     let network = Network::preset("reordering").expect("the preset is listed");
     plan(2 + (seed % 4) as u16).network(network).seed(seed)
@@ -69,7 +46,7 @@ fn reordering(seed: u64) -> Plan {
 #[test]
 fn random_schedules_break_nothing_and_everybody_delivers() {
     for seed in 0..SCHEDULES {
-        let run = random_run(seed, &reordering(seed));
+        let run = random_broadcasts(entry(), seed, &reordering(seed));
         assert!(run.world.violations().is_empty(), "seed {seed}: {:?}", run.world.violations());
         assert_eq!(run.world.property_statuses()[3], PropertyStatus::Reached, "seed {seed}");
     }
@@ -80,7 +57,7 @@ fn random_schedules_break_nothing_and_everybody_delivers() {
 fn random_schedules_find_every_variant_out() {
     for variant in entry().card.variants {
         let caught = |seed| {
-            let run = random_run(seed, &reordering(seed).variant(variant.id));
+            let run = random_broadcasts(entry(), seed, &reordering(seed).variant(variant.id));
             run.world.violations().iter().any(|violation| violation.property == 0)
         };
         assert!((0..100).any(caught), "{}", variant.id);

@@ -1,6 +1,7 @@
 //! Lamport's mutual exclusion: random schedules within its assumptions and outside, the paper's numbers, and a published example.
 
-use crate::support::mutex::{DELAY, SECTION, enter, entries, is_found_out, random_run, status};
+use crate::support::mutex::{DELAY, SECTION, enter, entries, is_found_out, random_run};
+use crate::support::schedules::status;
 use crate::support::{Dice, Run};
 use orrery::catalog::CatalogEntry;
 use orrery::links::{DelayDistribution, Network};

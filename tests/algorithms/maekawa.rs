@@ -1,6 +1,7 @@
 //! Maekawa's algorithm: its quorums, random schedules within its assumptions and outside, and the paper's numbers.
 
-use crate::support::mutex::{DELAY, SECTION, enter, entries, is_found_out, random_run, status};
+use crate::support::mutex::{DELAY, SECTION, enter, entries, is_found_out, random_run};
+use crate::support::schedules::status;
 use crate::support::{Dice, Run};
 use orrery::algorithms::mutual_exclusion::maekawa::quorum_of;
 use orrery::catalog::CatalogEntry;

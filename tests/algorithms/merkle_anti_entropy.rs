@@ -2,6 +2,7 @@
 
 use crate::support::Run;
 use crate::support::schedules::{Mix, QUIET, nothing_breaks, variants_are_found_out};
+use crate::support::steps::request;
 use orrery::algorithms::dissemination::merkle::root;
 use orrery::catalog::CatalogEntry;
 use orrery::model::{MILLISECOND, ProcessId, Time};
@@ -34,10 +35,6 @@ fn roots_are_those_of_certificate_transparency() {
         assert_eq!(hash, expected, "{size} leaves");
     }
     assert_eq!(root(&[], &join), None);
-}
-
-fn request(process: u16, offer: u8, argument: u32) -> Action {
-    Action::Request { process: ProcessId(process), offer, argument }
 }
 
 /// Messages of a comparison after these keys were written at one of two equal copies.

@@ -1,5 +1,6 @@
 //! Ricart and Agrawala's algorithm: random schedules within its assumptions, and the textbook's numbers.
 
+use crate::support::mutex::{enter, step_at_random};
 use crate::support::{Dice, Run};
 use orrery::algorithms::mutual_exclusion::ricart_agrawala::{self, RicartAgrawala};
 use orrery::catalog::CatalogEntry;
@@ -17,20 +18,6 @@ fn plan() -> Plan {
     Plan::new(entry().card)
 }
 
-fn enter(process: u16) -> Action {
-    Action::Request { process: ProcessId(process), offer: 0, argument: 0 }
-}
-
-/// Anything that can happen may happen next, so that messages overtake one another in every way.
-fn step_at_random(run: &mut Run, dice: &mut Dice, ask: bool) -> bool {
-    let mut choices = run.world.enabled();
-    if ask && dice.percent(30) {
-        choices = run.world.requests();
-    }
-    choices.retain(|choice| choice.refused.is_none());
-    dice.pick(&choices).is_some_and(|choice| run.apply(&choice.action).is_ok())
-}
-
 #[test]
 fn random_schedules_never_let_two_in() {
     let reordering = orrery::links::Network::preset("reordering").expect("the preset is listed");
@@ -42,7 +29,7 @@ fn random_schedules_never_let_two_in() {
         for _ in 0..150 {
             step_at_random(&mut run, &mut dice, true);
         }
-        while step_at_random(&mut run, &mut dice, false) {}
+        while step_at_random(&mut run, &mut dice, false).is_some() {}
         assert!(run.world.violations().is_empty(), "seed {seed}: {:?}", run.world.violations());
         let statuses = run.world.property_statuses();
         assert_eq!(statuses[2], PropertyStatus::Reached, "seed {seed}: everybody who asked has entered");

@@ -1,11 +1,12 @@
 //! Paxos: random schedules with loss, doubling and crashes, and the numbers of the literature.
 
+use crate::support::steps::messages_in_flight;
 use crate::support::{Dice, Run};
 use orrery::catalog::CatalogEntry;
 use orrery::faults::Fault;
 use orrery::links::Network;
-use orrery::model::{IndicationKind, MILLISECOND, MessageId, ProcessId, Time};
-use orrery::sim::{Action, PendingEvent, Plan, PropertyStatus};
+use orrery::model::{IndicationKind, MILLISECOND, ProcessId, Time};
+use orrery::sim::{Action, Plan, PropertyStatus};
 
 const SCHEDULES: u64 = 2_500;
 pub(super) const DELAY: u64 = 10 * MILLISECOND;
@@ -24,19 +25,11 @@ pub(super) fn propose(process: u16, value: u32) -> Action {
     Action::Request { process: ProcessId(process), offer: 0, argument: value }
 }
 
-fn in_flight(run: &Run) -> Vec<MessageId> {
-    let message = |waiting: &PendingEvent| match waiting {
-        PendingEvent::Message(message) => Some(message.id),
-        _ => None,
-    };
-    run.world.pending().iter().filter_map(|pending| message(&pending.what)).collect()
-}
-
 /// Anything may happen next: a message arrives, is lost or doubled, a timer goes off, a process crashes, comes back, or
 /// proposes.
 pub(super) fn step_at_random(run: &mut Run, dice: &mut Dice, processes: u16) {
     let process = ProcessId(dice.below(usize::from(processes)) as u16);
-    let message = dice.pick(&in_flight(run)).copied();
+    let message = dice.pick(&messages_in_flight(&run.world)).copied();
     let action = match (dice.below(100), message) {
         (0, _) => Action::Fault(Fault::Crash { process }),
         (1, _) => Action::Fault(Fault::CrashAfterSends { process, sends: 1 + dice.below(3) as u32, kind: None }),

@@ -1,16 +1,14 @@
 //! Flexible Paxos and Fast Paxos: the sizes of quorums and the costs of the papers, and random schedules.
 
 use std::collections::BTreeMap;
-use std::rc::Rc;
 
 use super::paxos::{DELAY, entry, plan, propose, reordering, step_at_random};
 use crate::support::schedules::{cost, is_broken, says, status};
+use crate::support::steps::sentences;
 use crate::support::{Dice, Run};
 use orrery::faults::Fault;
 use orrery::model::{MILLISECOND, MessageId, ProcessId, Time};
-use orrery::scene::words::telling::told;
 use orrery::sim::{Action, Plan, PropertyStatus};
-use orrery::trace::Recording;
 
 const SCHEDULES: u64 = 1_500;
 
@@ -104,18 +102,11 @@ fn a_proposer_with_a_fast_quorum_is_not_said_to_lack_promises() {
     }
 }
 
-/// Sentences of the first events.
-fn story(plan: Plan) -> String {
-    let mut recording = Recording::new((entry().behaviour)(&plan), Rc::new(plan), Vec::new());
-    recording.record_to(80);
-    (0..recording.len()).map(|event| told(&recording, event) + "\n").collect()
-}
-
 #[test]
 fn votes_are_the_reason_only_for_the_promises_that_they_call_for() {
     let plan = plan().processes(5).set("promise-quorum", 4).at(0).act(propose(0, 7));
-    assert!(story(plan.clone()).contains("needs 4, because any 2"));
-    assert!(!story(plan.set("vote-quorum", 4)).contains("because"));
+    assert!(sentences(entry(), 80, plan.clone()).contains("needs 4, because any 2"));
+    assert!(!sentences(entry(), 80, plan.set("vote-quorum", 4)).contains("because"));
 }
 
 /// A crashes after its first ACCEPT. When it is back, it must not take the fast ballot for the latest.
@@ -125,14 +116,14 @@ fn the_ballot_of_recovery_is_stored_before_it_is_used() {
     let process = ProcessId(0);
     let crash = Action::Fault(Fault::CrashAfterSends { process, sends: 1, kind: Some(ACCEPT) });
     let plan = entry().scenario("collision").expect("shipped").plan.at(2 * DELAY).act(crash);
-    let story = story(plan.at(3 * DELAY).recover(process).at(3 * DELAY).act(propose(0, 9)));
+    let story = sentences(entry(), 80, plan.at(3 * DELAY).recover(process).at(3 * DELAY).act(propose(0, 9)));
     assert!(story.contains("A wants 9 to be chosen: A first asks all to promise"), "{story}");
 }
 
 #[test]
 fn nobody_votes_in_the_fast_ballot_without_any() {
     let any = MessageId { from: ProcessId(0), to: ProcessId(2), nth: 0, copy: 0 };
-    let story = story(fast(3).at(0).drop(any).at(2 * DELAY).act(propose(1, 7)));
+    let story = sentences(entry(), 80, fast(3).at(0).drop(any).at(2 * DELAY).act(propose(1, 7)));
     assert!(story.contains("C keeps 7 for later") && !story.contains("a fast quorum"), "{story}");
 }
 
@@ -149,7 +140,7 @@ fn whoever_proposes_after_its_fast_vote_does_not_vote_again() {
 /// Fast votes say nothing about a ballot in between, so there must be none.
 #[test]
 fn recovery_takes_the_very_next_ballot() {
-    let story = story(entry().scenario("pick-any").expect("shipped").plan);
+    let story = sentences(entry(), 80, entry().scenario("pick-any").expect("shipped").plan);
     assert!(story.contains("in ballot (0, A), and 2 in ballot (1, A)"), "{story}");
 }
 

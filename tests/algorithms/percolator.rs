@@ -1,7 +1,8 @@
 //! Percolator's transactions: clients that crash at any moment, and the numbers of the card.
 
 use crate::support::schedules::{Mix, QUIET, cost, nothing_breaks, variants_are_found_out};
-use crate::support::transient_faults::{did, properties_hold_after_faults};
+use crate::support::steps::{did, request};
+use crate::support::transient_faults::properties_hold_after_faults;
 use crate::support::{Dice, Run};
 use orrery::catalog::CatalogEntry;
 use orrery::faults::Fault;
@@ -19,10 +20,6 @@ fn entry() -> &'static CatalogEntry {
 fn reordering(seed: u64) -> Plan {
     let network = Network::preset("reordering").expect("the preset is listed");
     Plan::new(entry().card).network(network).processes(5 + (seed % 3) as u16)
-}
-
-fn request(process: u16, offer: u8, argument: u32) -> Action {
-    Action::Request { process: ProcessId(process), offer, argument }
 }
 
 #[test]

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use crate::support::assumed::assumed;
-use crate::support::schedules::{Mix, QUIET, cost, is_broken, says, status, variants_are_found_out};
-use crate::support::{Dice, Run, look_at_everything};
+use crate::support::schedules::{Mix, QUIET, cost, is_broken, nothing_panics, says, status, variants_are_found_out};
+use crate::support::steps::{did, request, variable};
+use crate::support::{Dice, Run};
 use orrery::catalog::CatalogEntry;
 use orrery::faults::Fault;
 use orrery::links::Network;
@@ -28,19 +28,6 @@ fn reordering(seed: u64) -> Plan {
     sized(4 + (seed % 3) as u16, 2 + (seed / 3 % 3) as u16).network(network).seed(seed)
 }
 
-fn request(process: u16, offer: u8, argument: u32) -> Action {
-    Action::Request { process: ProcessId(process), offer, argument }
-}
-
-fn variable(run: &Run, process: u16, name: &str) -> String {
-    let variables = run.world.variables(ProcessId(process));
-    variables.iter().find(|variable| variable.name == name).expect("it has the variable").value.to_string()
-}
-
-fn did(run: &Run, label: &str) -> bool {
-    run.step.effects.steps.iter().any(|step| step.label == label)
-}
-
 /// A scenario at its end, with all rules on.
 fn intact(scenario: &str) -> Run {
     let mut plan = entry().scenario(scenario).expect("it is shipped").plan;
@@ -61,23 +48,7 @@ fn random_schedules_find_every_variant_out() {
 
 #[test]
 fn nothing_panics_outside_the_assumptions() {
-    for seed in 0..SEEDS / 20 {
-        let mut dice = Dice::new(seed);
-        let variant = dice.pick(entry().card.variants).expect("there are variants");
-        let mut run = Run::new(entry(), &reordering(seed).variant(variant.id));
-        for _ in 0..150 {
-            let action = match (assumed(&run.world, &mut dice), dice.below(8)) {
-                (Some(Action::Deliver { message }), 0) => Some(Action::Fault(Fault::Drop { message })),
-                (Some(Action::Deliver { message }), 1 | 2) => Some(Action::Fault(Fault::Duplicate { message })),
-                (None, 0..3) => Some(Action::Fault(Fault::Recover { process: ProcessId(dice.below(4) as u16) })),
-                (action, _) => action,
-            };
-            if action.is_none_or(|action| run.apply(&action).is_err()) {
-                run.advance();
-            }
-        }
-        look_at_everything(&run.world, &run.step);
-    }
+    nothing_panics(entry(), SEEDS / 20, reordering);
 }
 
 #[test]
@@ -143,7 +114,7 @@ fn a_crashed_partition_stops_only_those_who_need_it() {
 #[test]
 fn the_second_round_gets_exactly_the_sibling() {
     for scenario in ["between-commits", "crash-between-commits", "discard-overwritten"] {
-        let read = variable(&intact(scenario), 3, "read");
+        let read = variable(&intact(scenario).world, 3, "read");
         assert!(read.contains("x=1 (timestamp 1, with y)") && read.contains("y=1 (timestamp 1, with x)"), "{read}");
     }
 }
@@ -151,7 +122,7 @@ fn the_second_round_gets_exactly_the_sibling() {
 #[test]
 fn the_highest_timestamp_wins_although_it_commits_first() {
     let run = intact("lost-update");
-    assert_eq!([0, 1].map(|partition| variable(&run, partition, "latestCommit")), ["2", "2"]);
+    assert_eq!([0, 1].map(|partition| variable(&run.world, partition, "latestCommit")), ["2", "2"]);
 }
 
 #[test]
@@ -164,7 +135,7 @@ fn a_write_is_done_only_when_every_partition_shows_it() {
 #[test]
 fn a_write_wins_against_what_its_client_has_read() {
     let run = ended(&sized(4, 2).at(0).act(request(3, 0, 5)).at(5 * DELAY).act(request(2, 2, 0)));
-    assert_eq!(variable(&run, 0, "latestCommit"), "3");
+    assert_eq!(variable(&run.world, 0, "latestCommit"), "3");
 }
 
 #[test]

@@ -1,16 +1,15 @@
 //! Raymond's mutual exclusion: random schedules on random trees, and the numbers of the source.
 
-use crate::support::mutex::{DELAY, enter, is_found_out, status, step_at_random};
-use crate::support::schedules::{Mix, QUIET, cost, is_broken, play, says};
+use crate::support::mutex::{DELAY, enter, is_found_out, step_at_random};
+use crate::support::schedules::{Mix, QUIET, cost, is_broken, play, says, status};
+use crate::support::steps::sentences;
 use crate::support::{Dice, Run};
 use orrery::catalog::CatalogEntry;
 use orrery::faults::Fault;
 use orrery::links::Network;
 use orrery::model::{ProcessId, Time};
-use orrery::scene::words::telling::told;
 use orrery::sim::prelude::{A, B, MessageId, ms};
 use orrery::sim::{Action, Plan, PropertyStatus};
-use orrery::trace::Recording;
 
 const SEEDS: u64 = 2_000;
 
@@ -110,16 +109,9 @@ fn the_token_comes_to_rest_unless_every_request_is_passed_on() {
     assert!(rests(&plan) && !rests(&plan.variant("ask-always")));
 }
 
-/// Sentences for all events of a short run.
-fn sentences(plan: Plan) -> String {
-    let mut recording = Recording::new((entry().behaviour)(&plan), plan.into(), Vec::new());
-    recording.record_to(30);
-    (0..recording.len()).map(|event| told(&recording, event) + "\n").collect()
-}
-
 #[test]
 fn a_copy_of_the_token_is_told_as_a_second_one() {
     let copy = Action::Fault(Fault::Duplicate { message: MessageId { from: A, to: B, nth: 0, copy: 0 } });
-    let said = sentences(tree(2, 1).at(0).act(enter(1)).at(ms(11)).act(enter(0)).at(ms(15)).act(copy));
+    let said = sentences(entry(), 30, tree(2, 1).at(0).act(enter(1)).at(ms(11)).act(enter(0)).at(ms(15)).act(copy));
     assert!(said.contains("A second token comes from A"), "{said}");
 }

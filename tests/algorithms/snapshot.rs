@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::support::steps::step_at_random;
 use crate::support::{Dice, Run};
 use orrery::algorithms::snapshot::chandy_lamport::{self, Indication, Message};
 use orrery::catalog::CatalogEntry;
@@ -71,16 +72,6 @@ fn several_that_start_at_once_take_one_snapshot_at_the_same_cost() {
         assert_eq!(cost(&plan(processes), &[0, 2]), (n * (n - 1), Time(2 * DELAY)));
         assert_eq!(cost(&plan(processes), &all), (n * (n - 1), Time(DELAY)), "everybody records at once");
     }
-}
-
-/// Anything that can happen may happen next.
-fn step_at_random(run: &mut Run, dice: &mut Dice, asks: usize) -> bool {
-    let mut choices = run.world.enabled();
-    if dice.percent(asks) {
-        choices = run.world.requests();
-    }
-    choices.retain(|choice| choice.refused.is_none());
-    dice.pick(&choices).is_some_and(|choice| run.apply(&choice.action).is_ok())
 }
 
 fn random_run(plan: &Plan, dice: &mut Dice) -> Run {

@@ -1,9 +1,10 @@
 //! Suzuki and Kasami's algorithm: random schedules within its assumptions, and the paper's numbers.
 
+use crate::support::mutex::{enter, step_at_random};
 use crate::support::{Dice, Run};
 use orrery::catalog::CatalogEntry;
-use orrery::model::{IndicationKind, MILLISECOND, ProcessId, Time};
-use orrery::sim::{Action, Plan, PropertyStatus};
+use orrery::model::{IndicationKind, MILLISECOND, Time};
+use orrery::sim::{Plan, PropertyStatus};
 
 const SCHEDULES: u64 = 2_500;
 const DELAY: u64 = 10 * MILLISECOND;
@@ -15,20 +16,6 @@ fn entry() -> &'static CatalogEntry {
 
 fn plan() -> Plan {
     Plan::new(entry().card)
-}
-
-fn enter(process: u16) -> Action {
-    Action::Request { process: ProcessId(process), offer: 0, argument: 0 }
-}
-
-/// Anything that can happen may happen next, so that messages overtake one another in every way.
-fn step_at_random(run: &mut Run, dice: &mut Dice, ask: bool) -> bool {
-    let mut choices = run.world.enabled();
-    if ask && dice.percent(30) {
-        choices = run.world.requests();
-    }
-    choices.retain(|choice| choice.refused.is_none());
-    dice.pick(&choices).is_some_and(|choice| run.apply(&choice.action).is_ok())
 }
 
 fn reordering(seed: u64) -> Plan {
@@ -43,7 +30,7 @@ fn random_schedules_break_nothing_and_everybody_enters() {
         for _ in 0..150 {
             step_at_random(&mut run, &mut dice, true);
         }
-        while step_at_random(&mut run, &mut dice, false) {}
+        while step_at_random(&mut run, &mut dice, false).is_some() {}
         assert!(run.world.violations().is_empty(), "seed {seed}: {:?}", run.world.violations());
         assert_eq!(
             run.world.property_statuses()[3],

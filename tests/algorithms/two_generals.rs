@@ -2,12 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use crate::support::steps::{messages_in_flight, variable};
 use crate::support::{Dice, Run};
 use orrery::catalog::CatalogEntry;
 use orrery::faults::Fault;
 use orrery::links::Network;
-use orrery::model::{IndicationKind, MILLISECOND, MessageId, ProcessId, Time};
-use orrery::sim::{Action, EventKind, PendingEvent, Plan, PropertyStatus};
+use orrery::model::{IndicationKind, MILLISECOND, ProcessId, Time};
+use orrery::sim::{Action, EventKind, Plan, PropertyStatus};
 
 const SCHEDULES: u64 = 3_000;
 const DELAY: u64 = 10 * MILLISECOND;
@@ -27,20 +28,12 @@ fn propose(run: &mut Run) {
     run.apply(&action).expect("A may propose");
 }
 
-fn in_flight(run: &Run) -> Vec<MessageId> {
-    let message = |waiting: &PendingEvent| match waiting {
-        PendingEvent::Message(message) => Some(message.id),
-        PendingEvent::Timer { .. } => None,
-    };
-    run.world.pending().iter().filter_map(|pending| message(&pending.what)).collect()
-}
-
 /// Proposes and catches the messages for which `caught` says so, by their place in the handshake.
 fn shake_hands(plan: &Plan, caught: impl Fn(u32) -> bool) -> Run {
     let mut run = Run::new(entry(), plan);
     propose(&mut run);
     loop {
-        for message in in_flight(&run) {
+        for message in messages_in_flight(&run.world) {
             // The odd ones come from A, so the n-th of either link has its place.
             if caught(2 * message.nth + 1 + u32::from(message.from.0)) {
                 run.apply(&Action::Fault(Fault::Drop { message })).expect("it is in flight");
@@ -54,13 +47,7 @@ fn shake_hands(plan: &Plan, caught: impl Fn(u32) -> bool) -> Run {
 
 /// The name of each general's decision, A's first.
 fn decisions(run: &Run) -> [String; 2] {
-    [0, 1].map(|process| variable(run, process, "decision"))
-}
-
-fn variable(run: &Run, process: u16, name: &str) -> String {
-    let state = run.world.host(ProcessId(process)).and_then(|host| host.state.clone()).expect("it is up");
-    let variables = run.world.algorithm().variables(&*state);
-    variables.iter().find(|variable| variable.name == name).expect("it is shown").value.to_string()
+    [0, 1].map(|process| variable(&run.world, process, "decision"))
 }
 
 fn violated_properties(run: &Run) -> Vec<u8> {
@@ -110,7 +97,7 @@ fn for_every_length_the_loss_of_the_last_message_and_no_other_parts_them() {
 
 /// All that a general can base its decision on.
 fn view(run: &Run, process: u16) -> String {
-    ["plan", "got", "unanswered"].map(|name| variable(run, process, name)).join(" ")
+    ["plan", "got", "unanswered"].map(|name| variable(&run.world, process, name)).join(" ")
 }
 
 /// The proof, for every length up to ten. What each general has seen at the deadline is taken from runs in which the
@@ -189,7 +176,7 @@ fn random_run(plan: &Plan, dice: &mut Dice, losses: usize) -> Run {
         propose(&mut run);
     }
     loop {
-        if let Some(&message) = dice.pick(&in_flight(&run))
+        if let Some(&message) = dice.pick(&messages_in_flight(&run.world))
             && dice.percent(losses)
         {
             let fault = if dice.percent(50) { Fault::Drop { message } } else { Fault::Duplicate { message } };

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::support::clients::{Watch, random_schedules};
 use crate::support::schedules::{is_broken, says, status};
+use crate::support::steps::did;
 use crate::support::{Dice, Run};
 use orrery::algorithms::replication::client::Request::Write;
 use orrery::catalog::CatalogEntry;
@@ -23,10 +24,6 @@ fn entry() -> &'static CatalogEntry {
 
 fn group(replicas: u16) -> Plan {
     Plan::new(entry().card).processes(replicas + 1)
-}
-
-fn did(run: &Run, label: &str) -> bool {
-    run.step.effects.steps.iter().any(|step| step.label == label)
 }
 
 /// Messages up to the first step with this label, and its time.

@@ -1,11 +1,12 @@
 //! The work queue: random schedules with loss, doubling, pauses and crashes, and the numbers of its sources.
 
+use crate::support::steps::messages_in_flight;
 use crate::support::{Dice, Run};
 use orrery::catalog::CatalogEntry;
 use orrery::faults::{EffectFilter, Fault};
 use orrery::links::Network;
-use orrery::model::{IndicationKind, MILLISECOND, MessageId, ProcessId, Time};
-use orrery::sim::{Action, PendingEvent, Plan, PropertyStatus};
+use orrery::model::{IndicationKind, MILLISECOND, ProcessId, Time};
+use orrery::sim::{Action, Plan, PropertyStatus};
 
 const DELAY: u64 = 10 * MILLISECOND;
 const WORK: u64 = 30 * MILLISECOND;
@@ -27,18 +28,10 @@ fn reordering() -> Network {
     Network::preset("reordering").expect("the preset is listed")
 }
 
-fn in_flight(run: &Run) -> Vec<MessageId> {
-    let message = |waiting: &PendingEvent| match waiting {
-        PendingEvent::Message(message) => Some(message.id),
-        PendingEvent::Timer { .. } => None,
-    };
-    run.world.pending().iter().filter_map(|pending| message(&pending.what)).collect()
-}
-
 /// Anything may happen next.
 fn step_at_random(run: &mut Run, dice: &mut Dice) {
     let process = ProcessId(dice.below(usize::from(run.world.plan().processes)) as u16);
-    let message = dice.pick(&in_flight(run)).copied();
+    let message = dice.pick(&messages_in_flight(&run.world)).copied();
     let action = match (dice.below(100), message) {
         (0, _) => Action::Fault(Fault::Crash { process }),
         (1, _) => Action::Fault(Fault::CrashAfterSends { process, sends: 1, kind: None }),

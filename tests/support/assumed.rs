@@ -2,19 +2,16 @@
 
 use orrery::faults::{EffectFilter, Fault};
 use orrery::model::{FailureModel, LinkGuarantee, ProcessId, Synchrony};
-use orrery::sim::{Action, PendingEvent, ProcessStatus, World};
+use orrery::sim::{Action, ProcessStatus, World};
 
 use super::Dice;
+use super::steps::messages_in_flight;
 
 /// Something that may happen in this world as far as the card of the algorithm goes: a fault that it bears, a request, a
 /// message out of turn. `None` lets the clock go on.
 pub fn assumed(world: &World, dice: &mut Dice) -> Option<Action> {
     let card = world.algorithm().card();
-    let flying = world.pending().iter().filter_map(|pending| match &pending.what {
-        PendingEvent::Message(message) => Some(message.id),
-        PendingEvent::Timer { .. } => None,
-    });
-    let flying: Vec<_> = flying.collect();
+    let flying = messages_in_flight(world);
     let message = dice.pick(&flying).copied();
     let process = ProcessId(dice.below(usize::from(world.plan().processes)) as u16);
     let faulty = world.hosts().iter().any(|host| host.status() == ProcessStatus::Crashed || host.doom.is_some());

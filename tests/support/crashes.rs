@@ -82,3 +82,23 @@ fn drop_message_of_crashed(run: &mut Run, dice: &mut Dice) -> bool {
     let flying: Vec<_> = flying.collect();
     dice.pick(&flying).is_some_and(|&message| run.apply(&Action::Fault(Fault::Drop { message })).is_ok())
 }
+
+/// Ten broadcasts without a crash, whose messages all arrive, in any order.
+pub fn random_broadcasts(entry: &CatalogEntry, seed: u64, plan: &Plan) -> Run {
+    let mut dice = Dice::new(seed);
+    let count = usize::from(plan.processes);
+    let mut run = Run::new(entry, plan);
+    for m in 0..10 {
+        run.apply(&broadcast(dice.below(count) as u16, m)).expect("it may broadcast");
+        for _ in 0..dice.below(8) {
+            deliver_any(&mut run, &mut dice);
+        }
+    }
+    while deliver_any(&mut run, &mut dice) {}
+    run
+}
+
+fn deliver_any(run: &mut Run, dice: &mut Dice) -> bool {
+    let choices = run.world.enabled();
+    dice.pick(&choices).is_some_and(|choice| run.apply(&choice.action).is_ok())
+}

@@ -16,6 +16,7 @@ pub mod random;
 pub mod recorded;
 pub mod schedules;
 pub mod shell;
+pub mod steps;
 pub mod transient_faults;
 
 use std::rc::Rc;

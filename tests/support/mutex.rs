@@ -1,9 +1,10 @@
 //! What the tests of mutual exclusion share: requests, random schedules, and who entered when.
 
+use super::schedules::is_broken;
 use super::{Dice, Run};
 use orrery::catalog::CatalogEntry;
 use orrery::model::{IndicationKind, MILLISECOND, ProcessId, Time};
-use orrery::sim::{Action, Plan, PropertyStatus};
+use orrery::sim::{Action, Plan};
 
 /// Delay of a message and length of the critical section, unless a plan says otherwise.
 pub const DELAY: u64 = 10 * MILLISECOND;
@@ -40,17 +41,12 @@ pub fn random_run(entry: &CatalogEntry, plan: &Plan, asking: u32, afterwards: u3
     run
 }
 
-pub fn status(run: &Run, property: &str) -> PropertyStatus {
-    let place = run.world.algorithm().properties().iter().position(|info| info.name == property);
-    run.world.property_statuses().swap_remove(place.expect("it is promised"))
-}
-
 /// Whether some of these random schedules shows that the variant breaks what it says.
 pub fn is_found_out(entry: &CatalogEntry, variant: &str, plan: impl Fn(u64) -> Plan) -> bool {
     let breaks = entry.card.variants.iter().find(|known| known.id == variant).expect("it is on the card").breaks;
     (0..400).any(|seed| {
         let run = random_run(entry, &plan(seed).variant(variant), 100, 600);
-        matches!(status(&run, breaks), PropertyStatus::Broken { .. })
+        is_broken(&run, breaks)
     })
 }
 

@@ -6,9 +6,10 @@ use orrery::catalog::CatalogEntry;
 use orrery::faults::Fault;
 use orrery::links::PRESETS;
 use orrery::model::ProcessId;
-use orrery::sim::{Action, PendingEvent, Plan, World};
+use orrery::sim::{Action, Plan, World};
 use orrery::trace::Recording;
 
+use super::steps::messages_in_flight;
 use super::{Dice, sample};
 
 /// A scenario under another seed and on another network, with faults and early deliveries thrown in: as a recording
@@ -35,11 +36,7 @@ fn random_run(entry: &CatalogEntry, plan: &Plan, events: u32, dice: &mut Dice) -
 
 /// Random fault, request or event out of turn; `None` if the world has none of the kind that was drawn.
 pub fn meddling(world: &World, dice: &mut Dice) -> Option<Action> {
-    let flying = world.pending().iter().filter_map(|pending| match &pending.what {
-        PendingEvent::Message(message) => Some(message.id),
-        PendingEvent::Timer { .. } => None,
-    });
-    let flying: Vec<_> = flying.collect();
+    let flying = messages_in_flight(world);
     let process = ProcessId(dice.below(usize::from(world.plan().processes)) as u16);
     let message = dice.pick(&flying).copied();
     let fault = match dice.below(9) {

@@ -5,7 +5,8 @@ use orrery::faults::Fault;
 use orrery::model::{ProcessId, Time};
 use orrery::sim::{Action, Plan, PropertyStatus};
 
-use super::{Dice, Run};
+use super::assumed::assumed;
+use super::{Dice, Run, look_at_everything};
 
 /// What a schedule may hold.
 #[derive(Clone, Copy)]
@@ -106,4 +107,25 @@ pub fn says(run: &Run, name: &str) -> bool {
         orrery::sim::Effect::Indicate { indication, .. } => algorithm.indication(&**indication).0 == name,
         _ => false,
     })
+}
+
+/// Plays `seeds` schedules of random variants, with losses, duplicates and recoveries that the card need not tolerate.
+pub fn nothing_panics(entry: &CatalogEntry, seeds: u64, plan: impl Fn(u64) -> Plan) {
+    for seed in 0..seeds {
+        let mut dice = Dice::new(seed);
+        let variant = dice.pick(entry.card.variants).expect("there are variants");
+        let mut run = Run::new(entry, &plan(seed).variant(variant.id));
+        for _ in 0..150 {
+            let action = match (assumed(&run.world, &mut dice), dice.below(8)) {
+                (Some(Action::Deliver { message }), 0) => Some(Action::Fault(Fault::Drop { message })),
+                (Some(Action::Deliver { message }), 1 | 2) => Some(Action::Fault(Fault::Duplicate { message })),
+                (None, 0..3) => Some(Action::Fault(Fault::Recover { process: ProcessId(dice.below(4) as u16) })),
+                (action, _) => action,
+            };
+            if action.is_none_or(|action| run.apply(&action).is_err()) {
+                run.advance();
+            }
+        }
+        look_at_everything(&run.world, &run.step);
+    }
 }

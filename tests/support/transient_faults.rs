@@ -7,6 +7,7 @@ use orrery::faults::Fault;
 use orrery::model::{FailureModel, LinkGuarantee, ProcessId};
 use orrery::sim::{Action, Plan, PropertyStatus};
 
+use super::steps::did;
 use super::{Dice, Run};
 
 const STEPS_WITH_FAULTS: u32 = 120;
@@ -40,11 +41,6 @@ pub fn properties_hold_after_faults(entry: &CatalogEntry, seeds: u64, plan: impl
         assert!(all_properties_hold(&run), "seed {seed}: {:?}", run.world.property_statuses());
     }
     assert!(untaken.is_empty(), "no run took these steps: {untaken:?}");
-}
-
-/// Whether the last event went through the step with this label.
-pub fn did(run: &Run, label: &str) -> bool {
-    run.step.effects.steps.iter().any(|step| step.label == label)
 }
 
 fn all_properties_hold(run: &Run) -> bool {

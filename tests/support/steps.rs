@@ -1,0 +1,56 @@
+//! Single steps of a run: taking one, and reading what it left behind.
+
+use orrery::catalog::CatalogEntry;
+use orrery::model::{MessageId, ProcessId};
+use orrery::scene::words::telling::told;
+use orrery::sim::{Action, PendingEvent, Plan, World};
+use orrery::trace::Recording;
+
+use super::{Dice, Run};
+
+/// Request to a process; `offer` is the place of its kind among the algorithm's requests.
+pub fn request(process: u16, offer: u8, argument: u32) -> Action {
+    Action::Request { process: ProcessId(process), offer, argument }
+}
+
+/// Makes a request, which must be accepted.
+pub fn ask(run: &mut Run, process: u16, offer: u8, argument: u32) {
+    run.apply(&request(process, offer, argument)).expect("it may ask");
+}
+
+/// Takes a random step, which is a request with a probability of `requests` per cent. Returns whether there was one.
+pub fn step_at_random(run: &mut Run, dice: &mut Dice, requests: usize) -> bool {
+    let mut choices = run.world.enabled();
+    if dice.percent(requests) {
+        choices = run.world.requests();
+    }
+    choices.retain(|choice| choice.refused.is_none());
+    dice.pick(&choices).is_some_and(|choice| run.apply(&choice.action).is_ok())
+}
+
+/// Whether the last event went through the step of the pseudocode with this label.
+pub fn did(run: &Run, label: &str) -> bool {
+    run.step.effects.steps.iter().any(|step| step.label == label)
+}
+
+/// Value of a variable of a process, as it is shown.
+pub fn variable(world: &World, process: u16, name: &str) -> String {
+    let variables = world.variables(ProcessId(process));
+    variables.iter().find(|variable| variable.name == name).expect("it has the variable").value.to_string()
+}
+
+/// Messages that are on their way.
+pub fn messages_in_flight(world: &World) -> Vec<MessageId> {
+    let messages = world.pending().iter().filter_map(|pending| match &pending.what {
+        PendingEvent::Message(message) => Some(message.id),
+        PendingEvent::Timer { .. } => None,
+    });
+    messages.collect()
+}
+
+/// Sentences that tell the first `events` events of a run, one a line.
+pub fn sentences(entry: &CatalogEntry, events: u32, plan: Plan) -> String {
+    let mut recording = Recording::new((entry.behaviour)(&plan), plan.into(), Vec::new());
+    recording.record_to(events);
+    (0..recording.len()).map(|event| told(&recording, event) + "\n").collect()
+}
