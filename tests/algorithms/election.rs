@@ -1,5 +1,6 @@
 //! Chang and Roberts' election: random schedules within its assumptions and outside them, and the paper's numbers.
 
+use crate::support::steps::step_at_random;
 use crate::support::{Dice, Run};
 use orrery::catalog::CatalogEntry;
 use orrery::faults::Fault;
@@ -38,8 +39,8 @@ struct Outcome {
 /// Starts an election at these processes at once and lets it come to its end.
 fn elect(plan: &Plan, starters: impl IntoIterator<Item = u16>) -> Outcome {
     let mut run = Run::new(entry(), plan);
-    let ids = run.world.hosts().iter().map(|slot| {
-        let state = slot.state.as_deref().expect("it is up");
+    let ids = run.world.hosts().iter().map(|host| {
+        let state = host.state.as_deref().expect("it is up");
         match run.world.algorithm().variables(state)[0].value {
             Value::Number(id) => id,
             ref other => panic!("an identifier is a number, not {other}"),
@@ -138,16 +139,6 @@ fn the_textbooks_figure() {
     assert_eq!((outcome.elections, outcome.announcements), (3 + 8, 8));
 }
 
-/// Anything that can happen may happen next.
-fn step_at_random(run: &mut Run, dice: &mut Dice, starts: usize) -> bool {
-    let mut choices = run.world.enabled();
-    if dice.percent(starts) {
-        choices = run.world.requests();
-    }
-    choices.retain(|choice| choice.refused.is_none());
-    dice.pick(&choices).is_some_and(|choice| run.apply(&choice.action).is_ok())
-}
-
 fn random_run(plan: &Plan, dice: &mut Dice) -> Run {
     let mut run = Run::new(entry(), plan);
     let starter = dice.below(usize::from(plan.processes)) as u16;
@@ -181,7 +172,7 @@ fn without_order_the_leader_is_right_and_the_bound_is_not() {
         let plan = plan(3 + dice.below(3) as u16, dice.below(3) as i64).seed(seed).network(reordering);
         let run = random_run(&plan, &mut dice);
         assert!(
-            run.world.violations().iter().all(|breach| breach.property == 2),
+            run.world.violations().iter().all(|violation| violation.property == 2),
             "seed {seed}: {:?}",
             run.world.violations()
         );
@@ -212,7 +203,7 @@ fn random_schedules_find_every_variant_out() {
         let caught = (0..400).any(|seed| {
             let mut dice = Dice::new(seed);
             let run = random_run(&plan(4, SHUFFLED).seed(seed).variant(variant), &mut dice);
-            run.world.violations().iter().any(|breach| breach.property == property)
+            run.world.violations().iter().any(|violation| violation.property == property)
         });
         assert!(caught, "{variant}");
     }

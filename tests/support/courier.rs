@@ -42,7 +42,7 @@ impl Timer for Never {
     const ALL: &'static [(Self, &'static str)] = &[];
 }
 
-/// Send so many parcels to every other process.
+/// Request to send this number of parcels to every other process.
 #[derive(Clone)]
 pub struct Post(pub u32);
 
@@ -164,14 +164,14 @@ impl Lab {
         self.apply(Action::Fault(fault)).expect("it can happen");
     }
 
-    /// Lets the clock run to its end, or so many events.
+    /// Lets the clock run to its end, but no further than `events` events.
     pub fn run(&mut self, events: u32) {
         let end = self.world.events() + events;
         while self.world.events() < end && self.world.advance(&mut self.step) {}
     }
 
     pub fn courier(&self, process: ProcessId) -> Courier {
-        let state = self.world.host(process).and_then(|slot| slot.state.clone()).expect("it is up");
+        let state = self.world.host(process).and_then(|host| host.state.clone()).expect("it is up");
         state.without_links().downcast_ref::<Courier>().expect("it is a courier").clone()
     }
 

@@ -5,7 +5,8 @@ use orrery::faults::Fault;
 use orrery::model::{ProcessId, Time};
 use orrery::sim::{Action, Plan, PropertyStatus};
 
-use super::{Dice, Run};
+use super::assumed::assumed;
+use super::{Dice, Run, look_at_everything};
 
 /// What a schedule may hold.
 #[derive(Clone, Copy)]
@@ -67,7 +68,7 @@ pub fn is_broken(run: &Run, property: &str) -> bool {
     matches!(status(run, property), PropertyStatus::Broken { .. })
 }
 
-/// Plays so many schedules, in which nothing may break.
+/// Asserts that no property breaks in `seeds` schedules.
 pub fn nothing_breaks(entry: &CatalogEntry, seeds: u64, plan: impl Fn(u64) -> Plan, mix: Mix) {
     for seed in 0..seeds {
         let run = play(entry, &plan(seed), seed, mix);
@@ -77,7 +78,7 @@ pub fn nothing_breaks(entry: &CatalogEntry, seeds: u64, plan: impl Fn(u64) -> Pl
     }
 }
 
-/// Whether one of so many schedules shows each variant breaking what its card says.
+/// Asserts that each variant, except those in `but`, breaks what its card says in one of `seeds` schedules.
 pub fn variants_are_found_out(entry: &CatalogEntry, seeds: u64, plan: impl Fn(u64) -> Plan, mix: Mix, but: &[&str]) {
     for variant in entry.card.variants.iter().filter(|variant| !but.contains(&variant.id)) {
         let caught = |seed| is_broken(&play(entry, &plan(seed).variant(variant.id), seed, mix), variant.breaks);
@@ -106,4 +107,25 @@ pub fn says(run: &Run, name: &str) -> bool {
         orrery::sim::Effect::Indicate { indication, .. } => algorithm.indication(&**indication).0 == name,
         _ => false,
     })
+}
+
+/// Plays `seeds` schedules of random variants, with losses, duplicates and recoveries that the card need not tolerate.
+pub fn nothing_panics(entry: &CatalogEntry, seeds: u64, plan: impl Fn(u64) -> Plan) {
+    for seed in 0..seeds {
+        let mut dice = Dice::new(seed);
+        let variant = dice.pick(entry.card.variants).expect("there are variants");
+        let mut run = Run::new(entry, &plan(seed).variant(variant.id));
+        for _ in 0..150 {
+            let action = match (assumed(&run.world, &mut dice), dice.below(8)) {
+                (Some(Action::Deliver { message }), 0) => Some(Action::Fault(Fault::Drop { message })),
+                (Some(Action::Deliver { message }), 1 | 2) => Some(Action::Fault(Fault::Duplicate { message })),
+                (None, 0..3) => Some(Action::Fault(Fault::Recover { process: ProcessId(dice.below(4) as u16) })),
+                (action, _) => action,
+            };
+            if action.is_none_or(|action| run.apply(&action).is_err()) {
+                run.advance();
+            }
+        }
+        look_at_everything(&run.world, &run.step);
+    }
 }

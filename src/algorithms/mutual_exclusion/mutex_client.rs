@@ -16,7 +16,7 @@ pub enum Timer {
     SectionDue,
 }
 
-/// What the layer above asks for. Who leaves has done so at once, and says so.
+/// Request of the layer above. Leaving takes effect at once, and is indicated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Request)]
 pub enum Request {
     #[request("enter", call = Acquire)]
@@ -48,4 +48,23 @@ pub(super) fn two_inside<A: Algorithm>(view: &GlobalState<'_, A>, is_inside: fn(
 /// Requests in the order of their timestamps, for display.
 pub(super) fn stamps(requests: &Set<LamportTimestamp>) -> Value {
     Value::List(requests.iter().map(ToValue::to_value).collect())
+}
+
+/// Progress of an algorithm with a token towards nobody waiting. Any crash may have taken the token or cut its path.
+pub(super) fn waiting_for_token<A: Algorithm>(
+    view: &GlobalState<'_, A>,
+    is_waiting: fn(&A) -> bool,
+) -> LivenessProgress {
+    let Some((id, _)) = view.live().find(|(_, process)| is_waiting(process)) else {
+        return LivenessProgress::Reached;
+    };
+    match ProcessId::all(view.count()).find(|&process| !view.is_up(process)) {
+        Some(down) => LivenessProgress::Blocked(format!("{id} waits for the token, and {down} is crashed")),
+        None => LivenessProgress::NotYet(format!("{id} still waits for the token")),
+    }
+}
+
+/// Adds requests to enter to a plan, each with its time in ms and its process.
+pub(super) fn asks(plan: Plan, order: &[(u64, ProcessId)]) -> Plan {
+    order.iter().fold(plan, |plan, &(time, process)| plan.at(ms(time)).request(process, Request::Enter))
 }

@@ -31,7 +31,7 @@ impl Parts {
     }
 }
 
-/// What a client asks for.
+/// Request of a client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Request)]
 pub enum Request {
     #[request("read", call = Read)]
@@ -53,11 +53,59 @@ pub struct Command {
 pub struct Answer {
     /// The number of the command.
     pub number: u32,
-    /// What was read or written.
+    /// Value that was read or written.
     pub value: u32,
-    /// So many commands of the log are behind this answer.
+    /// Number of commands of the log that this answer reflects.
     pub place: u32,
 }
+
+/// Implements the trait `Indication` for a service's enum that has the variants `Begins(Request)`, `Returns(Answer)` and
+/// `Written(Answer)`, so that all services report their clients alike. Each other variant is given as
+/// `pattern => (name, kind, sentence)`.
+///
+/// The three are not an enum of their own inside the service's, because nesting them would change the digests of runs.
+macro_rules! impl_service_indication {
+    ($indication:ident { $($variant:pat => ($name:expr, $kind:expr, $sentence:expr),)* }) => {
+        #[allow(unused_variables)] // A pattern binds what any of its three expressions needs.
+        impl $crate::sim::Indication for $indication {
+            fn name(&self) -> &'static str {
+                match self {
+                    Self::Begins(_) => "begin",
+                    Self::Returns(_) => "return",
+                    Self::Written(_) => "written",
+                    $($variant => $name,)*
+                }
+            }
+
+            fn mark(&self) -> IndicationKind {
+                use IndicationKind::*;
+                match self {
+                    Self::Begins(_) => Note,
+                    Self::Returns(_) | Self::Written(_) => Deliver,
+                    $($variant => $kind,)*
+                }
+            }
+
+            fn sentence(&self) -> String {
+                match self {
+                    Self::Begins(request) => format!("begins to {}", request.words()),
+                    Self::Returns(answer) => format!("has read {}", answer.value),
+                    Self::Written(answer) => format!("has written {}", answer.value),
+                    $($variant => $sentence,)*
+                }
+            }
+
+            fn answer(&self) -> Option<ClientResponse> {
+                match self {
+                    Self::Returns(answer) => Some(ClientResponse::Ends(Some(answer.value.into()))),
+                    Self::Written(_) => Some(ClientResponse::Ends(None)),
+                    _ => None,
+                }
+            }
+        }
+    };
+}
+pub(crate) use impl_service_indication;
 
 /// A client, which does one thing at a time.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -80,7 +128,7 @@ impl Client {
         self.open.map(|what| Command { client: me, number: self.number, what })
     }
 
-    /// What the answer ends; `None` if it is not the one that the client waits for.
+    /// Ends the open request and returns it; `None` if the answer is to another one.
     pub fn end(&mut self, answer: Answer) -> Option<Request> {
         if answer.number == self.number { self.open.take() } else { None }
     }
@@ -105,7 +153,7 @@ impl CommandLog {
         self.0.iter().position(|known| known == command).map(|place| place as u32 + 1)
     }
 
-    /// The value after so many commands.
+    /// Value of the variable after the first `place` commands.
     pub fn value(&self, place: u32) -> u32 {
         let written = |command: &Command| match command.what {
             Request::Write(value) => Some(value),

@@ -36,7 +36,7 @@ pub struct Causal {
     #[variable(with = appearance::names)]
     buffer: Vec<(ProcessId, Stamped)>,
     /// In the order of their delivery.
-    #[variable(with = appearance::in_order)]
+    #[variable(with = super::values::id_list)]
     delivered: Vec<BroadcastId>,
     #[variable(used)]
     reliable: Reliable<Stamped>,
@@ -181,7 +181,7 @@ impl Causal {
         }
     }
 
-    /// Has everything been delivered that comes before this message of `j`?
+    /// Whether all that comes before this message of `j` has been delivered.
     fn is_due(&self, j: ProcessId, message: &Stamped, options: &Options) -> bool {
         let (stamp, v) = (&message.stamp, &self.v);
         let seen = if options.count_received { &self.received } else { v };

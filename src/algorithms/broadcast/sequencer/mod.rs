@@ -30,7 +30,7 @@ const SEQUENCER: ProcessId = ProcessId(0);
 pub struct TotalOrder {
     #[variable(skip)]
     id: ProcessId,
-    /// How many messages it has broadcast.
+    /// Number of its own broadcasts.
     sent: u32,
     /// n: the last number that it has given out, as the sequencer.
     #[variable(name = "n")]
@@ -43,7 +43,7 @@ pub struct TotalOrder {
     /// Which message has which number, from `next` on.
     #[variable(with = appearance::order)]
     order: Map<u32, BroadcastId>,
-    #[variable(with = appearance::delivered)]
+    #[variable(with = super::values::id_list)]
     delivered: Vec<BroadcastId>,
     /// Outside the model: the process is back after a crash.
     #[variable(skip)]

@@ -3,6 +3,7 @@
 mod extensions;
 
 use super::Raft;
+use crate::algorithms::script::message;
 use crate::sim::prelude::*;
 
 /// A script in milliseconds.
@@ -65,18 +66,13 @@ impl Script {
     }
 }
 
-/// The message that is the `nth` (from 0) on its link.
-fn message(from: ProcessId, to: ProcessId, nth: u32) -> MessageId {
-    MessageId { from, to, nth, copy: 0 }
-}
-
 fn data_centre(plan: Plan) -> Plan {
     Network::preset("data-centre").map_or(plan.clone(), |network| plan.network(network))
 }
 
 pub fn scenarios() -> Vec<BuiltinScenario> {
     vec![
-        two_crowns(),
+        two_leaders(),
         cold_start(),
         leader_crashes(),
         split_vote(),
@@ -101,7 +97,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     .collect()
 }
 
-fn two_crowns() -> BuiltinScenario {
+fn two_leaders() -> BuiltinScenario {
     let script = Script::quiet(5)
         .with(|plan| data_centre(plan).seed(1072).set("heartbeat", 60))
         .election(10, A)

@@ -1,6 +1,7 @@
 //! The runs that come with the register.
 
 use super::card::CARD;
+use crate::algorithms::script::{at, fault};
 use crate::links::PRESETS;
 use crate::sim::prelude::*;
 
@@ -77,7 +78,7 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
             headline: "Reads that need one replica and writes that need all three: what does each cost?",
             look: "R + W = 4 > 3, so the one replica that a read asks, its own, has every write that has ended. But a read \
                    writes back too, to all three; and one crash would stop every operation.",
-            ..read(write(dials(1, 3), 0, B, 5), 60, C).shows(5..19, ENDS)
+            ..read(write(quorums(1, 3), 0, B, 5), 60, C).shows(5..19, ENDS)
         },
         BuiltinScenario {
             id: "quorums-apart",
@@ -124,10 +125,6 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     ]
 }
 
-fn at(ms: u64) -> When {
-    When::At(Time(ms * MILLISECOND))
-}
-
 fn read(plan: Plan, ms: u64, process: ProcessId) -> Plan {
     plan.then(at(ms), Action::Request { process, offer: READ, argument: 0 })
 }
@@ -136,11 +133,7 @@ fn write(plan: Plan, ms: u64, process: ProcessId, value: u32) -> Plan {
     plan.then(at(ms), Action::Request { process, offer: WRITE, argument: value })
 }
 
-fn fault(plan: Plan, ms: u64, fault: Fault) -> Plan {
-    plan.then(at(ms), Action::Fault(fault))
-}
-
-/// The nth message from one process to another takes so much longer.
+/// Delays the nth message from one process to another by `by` ms.
 fn late(plan: Plan, ms: u64, (from, to, nth): (ProcessId, ProcessId, u32), by: u64) -> Plan {
     let message = MessageId { from, to, nth, copy: 0 };
     fault(plan, ms, Fault::Delay { message, micros: by * MILLISECOND })
@@ -151,7 +144,7 @@ fn overtaking(plan: Plan) -> Plan {
     plan.network(Network { fifo: false, ..PRESETS[0].network })
 }
 
-fn dials(read: i64, write: i64) -> Plan {
+fn quorums(read: i64, write: i64) -> Plan {
     Plan::new(&CARD).set("read-quorum", read).set("write-quorum", write)
 }
 
@@ -187,7 +180,7 @@ fn lossy() -> Plan {
 }
 
 fn quorums_apart() -> Plan {
-    let plan = write(fault(dials(2, 2).processes(4), 0, Fault::Isolate { group: vec![A, B] }), 0, A, 8);
+    let plan = write(fault(quorums(2, 2).processes(4), 0, Fault::Isolate { group: vec![A, B] }), 0, A, 8);
     read(plan, 60, D)
 }
 

@@ -11,7 +11,7 @@ pub struct Ghost(Map<(ProcessId, u32), Update>);
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Update {
     what: Indication,
-    /// Of each replica, how many updates this one knew, itself included.
+    /// Number of each replica's updates that this one knew, itself included.
     past: PerProcess,
 }
 
@@ -23,7 +23,7 @@ impl Ghost {
         }
     }
 
-    /// Updates among the first so many of each replica.
+    /// The first updates of each replica, as many as `had` counts.
     fn among<'a>(&'a self, had: &'a PerProcess) -> impl Iterator<Item = (ProcessId, u32, &'a Update)> {
         let all = self.0.iter().map(|((process, number), update)| (*process, *number, update));
         all.filter(|(process, number, _)| *number <= had[process.index()])
@@ -51,9 +51,9 @@ pub fn all() -> &'static [Property<CrdtCounters>] {
     }
 }
 
-type Seen<'a> = GlobalState<'a, CrdtCounters>;
+type Global<'a> = GlobalState<'a, CrdtCounters>;
 
-fn every_update_counts_once(view: &Seen<'_>) -> Option<Violation> {
+fn every_update_counts_once(view: &Global<'_>) -> Option<Violation> {
     let (id, replica) = view.touched()?;
     let object = replica.object();
     if matches!(object, Object::LwwRegister { .. }) {
@@ -69,7 +69,7 @@ fn every_update_counts_once(view: &Seen<'_>) -> Option<Violation> {
     (value != due).then(|| Violation { process: Some(id), variable: "value", sentence: sentence() })
 }
 
-fn replaced_for_good(view: &Seen<'_>) -> Option<Violation> {
+fn replaced_for_good(view: &Global<'_>) -> Option<Violation> {
     let (id, replica) = view.touched()?;
     let Object::LwwRegister { x: Some(x), t } = replica.object() else { return None };
     let assignments = || view.ghost().among(replica.updates());

@@ -24,6 +24,7 @@ pub use scenarios::scenarios;
 pub use server::Server;
 
 use super::client::{Answer, BUSY, Client, Command, Parts, Request};
+use crate::algorithms::replication::client::impl_service_indication;
 use crate::sim::prelude::*;
 
 /// State of a process: it plays one part for good.
@@ -40,7 +41,7 @@ pub enum Chain {
     Gone,
 }
 
-/// Who stands at an end of the chain, and since which change of the chain.
+/// Server at one end of the chain, with the change of the chain that put it there.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct End {
     pub server: ProcessId,
@@ -67,10 +68,10 @@ pub enum Message {
     /// From the master: this server comes before you now; nobody does if you are the head.
     #[message("PREDECESSOR", "PRED", Special)]
     Predecessor { server: Option<ProcessId>, change: u32 },
-    /// To the master: so much I have.
+    /// To the master: the length of the sender's history.
     #[message("LAST", "LAST", Answer)]
     Last { seq: u32 },
-    /// From the master: this server comes after you now, and has so much; nobody does if you are the tail.
+    /// From the master: the receiver's new successor, with the length of its history; none for the tail.
     #[message("SUCCESSOR", "SUCC", Special)]
     Successor { server: Option<ProcessId>, seq: u32, change: u32 },
     /// To clients: I am the head now.
@@ -80,17 +81,17 @@ pub enum Message {
     Tail { change: u32 },
 }
 
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Indication)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Indication {
-    #[indication("begin", Note, "begins to {_0.words()}")]
     Begins(Request),
-    #[indication("return", Deliver, "has read {_0.value}", ends = _0.value)]
     Returns(Answer),
-    #[indication("written", Deliver, "has written {_0.value}", ends)]
     Written(Answer),
-    #[indication("remove", Abort, "takes {_0} out of the chain")]
     Removed(ProcessId),
 }
+
+impl_service_indication!(Indication {
+    Self::Removed(server) => ("remove", Abort, format!("takes {server} out of the chain")),
+});
 
 #[derive(Clone, Copy, Debug, Options)]
 pub struct Options {
@@ -228,7 +229,7 @@ fn nearest(ctx: &Context<'_, Chain>) -> ProcessId {
     parts.servers().cycle().nth(place).unwrap_or(ctx.me())
 }
 
-/// What was asked of the old end and has no answer is asked again.
+/// Sends an unanswered request again, to the new end of the chain.
 fn upon_new_end(client: &Client, end: &mut End, new: End, asks: fn(&Request) -> bool, ctx: &mut Context<'_, Chain>) {
     if new.since <= end.since {
         return ctx.ignore("it knows a later one");

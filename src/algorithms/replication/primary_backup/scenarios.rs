@@ -2,6 +2,7 @@
 
 use super::Request::{Read, Write};
 use super::card::CARD;
+use crate::algorithms::script::message;
 use crate::sim::prelude::*;
 
 const ENDS: ExpectedOutcome = ExpectedOutcome::Holds { reached: &["every operation ends"] };
@@ -114,10 +115,6 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     ]
 }
 
-fn message(from: ProcessId, to: ProcessId, nth: u32) -> MessageId {
-    MessageId { from, to, nth, copy: 0 }
-}
-
 fn backup_down(plan: Plan) -> Plan {
     plan.at(ms(5)).crash(C).at(ms(10)).request(E, Write(5))
 }
@@ -143,6 +140,6 @@ fn too_early(plan: Plan) -> Plan {
 /// Of what A sends first, only the answer leaves.
 fn asynchronous() -> Plan {
     let plan = Plan::new(&CARD).set("asynchronous", 1);
-    let doom = Fault::CrashAfterSends { process: A, sends: 1, kind: None };
-    plan.at(0).fault(doom).at(0).request(E, Write(5)).at(ms(50)).request(E, Read)
+    let armed_crash = Fault::CrashAfterSends { process: A, sends: 1, kind: None };
+    plan.at(0).fault(armed_crash).at(0).request(E, Write(5)).at(ms(50)).request(E, Read)
 }
