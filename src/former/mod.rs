@@ -7,6 +7,7 @@
 
 mod contract;
 mod methods;
+mod recorded;
 
 pub mod algorithms;
 pub mod catalog;
