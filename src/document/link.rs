@@ -42,110 +42,95 @@ const LARGE: usize = 128 << 10;
 /// Body of a link. What is left out is as in the shipped scenario, or as in a run that nobody has changed.
 #[derive(Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Body {
-    /// Algorithm.
-    a: String,
+struct LinkBody {
+    #[serde(rename = "a")]
+    algorithm: String,
     /// Shipped scenario, and its fingerprint.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    s: Option<(String, u32)>,
-    /// Title.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    t: Option<String>,
-    /// Processes.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    n: Option<u16>,
-    /// Seed.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    e: Option<u64>,
-    /// Network, by preset or in full.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    w: Option<String>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    l: Option<Network>,
-    /// Parameters.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    k: Option<Map<String, i64>>,
-    /// Variants.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    x: Option<Set<String>>,
-    /// Script.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    c: Option<Vec<ScriptEntry>>,
+    #[serde(rename = "s", default, skip_serializing_if = "Option::is_none")]
+    scenario: Option<(String, u32)>,
+    #[serde(rename = "t", default, skip_serializing_if = "Option::is_none")]
+    title: Option<String>,
+    #[serde(rename = "n", default, skip_serializing_if = "Option::is_none")]
+    processes: Option<u16>,
+    #[serde(rename = "e", default, skip_serializing_if = "Option::is_none")]
+    seed: Option<u64>,
+    /// Id of a preset; any other network stands in `network`.
+    #[serde(rename = "w", default, skip_serializing_if = "Option::is_none")]
+    network_preset: Option<String>,
+    #[serde(rename = "l", default, skip_serializing_if = "Option::is_none")]
+    network: Option<Network>,
+    #[serde(rename = "k", default, skip_serializing_if = "Option::is_none")]
+    parameters: Option<Map<String, i64>>,
+    #[serde(rename = "x", default, skip_serializing_if = "Option::is_none")]
+    variants: Option<Set<String>>,
+    #[serde(rename = "c", default, skip_serializing_if = "Option::is_none")]
+    script: Option<Vec<ScriptEntry>>,
     /// Rules for single links.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    r: Option<Vec<LinkOverride>>,
-    /// Timing model.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    m: Option<TimingModel>,
+    #[serde(rename = "r", default, skip_serializing_if = "Option::is_none")]
+    links: Option<Vec<LinkOverride>>,
+    #[serde(rename = "m", default, skip_serializing_if = "Option::is_none")]
+    timing: Option<TimingModel>,
     /// Link layer that the algorithm uses.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    i: Option<LinkStack>,
+    #[serde(rename = "i", default, skip_serializing_if = "Option::is_none")]
+    stack: Option<LinkStack>,
     /// Record that the processes follow, as text.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    d: Option<String>,
+    #[serde(rename = "d", default, skip_serializing_if = "Option::is_none")]
+    record: Option<String>,
     /// Program that the processes follow: the version of its language, and its text.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    p: Option<(u8, String)>,
+    #[serde(rename = "p", default, skip_serializing_if = "Option::is_none")]
+    program: Option<(u8, String)>,
     /// Version of the rules that the algorithm follows.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    g: Option<u8>,
+    #[serde(rename = "g", default, skip_serializing_if = "Option::is_none")]
+    rules: Option<u8>,
     /// Interval at which disks are synced, in microseconds.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    y: Option<u64>,
-    /// Clocks.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    o: Option<Vec<ClockSetting>>,
-    /// Branches.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    b: Vec<Fork>,
-    /// View: branch and event, axis, lens, lanes, stamps, and whether quiet runs are folded.
-    #[serde(default)]
-    v: (u32, u32),
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    va: Option<String>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    vl: Option<String>,
-    /// Zoom of the diagram, and whether charts are shown.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    vz: Option<u32>,
-    #[serde(default, skip_serializing_if = "is_false")]
-    vc: bool,
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    vn: Vec<u16>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    vs: Option<String>,
-    #[serde(default, skip_serializing_if = "is_false")]
-    vq: bool,
-    /// Layout of the arena, and processes that were moved in it.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    vy: Option<String>,
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    vm: Vec<MovedProcess>,
-    /// Exercise: questions, notes, density.
-    #[serde(default, skip_serializing_if = "Exercise::is_empty")]
-    q: Exercise,
+    #[serde(rename = "y", default, skip_serializing_if = "Option::is_none")]
+    sync_every: Option<u64>,
+    #[serde(rename = "o", default, skip_serializing_if = "Option::is_none")]
+    clocks: Option<Vec<ClockSetting>>,
+    #[serde(rename = "b", default, skip_serializing_if = "Vec::is_empty")]
+    branches: Vec<LinkBranch>,
+    /// Branch and event that are shown. The fields from here to `moved` are those of [`DocumentView`].
+    #[serde(rename = "v", default)]
+    playhead: (u32, u32),
+    #[serde(rename = "va", default, skip_serializing_if = "Option::is_none")]
+    axis: Option<String>,
+    #[serde(rename = "vl", default, skip_serializing_if = "Option::is_none")]
+    lens: Option<String>,
+    #[serde(rename = "vz", default, skip_serializing_if = "Option::is_none")]
+    zoom: Option<u32>,
+    #[serde(rename = "vc", default, skip_serializing_if = "is_false")]
+    charts: bool,
+    #[serde(rename = "vn", default, skip_serializing_if = "Vec::is_empty")]
+    lanes: Vec<u16>,
+    #[serde(rename = "vs", default, skip_serializing_if = "Option::is_none")]
+    stamps: Option<String>,
+    #[serde(rename = "vq", default, skip_serializing_if = "is_false")]
+    quiet: bool,
+    #[serde(rename = "vy", default, skip_serializing_if = "Option::is_none")]
+    layout: Option<String>,
+    #[serde(rename = "vm", default, skip_serializing_if = "Vec::is_empty")]
+    moved: Vec<MovedProcess>,
+    #[serde(rename = "q", default, skip_serializing_if = "Exercise::is_empty")]
+    exercise: Exercise,
 }
 
+/// [`DocumentBranch`] as a link holds it.
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Fork {
-    /// Name.
-    n: String,
-    /// Parent.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    p: Option<u32>,
+struct LinkBranch {
+    #[serde(rename = "n")]
+    name: String,
+    #[serde(rename = "p", default, skip_serializing_if = "Option::is_none")]
+    parent: Option<u32>,
     /// Event after which it leaves its parent.
-    #[serde(default, skip_serializing_if = "is_zero")]
-    f: u32,
-    /// Starred.
-    #[serde(default, skip_serializing_if = "is_false")]
-    s: bool,
-    /// Decisions.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    d: Vec<(u32, Action)>,
-    /// Script.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    c: Option<Vec<ScriptEntry>>,
+    #[serde(rename = "f", default, skip_serializing_if = "is_zero")]
+    from_event: u32,
+    #[serde(rename = "s", default, skip_serializing_if = "is_false")]
+    starred: bool,
+    #[serde(rename = "d", default, skip_serializing_if = "Vec::is_empty")]
+    decisions: Vec<(u32, Action)>,
+    #[serde(rename = "c", default, skip_serializing_if = "Option::is_none")]
+    script: Option<Vec<ScriptEntry>>,
 }
 
 impl Document {
@@ -162,7 +147,7 @@ impl Document {
         let short =
             |recorded: &Recorded| write_short_text(&recorded.0).ok_or(DocumentError::LongRecord { limit: MAX_TEXT });
         let record = self.plan.recorded.as_ref().map(short).transpose()?;
-        let body = Body { q: exercise.clone(), d: record, ..self.body(entry.card, shipped.as_ref()) };
+        let body = LinkBody { exercise: exercise.clone(), record, ..self.body(entry.card, shipped.as_ref()) };
         let text = serde_json::to_vec(&body).map_err(|error| json_error("link", &error))?;
         if text.len() > MAX_INFLATED {
             return Err(too_long(text.len()));
@@ -177,7 +162,7 @@ impl Document {
         if link.len() > MAX_LINK { Err(too_long(link.len())) } else { Ok(link) }
     }
 
-    fn body(&self, card: &'static Card, shipped: Option<&BuiltinScenario>) -> Body {
+    fn body(&self, card: &'static Card, shipped: Option<&BuiltinScenario>) -> LinkBody {
         let Document { algorithm, title, plan, branches, view, origin: _ } = self;
         let recorded = plan.recorded.as_ref().map(|recorded| Plan::of_recorded(recorded.0.clone()));
         let base = shipped.map(|shipped| &shipped.plan).or(recorded.as_ref());
@@ -194,37 +179,37 @@ impl Document {
         let timing = base.map_or(empty.timing, |base| base.timing);
         let stack = base.map_or(empty.stack, |base| base.stack);
         let untouched = *branches == [DocumentBranch::main()];
-        Body {
-            a: algorithm.clone(),
-            s: shipped.map(|shipped| (shipped.id.to_owned(), fingerprint(card, &shipped.plan))),
-            t: (Some(title.as_str()) != shipped.map(|shipped| shipped.title)).then(|| title.clone()),
-            n: base.is_none_or(|base| base.processes != plan.processes).then_some(plan.processes),
-            e: base.is_none_or(|base| base.seed != plan.seed).then_some(plan.seed),
-            l: (other_network && preset.is_none()).then_some(plan.network),
-            w: preset.filter(|_| other_network),
-            k: (*parameters != plan.parameters).then(|| plan.parameters.clone()),
-            x: (*variants != plan.variants).then(|| plan.variants.clone()),
-            c: (*script != plan.script).then(|| plan.script.clone()),
-            r: (*links != plan.links).then(|| plan.links.clone()),
-            m: (timing != plan.timing).then_some(plan.timing),
-            i: (stack != plan.stack).then_some(plan.stack),
-            o: (*clocks != plan.clocks).then(|| plan.clocks.clone()),
-            g: (plan.rules_version() != CURRENT_RULES).then(|| plan.rules_version()),
-            y: (sync_every != plan.sync_every).then_some(plan.sync_every),
-            d: None,
-            p: plan.program.as_ref().map(|program| (program.language, program.text.clone())),
-            b: if untouched { Vec::new() } else { branches.iter().map(Fork::from).collect() },
-            v: (view.branch, view.event),
-            va: view.axis.clone(),
-            vl: view.lens.clone(),
-            vz: view.zoom,
-            vc: view.charts,
-            vn: view.lanes.clone(),
-            vs: view.stamps.clone(),
-            vq: view.quiet,
-            vy: view.layout.clone(),
-            vm: view.moved.clone(),
-            q: Exercise::default(),
+        LinkBody {
+            algorithm: algorithm.clone(),
+            scenario: shipped.map(|shipped| (shipped.id.to_owned(), fingerprint(card, &shipped.plan))),
+            title: (Some(title.as_str()) != shipped.map(|shipped| shipped.title)).then(|| title.clone()),
+            processes: base.is_none_or(|base| base.processes != plan.processes).then_some(plan.processes),
+            seed: base.is_none_or(|base| base.seed != plan.seed).then_some(plan.seed),
+            network: (other_network && preset.is_none()).then_some(plan.network),
+            network_preset: preset.filter(|_| other_network),
+            parameters: (*parameters != plan.parameters).then(|| plan.parameters.clone()),
+            variants: (*variants != plan.variants).then(|| plan.variants.clone()),
+            script: (*script != plan.script).then(|| plan.script.clone()),
+            links: (*links != plan.links).then(|| plan.links.clone()),
+            timing: (timing != plan.timing).then_some(plan.timing),
+            stack: (stack != plan.stack).then_some(plan.stack),
+            clocks: (*clocks != plan.clocks).then(|| plan.clocks.clone()),
+            rules: (plan.rules_version() != CURRENT_RULES).then(|| plan.rules_version()),
+            sync_every: (sync_every != plan.sync_every).then_some(plan.sync_every),
+            record: None,
+            program: plan.program.as_ref().map(|program| (program.language, program.text.clone())),
+            branches: if untouched { Vec::new() } else { branches.iter().map(LinkBranch::from).collect() },
+            playhead: (view.branch, view.event),
+            axis: view.axis.clone(),
+            lens: view.lens.clone(),
+            zoom: view.zoom,
+            charts: view.charts,
+            lanes: view.lanes.clone(),
+            stamps: view.stamps.clone(),
+            quiet: view.quiet,
+            layout: view.layout.clone(),
+            moved: view.moved.clone(),
+            exercise: Exercise::default(),
         }
     }
 }
@@ -261,94 +246,72 @@ pub(super) fn read(code: &str) -> Result<(OpenedDocument, Exercise), DocumentErr
     };
     // As text, like files: two kinds of input would double the reading code in the download.
     let text = std::str::from_utf8(text).map_err(|_| damaged("it holds no text"))?;
-    let body: Body = serde_json::from_str(text).map_err(|error| json_error("link", &error))?;
-    unfold(body, version)
+    let body: LinkBody = serde_json::from_str(text).map_err(|error| json_error("link", &error))?;
+    document_of(body, version)
 }
 
 /// Makes the whole document from the body of a link.
-fn unfold(body: Body, version: u64) -> Result<(OpenedDocument, Exercise), DocumentError> {
-    let entry = entry(&body.a)?;
+fn document_of(body: LinkBody, version: u64) -> Result<(OpenedDocument, Exercise), DocumentError> {
+    let entry = entry(&body.algorithm)?;
     let mut warnings = Vec::new();
     let mut plan = Plan::new(entry.card);
     let (mut title, mut origin) = (String::new(), None);
-    if let Some((id, print)) = &body.s {
+    if let Some((id, fingerprint)) = &body.scenario {
         let Some(shipped) = entry.scenario(id) else {
             return Err(DocumentError::UnknownScenario { algorithm: entry.card.name, id: short(id) });
         };
         (title, origin, plan) = (shipped.title.to_owned(), Some(id.clone()), shipped.plan);
-        if !refers_to(*print, entry.card, &plan) {
-            match former::plan(entry.card.id, id, *print) {
+        if !refers_to(*fingerprint, entry.card, &plan) {
+            match former::plan(entry.card.id, id, *fingerprint) {
                 Some(former) => plan = former,
                 None => warnings.push(Warning::ScenarioChanged { title: shipped.title }),
             }
         }
-    } else if let Some(text) = &body.d {
+    } else if let Some(text) = &body.record {
         plan = Plan::of_recorded(Arc::new(read_text(text)?));
     } else {
-        let missing = [("the processes", body.n.is_none()), ("the seed", body.e.is_none())];
-        let network = ("the network", body.w.is_none() && body.l.is_none());
+        let missing = [("the processes", body.processes.is_none()), ("the seed", body.seed.is_none())];
+        let network = ("the network", body.network_preset.is_none() && body.network.is_none());
         if let Some((what, _)) = missing.into_iter().chain([network]).find(|(_, missing)| *missing) {
             return Err(DocumentError::Incomplete { what });
         }
     }
-    if let Some(id) = &body.w {
+    if let Some(id) = &body.network_preset {
         let unknown =
             || DocumentError::Json { what: "link", problem: format!("there is no network “{}”", short(id)) };
         plan.network = Network::preset(id).ok_or_else(unknown)?;
     }
-    let Body {
-        n,
-        e,
-        l,
-        k,
-        x,
-        c,
-        r,
-        m,
-        i,
-        o,
-        g,
-        y,
-        p,
-        b,
-        v: (branch, event),
-        va: axis,
-        vl: lens,
-        vz: zoom,
-        vc: charts,
-        vn: lanes,
-        vs: stamps,
-        vq: quiet,
-        vy: layout,
-        vm: moved,
-        t,
-        q: exercise,
-        ..
-    } = body;
+
     let plan = Plan {
-        processes: n.unwrap_or(plan.processes),
-        seed: e.unwrap_or(plan.seed),
-        network: l.unwrap_or(plan.network),
-        links: r.unwrap_or(plan.links),
-        timing: m.unwrap_or(plan.timing),
-        stack: i.unwrap_or(plan.stack),
-        parameters: k.unwrap_or(plan.parameters),
-        variants: x.unwrap_or(plan.variants),
-        script: c.unwrap_or(plan.script),
-        clocks: o.unwrap_or(plan.clocks),
-        sync_every: y.unwrap_or(plan.sync_every),
+        processes: body.processes.unwrap_or(plan.processes),
+        seed: body.seed.unwrap_or(plan.seed),
+        network: body.network.unwrap_or(plan.network),
+        links: body.links.unwrap_or(plan.links),
+        timing: body.timing.unwrap_or(plan.timing),
+        stack: body.stack.unwrap_or(plan.stack),
+        parameters: body.parameters.unwrap_or(plan.parameters),
+        variants: body.variants.unwrap_or(plan.variants),
+        script: body.script.unwrap_or(plan.script),
+        clocks: body.clocks.unwrap_or(plan.clocks),
+        sync_every: body.sync_every.unwrap_or(plan.sync_every),
         recorded: plan.recorded,
-        program: p.map(|(language, text)| ProgramText { language, text }),
-        rules: g.unwrap_or(CURRENT_RULES),
+        program: body.program.map(|(language, text)| ProgramText { language, text }),
+        rules: body.rules.unwrap_or(CURRENT_RULES),
     };
-    let branches =
-        if b.is_empty() { vec![DocumentBranch::main()] } else { b.into_iter().map(DocumentBranch::from).collect() };
+    let branches = if body.branches.is_empty() {
+        vec![DocumentBranch::main()]
+    } else {
+        body.branches.into_iter().map(DocumentBranch::from).collect()
+    };
+    let (branch, event) = body.playhead;
+    let LinkBody { axis, lens, lanes, stamps, quiet, layout, moved, zoom, charts, exercise, .. } = body;
+    let view = DocumentView { branch, event, axis, lens, lanes, stamps, quiet, layout, moved, zoom, charts };
     let mut document = Document {
         algorithm: entry.card.id.to_owned(),
-        title: t.unwrap_or(title),
+        title: body.title.unwrap_or(title),
         plan,
         branches,
-        view: DocumentView { branch, event, axis, lens, lanes, stamps, quiet, layout, moved, zoom, charts },
+        view,
         origin,
     };
     document.migrate(version)?;
@@ -357,34 +320,33 @@ fn unfold(body: Body, version: u64) -> Result<(OpenedDocument, Exercise), Docume
     Ok((OpenedDocument { document, warnings }, exercise))
 }
 
-impl From<&DocumentBranch> for Fork {
-    fn from(branch: &DocumentBranch) -> Fork {
-        let decisions = branch.decisions.iter().map(|decision| (decision.after, decision.action.clone()));
-        let c = branch.script.clone();
-        let (p, f, s) = (branch.parent, branch.from_event, branch.starred);
-        Fork { n: branch.name.clone(), p, f, s, d: decisions.collect(), c }
+impl From<&DocumentBranch> for LinkBranch {
+    fn from(branch: &DocumentBranch) -> LinkBranch {
+        let DocumentBranch { name, parent, from_event, starred, decisions, script } = branch.clone();
+        let decisions = decisions.into_iter().map(|Decision { after, action }| (after, action)).collect();
+        LinkBranch { name, parent, from_event, starred, decisions, script }
     }
 }
 
-impl From<Fork> for DocumentBranch {
-    fn from(Fork { n: name, p: parent, f: from_event, s: starred, d, c: script }: Fork) -> DocumentBranch {
-        let decisions = d.into_iter().map(|(after, action)| Decision { after, action }).collect();
+impl From<LinkBranch> for DocumentBranch {
+    fn from(LinkBranch { name, parent, from_event, starred, decisions, script }: LinkBranch) -> DocumentBranch {
+        let decisions = decisions.into_iter().map(|(after, action)| Decision { after, action }).collect();
         DocumentBranch { name, parent, from_event, starred, decisions, script }
     }
 }
 
 /// Fingerprint of the scenario that a link refers to: of its plan, and of the defaults of what the plan leaves out.
 pub fn fingerprint(card: &Card, plan: &Plan) -> u32 {
-    print_of(card.parameters, plan)
+    fingerprint_with(card.parameters, plan)
 }
 
 /// Whether a link with this fingerprint refers to this plan. Parameters that an algorithm got later stand last on its
 /// card, and by default they leave every run as it was: a link from before has the fingerprint without them.
-pub fn refers_to(print: u32, card: &Card, plan: &Plan) -> bool {
-    (0..=card.parameters.len()).rev().any(|known| print_of(&card.parameters[..known], plan) == print)
+pub fn refers_to(fingerprint: u32, card: &Card, plan: &Plan) -> bool {
+    (0..=card.parameters.len()).rev().any(|known| fingerprint_with(&card.parameters[..known], plan) == fingerprint)
 }
 
-fn print_of(parameters: &[Parameter], plan: &Plan) -> u32 {
+fn fingerprint_with(parameters: &[Parameter], plan: &Plan) -> u32 {
     let defaults: Vec<(&str, i64)> = parameters.iter().map(|parameter| (parameter.name, parameter.default)).collect();
     let plan = serde_json::to_string(plan).unwrap_or_default();
     digest_of(&(plan, defaults)) as u32
