@@ -1,6 +1,8 @@
 //! Deprecated names of `recorded`.
 
-use crate::recorded::Language;
+use std::ops::{Deref, DerefMut};
+
+use crate::recorded::{Draft, Language, RecordedRun};
 
 impl Language {
     /// Language of a text, by its first line that is no comment.
@@ -19,5 +21,20 @@ impl Language {
             }
         }
         None
+    }
+}
+
+/// Programs name the fields of a draft's run on the draft itself: `draft.title`.
+impl Deref for Draft {
+    type Target = RecordedRun;
+
+    fn deref(&self) -> &RecordedRun {
+        &self.run
+    }
+}
+
+impl DerefMut for Draft {
+    fn deref_mut(&mut self) -> &mut RecordedRun {
+        &mut self.run
     }
 }

@@ -11,10 +11,7 @@ use std::collections::{BTreeMap, BinaryHeap};
 
 use thiserror::Error;
 
-use super::run::{
-    MAX_EVENTS, MAX_PROCESSES, Note, RecordedCut, RecordedEvent, RecordedMessage, RecordedProcess, RecordedRun, Remark,
-    Span,
-};
+use super::run::{MAX_EVENTS, MAX_PROCESSES, RecordedEvent, RecordedMessage, RecordedProcess, RecordedRun, Remark};
 use crate::model::{MILLISECOND, ProcessId, SECOND, Time};
 
 /// Longest run in real time, about a year: the rest of the program adds to times.
@@ -36,29 +33,28 @@ pub enum RecordedError {
 /// Run as a form states it. Events of one process stand in their order; those of different processes need not.
 #[derive(Clone, Debug, Default)]
 pub struct Draft {
-    pub title: String,
-    pub processes: Vec<RecordedProcess>,
-    pub events: Vec<RecordedEvent>,
-    pub messages: Vec<RecordedMessage>,
-    pub spans: Vec<Span>,
-    pub notes: Vec<Note>,
-    pub cuts: Vec<RecordedCut>,
-    pub remarks: Vec<Remark>,
-    pub text: Option<String>,
+    /// The run so far. [`Draft::arranged`] gives it its order, its lanes and its virtual times.
+    pub(crate) run: RecordedRun,
     /// Processes by name.
     pub(super) names: BTreeMap<String, u16>,
 }
 
 impl Draft {
+    /// Draft that begins with what a run has.
+    pub(super) fn of(run: RecordedRun) -> Draft {
+        let names = (0..).zip(&run.processes).map(|(number, process)| (process.name.clone(), number)).collect();
+        Draft { run, names }
+    }
+
     /// Process with this name, made if there is none.
     pub fn process(&mut self, name: &str) -> ProcessId {
         if let Some(&known) = self.names.get(name) {
             return ProcessId(known);
         }
         // More than the limit are refused in the end; until then they only need to be told apart.
-        let number = u16::try_from(self.processes.len()).unwrap_or(u16::MAX);
+        let number = u16::try_from(self.run.processes.len()).unwrap_or(u16::MAX);
         self.names.insert(name.to_owned(), number);
-        self.processes.push(RecordedProcess { name: name.to_owned(), role: String::new() });
+        self.run.processes.push(RecordedProcess { name: name.to_owned(), role: String::new() });
         ProcessId(number)
     }
 
@@ -68,39 +64,39 @@ impl Draft {
 
     /// Adds an event at the end of its process's lane, and returns its number.
     pub fn event(&mut self, event: RecordedEvent) -> u32 {
-        self.events.push(event);
-        self.events.len() as u32 - 1
+        self.run.events.push(event);
+        self.run.events.len() as u32 - 1
     }
 
     /// Adds a message from one event to others of one process.
     pub fn message(&mut self, message: RecordedMessage) -> u32 {
-        let number = self.messages.len() as u32;
-        if let Some(event) = message.sent.and_then(|event| self.events.get_mut(event as usize)) {
+        let number = self.run.messages.len() as u32;
+        if let Some(event) = message.sent.and_then(|event| self.run.events.get_mut(event as usize)) {
             event.sends.push(number);
         }
         for &event in &message.received {
-            if let Some(event) = self.events.get_mut(event as usize) {
+            if let Some(event) = self.run.events.get_mut(event as usize) {
                 event.receives.push(number);
             }
         }
-        self.messages.push(message);
+        self.run.messages.push(message);
         number
     }
 
     pub fn remark(&mut self, line: u32, event: Option<u32>, text: String) {
-        self.remarks.push(Remark { line, text, event, is_mistake: false });
+        self.run.remarks.push(Remark { line, text, event, is_mistake: false });
     }
 
     /// Puts the events in order. `strict`: a receipt before its sending is a mistake of the person who typed it.
     pub fn arranged(mut self, strict: bool) -> Result<RecordedRun, RecordedError> {
-        if self.events.len() > MAX_EVENTS {
-            return Err(RecordedError::ManyEvents { given: self.events.len() });
+        if self.run.events.len() > MAX_EVENTS {
+            return Err(RecordedError::ManyEvents { given: self.run.events.len() });
         }
-        if self.processes.len() > MAX_PROCESSES {
-            return Err(RecordedError::ManyProcesses { given: self.processes.len() });
+        if self.run.processes.len() > MAX_PROCESSES {
+            return Err(RecordedError::ManyProcesses { given: self.run.processes.len() });
         }
-        let mut lanes = vec![Vec::new(); self.processes.len()];
-        for (event, known) in (0..).zip(&self.events) {
+        let mut lanes = vec![Vec::new(); self.run.processes.len()];
+        for (event, known) in (0..).zip(&self.run.events) {
             lanes[known.process.index()].push(event);
         }
         let timed = self.is_timed();
@@ -111,21 +107,21 @@ impl Draft {
 
     /// Whether every event has a time, and all of them fit into one run.
     fn is_timed(&self) -> bool {
-        let times = || self.events.iter().filter_map(|event| event.time);
+        let times = || self.run.events.iter().filter_map(|event| event.time);
         let (Some(first), Some(last)) = (times().min(), times().max()) else { return false };
-        times().count() == self.events.len() && last.saturating_sub(first) <= LONGEST
+        times().count() == self.run.events.len() && last.saturating_sub(first) <= LONGEST
     }
 
     /// Events in the order of the run. Sets their places.
     fn sorted(&mut self, lanes: &[Vec<u32>], timed: bool, strict: bool) -> Vec<u32> {
-        let mut order = Vec::with_capacity(self.events.len());
+        let mut order = Vec::with_capacity(self.run.events.len());
         // How many events of each lane are in order.
         let mut done = vec![0usize; lanes.len()];
-        let mut is_done = vec![false; self.events.len()];
+        let mut is_done = vec![false; self.run.events.len()];
         let mut ready = BinaryHeap::new();
         let waits = |draft: &Draft, is_done: &[bool], event: u32| {
-            let receives = &draft.events[event as usize].receives;
-            let sent = receives.iter().filter_map(|message| draft.messages[*message as usize].sent);
+            let receives = &draft.run.events[event as usize].receives;
+            let sent = receives.iter().filter_map(|message| draft.run.messages[*message as usize].sent);
             sent.filter(|sent| !is_done[*sent as usize]).count()
         };
         // Whether the first event of a lane that is not in order can follow.
@@ -134,20 +130,20 @@ impl Draft {
             if waits(draft, is_done, event) > 0 {
                 return;
             }
-            let place = |event: u32| draft.events[event as usize].place;
+            let place = |event: u32| draft.run.events[event as usize].place;
             let before = done[lane].checked_sub(1).map_or(0, |before| place(lanes[lane][before]));
-            let known = &draft.events[event as usize];
-            let sent = known.receives.iter().filter_map(|message| draft.messages[*message as usize].sent);
+            let known = &draft.run.events[event as usize];
+            let sent = known.receives.iter().filter_map(|message| draft.run.messages[*message as usize].sent);
             let sent = sent.map(place).max().unwrap_or(0);
             let at = (before + 1 + known.gap).max(sent + 1);
             let key = if timed { known.time.unwrap_or(0) } else { i64::from(at) };
-            draft.events[event as usize].place = at;
+            draft.run.events[event as usize].place = at;
             ready.push(Reverse((key, lane, event)));
         };
         for lane in 0..lanes.len() {
             look(self, &mut ready, &done, &is_done, lane);
         }
-        while order.len() < self.events.len() {
+        while order.len() < self.run.events.len() {
             let Some(Reverse((_, lane, event))) = ready.pop() else {
                 let lane = self.break_circle(lanes, &done, &is_done, strict);
                 look(self, &mut ready, &done, &is_done, lane);
@@ -156,11 +152,11 @@ impl Draft {
             order.push(event);
             done[lane] += 1;
             is_done[event as usize] = true;
-            let sends = self.events[event as usize].sends.clone();
+            let sends = self.run.events[event as usize].sends.clone();
             let mut receivers: Vec<usize> = Vec::new();
             for message in &sends {
-                for received in &self.messages[*message as usize].received {
-                    receivers.push(self.events[*received as usize].process.index());
+                for received in &self.run.messages[*message as usize].received {
+                    receivers.push(self.run.events[*received as usize].process.index());
                 }
             }
             receivers.sort_unstable();
@@ -170,7 +166,7 @@ impl Draft {
                 // Only an event that has waited for this sending can follow now.
                 let next = lanes[receiver].get(done[receiver]);
                 let waited = next.is_some_and(|next| {
-                    let receives = &self.events[*next as usize].receives;
+                    let receives = &self.run.events[*next as usize].receives;
                     receives.iter().any(|message| sends.contains(message))
                 });
                 if waited {
@@ -185,9 +181,9 @@ impl Draft {
     fn break_circle(&mut self, lanes: &[Vec<u32>], done: &[usize], is_done: &[bool], strict: bool) -> usize {
         let first = |lane: usize| lanes[lane].get(done[lane]).copied();
         let blocking = |event: u32| {
-            let receives = self.events[event as usize].receives.iter();
+            let receives = self.run.events[event as usize].receives.iter();
             let missing =
-                |message: &&u32| self.messages[**message as usize].sent.is_some_and(|sent| !is_done[sent as usize]);
+                |message: &&u32| self.run.messages[**message as usize].sent.is_some_and(|sent| !is_done[sent as usize]);
             receives.copied().find(|message| missing(&message))
         };
         // Each first event waits for a sending in some lane, whose first event waits too: so the way back ends in a circle.
@@ -200,19 +196,19 @@ impl Draft {
             }
             let Some(message) = blocking(event) else { break };
             way.push((lane, event, message));
-            let Some(sent) = self.messages[message as usize].sent else { break };
-            lane = self.events[sent as usize].process.index();
+            let Some(sent) = self.run.messages[message as usize].sent else { break };
+            lane = self.run.events[sent as usize].process.index();
         }
         // What was written last closes the circle.
-        let line = |message: u32| self.messages[message as usize].line;
+        let line = |message: u32| self.run.messages[message as usize].line;
         let last = (0..way.len()).max_by_key(|place| line(way[*place].2)).unwrap_or(0);
         way.rotate_left(last);
         let Some(&(lane, event, message)) = way.first() else { return lane };
-        let sent = self.messages[message as usize].sent.unwrap_or(event);
+        let sent = self.run.messages[message as usize].sent.unwrap_or(event);
         // From the receipt on, in the order in which things happened.
         let mut path = vec![event];
         for (_, received, message) in way.iter().skip(1).rev() {
-            path.extend(self.messages[*message as usize].sent);
+            path.extend(self.run.messages[*message as usize].sent);
             path.push(*received);
         }
         path.push(sent);
@@ -222,40 +218,40 @@ impl Draft {
             let (from, to) = (self.label(lanes, sent), self.label(lanes, event));
             format!("{from} cannot send to {to}: {to} happened before it ({}).", names.join(" → "))
         } else {
-            let known = &self.events[event as usize];
-            let name = &self.processes[known.process.index()].name;
+            let known = &self.run.events[event as usize];
+            let name = &self.run.processes[known.process.index()].name;
             format!(
                 "this receipt would make the event of {name} happen before itself, so its message is not joined to it."
             )
         };
-        let line = if strict { line(message) } else { self.events[event as usize].line };
-        let record = &mut self.messages[message as usize];
+        let line = if strict { line(message) } else { self.run.events[event as usize].line };
+        let record = &mut self.run.messages[message as usize];
         record.received.retain(|received| *received != event);
         record.contradiction = Some(event);
-        let receives = &mut self.events[event as usize].receives;
+        let receives = &mut self.run.events[event as usize].receives;
         receives.retain(|received| *received != message);
-        self.remarks.push(Remark { line, text, event: Some(event), is_mistake: strict });
+        self.run.remarks.push(Remark { line, text, event: Some(event), is_mistake: strict });
         lane
     }
 
     fn label(&self, lanes: &[Vec<u32>], event: u32) -> String {
-        let known = &self.events[event as usize];
+        let known = &self.run.events[event as usize];
         if !known.name.is_empty() {
             return known.name.to_string();
         }
         let lane = &lanes[known.process.index()];
         let place = lane.iter().position(|other| *other == event).unwrap_or(0);
-        format!("{}.{}", self.processes[known.process.index()].name, place + 1)
+        format!("{}.{}", self.run.processes[known.process.index()].name, place + 1)
     }
 
     /// Remarks where a receipt is earlier than its sending, by the clocks of the two: once for each pair of processes, with the largest
     /// difference.
     fn compare_clocks(&mut self) {
         let mut worst: BTreeMap<(ProcessId, ProcessId), (i64, u32, u32)> = BTreeMap::new();
-        for message in &self.messages {
+        for message in &self.run.messages {
             let Some(sent) = message.sent else { continue };
             for &received in &message.received {
-                let (from, to) = (&self.events[sent as usize], &self.events[received as usize]);
+                let (from, to) = (&self.run.events[sent as usize], &self.run.events[received as usize]);
                 let (Some(left), Some(arrived)) = (from.time, to.time) else { continue };
                 let early = left.saturating_sub(arrived);
                 let known = worst.get(&(from.process, to.process)).map_or(0, |known| known.0);
@@ -264,10 +260,10 @@ impl Draft {
                 }
             }
         }
-        let origin = self.events.iter().filter_map(|event| event.time).min().unwrap_or(0);
+        let origin = self.run.events.iter().filter_map(|event| event.time).min().unwrap_or(0);
         for &(early, sent, received) in worst.values() {
-            let (from, to) = (&self.events[sent as usize], &self.events[received as usize]);
-            let name = |event: &RecordedEvent| self.processes[event.process.index()].name.as_str();
+            let (from, to) = (&self.run.events[sent as usize], &self.run.events[received as usize]);
+            let name = |event: &RecordedEvent| self.run.processes[event.process.index()].name.as_str();
             let time = |event: &RecordedEvent| duration(event.time.unwrap_or(0).saturating_sub(origin));
             let text = format!(
                 "{} receives at {} what {} sends at {}. Their clocks differ by {} or more.",
@@ -278,7 +274,7 @@ impl Draft {
                 duration(early)
             );
             let line = to.line;
-            self.remarks.push(Remark { line, text, event: None, is_mistake: false });
+            self.run.remarks.push(Remark { line, text, event: None, is_mistake: false });
         }
     }
 
@@ -289,16 +285,16 @@ impl Draft {
             places[*old as usize] = new;
         }
         let place = |event: &mut u32| *event = places[*event as usize];
-        let mut old = std::mem::take(&mut self.events);
+        let mut old = std::mem::take(&mut self.run.events);
         let events: Vec<RecordedEvent> = order.iter().map(|event| std::mem::take(&mut old[*event as usize])).collect();
-        for message in &mut self.messages {
+        for message in &mut self.run.messages {
             message.sent.iter_mut().chain(&mut message.received).chain(&mut message.contradiction).for_each(place);
             message.received.sort_unstable();
         }
-        self.notes.iter_mut().flat_map(|note| &mut note.events).for_each(place);
-        self.remarks.iter_mut().filter_map(|remark| remark.event.as_mut()).for_each(place);
-        self.remarks.sort_by_key(|remark| remark.line);
-        let mut lanes = vec![Vec::new(); self.processes.len()];
+        self.run.notes.iter_mut().flat_map(|note| &mut note.events).for_each(place);
+        self.run.remarks.iter_mut().filter_map(|remark| remark.event.as_mut()).for_each(place);
+        self.run.remarks.sort_by_key(|remark| remark.line);
+        let mut lanes = vec![Vec::new(); self.run.processes.len()];
         for (event, known) in (0..).zip(&events) {
             lanes[known.process.index()].push(event);
         }
@@ -314,22 +310,7 @@ impl Draft {
                 None => Time(u64::from(event.place) * MILLISECOND + u64::from(event.process.0)),
             });
         }
-        let Draft { title, processes, messages, spans, notes, cuts, remarks, text, .. } = self;
-        RecordedRun {
-            title,
-            processes,
-            events,
-            messages,
-            spans,
-            notes,
-            cuts,
-            remarks,
-            text,
-            others: Vec::new(),
-            timed,
-            lanes,
-            at,
-        }
+        RecordedRun { events, timed, lanes, at, ..self.run }
     }
 }
 

@@ -68,9 +68,9 @@ pub enum Edit {
 
 /// Text of the drawing after a change. A change that makes no sense is refused with a sentence.
 pub fn edited(run: &RecordedRun, edit: &Edit) -> Result<String, String> {
-    let mut draft = draft_of(run);
+    let mut draft = Draft::of(RecordedRun { remarks: Vec::new(), text: None, others: Vec::new(), ..run.clone() });
     name_events(&mut draft, run);
-    let title = draft.title.clone();
+    let title = draft.run.title.clone();
     apply(&mut draft, run, edit)?;
     let comments: Vec<&str> =
         run.text.iter().flat_map(|text| text.lines()).filter(|line| line.trim_start().starts_with('#')).collect();
@@ -90,22 +90,15 @@ pub fn edited(run: &RecordedRun, edit: &Edit) -> Result<String, String> {
     }
 }
 
-/// The run as a form would state it.
-fn draft_of(run: &RecordedRun) -> Draft {
-    let RecordedRun { title, processes, events, messages, spans, notes, cuts, .. } = run.clone();
-    let names = (0..).zip(&processes).map(|(number, process)| (process.name.clone(), number)).collect();
-    Draft { title, processes, events, messages, spans, notes, cuts, names, ..Draft::default() }
-}
-
 /// Gives every event without a name and words the first free letters, so that it can be spoken of.
 fn name_events(draft: &mut Draft, run: &RecordedRun) {
-    let mut taken: BTreeSet<String> = draft.events.iter().map(|event| event.name.to_string()).collect();
+    let mut taken: BTreeSet<String> = draft.run.events.iter().map(|event| event.name.to_string()).collect();
     taken.extend(run.processes.iter().map(|process| process.name.clone()));
     for process in ProcessId::all(run.processes.len() as u16) {
         for event in run.lane(process) {
-            if draft.events[*event as usize].name.is_empty() {
+            if draft.run.events[*event as usize].name.is_empty() {
                 let name = free_name(&mut taken);
-                draft.events[*event as usize].name = name.into();
+                draft.run.events[*event as usize].name = name.into();
             }
         }
     }
@@ -133,12 +126,13 @@ fn apply(draft: &mut Draft, run: &RecordedRun, edit: &Edit) -> Result<(), String
             insert(draft, run, *process, *after)?;
         }
         Edit::Connect { from, to } => {
-            let known = |event: u32| draft.events.get(event as usize).map(|event| event.process).ok_or_else(missing);
+            let known =
+                |event: u32| draft.run.events.get(event as usize).map(|event| event.process).ok_or_else(missing);
             let (sender, receiver) = (known(*from)?, known(*to)?);
             connect(draft, (*from, sender), (Some(*to), receiver))?;
         }
         Edit::Send { from, to, after } => {
-            let sender = draft.events.get(*from as usize).map(|event| event.process).ok_or_else(missing)?;
+            let sender = draft.run.events.get(*from as usize).map(|event| event.process).ok_or_else(missing)?;
             if sender == *to {
                 return Err("A message goes to another process.".to_owned());
             }
@@ -148,60 +142,66 @@ fn apply(draft: &mut Draft, run: &RecordedRun, edit: &Edit) -> Result<(), String
             connect(draft, (from, sender), (Some(new), *to))?;
         }
         Edit::Lose { from, to } => {
-            let sender = draft.events.get(*from as usize).map(|event| event.process).ok_or_else(missing)?;
+            let sender = draft.run.events.get(*from as usize).map(|event| event.process).ok_or_else(missing)?;
             connect(draft, (*from, sender), (None, *to))?;
         }
         Edit::Describe { event, words } => {
-            draft.events.get_mut(*event as usize).ok_or_else(missing)?.words = words.trim().into();
+            draft.run.events.get_mut(*event as usize).ok_or_else(missing)?.words = words.trim().into();
         }
         Edit::Name { message, text } => {
-            draft.messages.get_mut(*message as usize).ok_or_else(missing)?.text = text.trim().into();
+            draft.run.messages.get_mut(*message as usize).ok_or_else(missing)?.text = text.trim().into();
         }
         Edit::Rename { process, name } => {
             let name = name.trim();
             if name.is_empty() || draft.names.get(name).is_some_and(|known| *known != process.0) {
                 return Err(format!("“{name}” cannot be its name: it is empty, or another process has it."));
             }
-            draft.processes.get_mut(process.index()).ok_or_else(missing)?.name = name.to_owned();
+            draft.run.processes.get_mut(process.index()).ok_or_else(missing)?.name = name.to_owned();
         }
         Edit::RemoveEvent(event) => remove(draft, run, *event)?,
         Edit::RemoveMessage(message) => disconnect(draft, *message),
         Edit::Shift { event, right } => {
-            let gap = &mut draft.events.get_mut(*event as usize).ok_or_else(missing)?.gap;
+            let gap = &mut draft.run.events.get_mut(*event as usize).ok_or_else(missing)?.gap;
             *gap = if *right { *gap + 1 } else { gap.checked_sub(1).ok_or("There is no free place before it.")? };
         }
         Edit::Span { event, words } => {
-            let process = draft.events.get(*event as usize).map(|event| event.process).ok_or_else(missing)?;
+            let process = draft.run.events.get(*event as usize).map(|event| event.process).ok_or_else(missing)?;
             let before = run.lane(process).partition_point(|other| other <= event) as u32;
             let to = (before < run.lane(process).len() as u32).then_some(before);
-            draft.spans.push(Span { process, words: words.trim().to_owned(), from: before, to, times: (None, None) });
+            draft.run.spans.push(Span {
+                process,
+                words: words.trim().to_owned(),
+                from: before,
+                to,
+                times: (None, None),
+            });
         }
-        Edit::Title(title) => draft.title = title.trim().to_owned(),
+        Edit::Title(title) => draft.run.title = title.trim().to_owned(),
     }
     Ok(())
 }
 
 /// Inserts an event into a lane, and returns its number. Numbers from there on grow by 1.
 fn insert(draft: &mut Draft, run: &RecordedRun, process: ProcessId, after: u32) -> Result<u32, String> {
-    if process.index() >= draft.processes.len() {
+    if process.index() >= draft.run.processes.len() {
         return Err("There is no such process.".to_owned());
     }
     let lane = run.lane(process);
     let place = match lane.get(after as usize) {
         Some(next) => *next,
-        None => draft.events.len() as u32,
+        None => draft.run.events.len() as u32,
     };
-    let mut taken: BTreeSet<String> = draft.events.iter().map(|event| event.name.to_string()).collect();
-    taken.extend(draft.processes.iter().map(|process| process.name.clone()));
+    let mut taken: BTreeSet<String> = draft.run.events.iter().map(|event| event.name.to_string()).collect();
+    taken.extend(draft.run.processes.iter().map(|process| process.name.clone()));
     let event = RecordedEvent { process, name: free_name(&mut taken).into(), ..RecordedEvent::default() };
     let time = event_time(draft, lane, after);
     renumber(draft, |event| if event >= place { Some(event + 1) } else { Some(event) });
-    draft.events.insert(place as usize, RecordedEvent { time, ..event });
-    for span in draft.spans.iter_mut().filter(|span| span.process == process) {
+    draft.run.events.insert(place as usize, RecordedEvent { time, ..event });
+    for span in draft.run.spans.iter_mut().filter(|span| span.process == process) {
         span.from += u32::from(span.from > after);
         span.to = span.to.map(|to| to + u32::from(to > after));
     }
-    for cut in &mut draft.cuts {
+    for cut in &mut draft.run.cuts {
         if let Some(inside) = cut.inside.get_mut(process.index()).filter(|inside| **inside > after) {
             *inside += 1;
         }
@@ -211,7 +211,7 @@ fn insert(draft: &mut Draft, run: &RecordedRun, process: ProcessId, after: u32) 
 
 /// Time between the neighbours of a new event, where events have times.
 fn event_time(draft: &Draft, lane: &[u32], after: u32) -> Option<i64> {
-    let time = |place: Option<u32>| draft.events.get(*lane.get(place? as usize)? as usize)?.time;
+    let time = |place: Option<u32>| draft.run.events.get(*lane.get(place? as usize)? as usize)?.time;
     match (time(after.checked_sub(1)), time(Some(after))) {
         (Some(before), Some(next)) => Some(i64::midpoint(before, next)),
         (Some(before), None) => Some(before + 1_000),
@@ -244,13 +244,13 @@ fn connect(
 
 /// Takes a message out of its events. Its number stays, so that others keep theirs.
 fn disconnect(draft: &mut Draft, message: u32) {
-    for event in &mut draft.events {
+    for event in &mut draft.run.events {
         event.sends.retain(|other| *other != message);
         event.receives.retain(|other| *other != message);
     }
-    if (message as usize) < draft.messages.len() {
-        draft.messages.remove(message as usize);
-        for event in &mut draft.events {
+    if (message as usize) < draft.run.messages.len() {
+        draft.run.messages.remove(message as usize);
+        for event in &mut draft.run.events {
             event
                 .sends
                 .iter_mut()
@@ -268,17 +268,17 @@ fn remove(draft: &mut Draft, run: &RecordedRun, event: u32) -> Result<(), String
     messages.dedup();
     messages.into_iter().for_each(|message| disconnect(draft, message));
     let place = run.lane(known.process).partition_point(|other| *other < event) as u32;
-    draft.events.remove(event as usize);
+    draft.run.events.remove(event as usize);
     renumber(draft, |other| match other.cmp(&event) {
         std::cmp::Ordering::Less => Some(other),
         std::cmp::Ordering::Equal => None,
         std::cmp::Ordering::Greater => Some(other - 1),
     });
-    for span in draft.spans.iter_mut().filter(|span| span.process == known.process) {
+    for span in draft.run.spans.iter_mut().filter(|span| span.process == known.process) {
         span.from -= u32::from(span.from > place);
         span.to = span.to.map(|to| to - u32::from(to > place));
     }
-    for cut in &mut draft.cuts {
+    for cut in &mut draft.run.cuts {
         if let Some(inside) = cut.inside.get_mut(known.process.index()).filter(|inside| **inside > place) {
             *inside -= 1;
         }
@@ -288,11 +288,11 @@ fn remove(draft: &mut Draft, run: &RecordedRun, event: u32) -> Result<(), String
 
 /// Gives events other numbers in all that names them; `None` takes them out.
 fn renumber(draft: &mut Draft, new: impl Fn(u32) -> Option<u32>) {
-    for message in &mut draft.messages {
+    for message in &mut draft.run.messages {
         message.sent = message.sent.and_then(&new);
         message.received = message.received.iter().filter_map(|event| new(*event)).collect();
     }
-    for note in &mut draft.notes {
+    for note in &mut draft.run.notes {
         note.events = note.events.iter().filter_map(|event| new(*event)).collect();
     }
 }

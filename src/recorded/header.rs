@@ -51,8 +51,8 @@ impl Heading {
 
     /// Adds it to the events. No place is beyond the end of its lane.
     pub fn add(self, draft: &mut Draft) {
-        let mut counts = vec![0u32; draft.processes.len()];
-        for event in &draft.events {
+        let mut counts = vec![0u32; draft.run.processes.len()];
+        for event in &draft.run.events {
             if let Some(count) = counts.get_mut(event.process.index()) {
                 *count += 1;
             }
@@ -66,15 +66,15 @@ impl Heading {
                 number(inside.and_then(|inside| inside.get(process))).unwrap_or(0).min(*count)
             };
             let inside = counts.iter().enumerate().map(place).collect();
-            draft.cuts.push(RecordedCut { name: text(&cut, "name"), inside });
+            draft.run.cuts.push(RecordedCut { name: text(&cut, "name"), inside });
         }
-        draft.notes.extend(self.notes.iter().map(|note| Note { events: Vec::new(), text: words(note) }));
+        draft.run.notes.extend(self.notes.iter().map(|note| Note { events: Vec::new(), text: words(note) }));
         for span in self.spans {
             let process = number(span.get("process")).unwrap_or(u32::MAX);
             let Some(&count) = counts.get(process as usize) else { continue };
             let time = |place: usize| span.get("times")?.get(place)?.as_i64();
             let from = number(span.get("from")).unwrap_or(0).min(count);
-            draft.spans.push(Span {
+            draft.run.spans.push(Span {
                 process: ProcessId(process as u16),
                 words: text(&span, "words"),
                 from,

@@ -77,14 +77,14 @@ pub fn read_journal(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError
         }
     }
     for (id, event, line) in received {
-        let process = draft.events[event as usize].process;
+        let process = draft.run.events[event as usize].process;
         match sent.get(&id) {
             Some(&message) => {
-                draft.messages[message as usize].received.push(event);
-                draft.events[event as usize].receives.push(message);
+                draft.run.messages[message as usize].received.push(event);
+                draft.run.events[event as usize].receives.push(message);
             }
             None => {
-                let name = draft.processes[process.index()].name.clone();
+                let name = draft.run.processes[process.index()].name.clone();
                 draft.remark(
                     line,
                     Some(event),

@@ -72,7 +72,7 @@ pub fn read_lines(sources: &[Source<'_>], names: &FieldNames) -> Result<Recorded
         for (number, mut fields) in objects.by_ref() {
             if fields.get("orrery").is_some_and(is_header) {
                 if let Some(title) = fields.get("title") {
-                    draft.title = words(title);
+                    draft.run.title = words(title);
                 }
                 for name in list(field(&mut fields, "processes")) {
                     draft.process(&name);
@@ -105,7 +105,7 @@ pub fn read_lines(sources: &[Source<'_>], names: &FieldNames) -> Result<Recorded
     let has_clock = |event: &RecordedEvent| {
         event.details.as_ref().is_some_and(|details| matches!(details.clock, Some(StatedClock::Vector(_))))
     };
-    if !joined && draft.events.iter().any(has_clock) {
+    if !joined && draft.run.events.iter().any(has_clock) {
         join_by_clocks(&mut draft);
     }
     heading.add(&mut draft);
@@ -158,13 +158,13 @@ fn event(draft: &mut Draft, ids: &mut Ids, Line { number, process, mut fields, .
         .then(|| Box::new(EventDetails { clock, state, fields: rest }));
     for words in list(ends) {
         let open = ids.spans.get_mut(&(process, words)).and_then(Vec::pop);
-        if let Some(span) = open.and_then(|span| draft.spans.get_mut(span)) {
+        if let Some(span) = open.and_then(|span| draft.run.spans.get_mut(span)) {
             (span.to, span.times.1) = (Some(lane), when);
         }
     }
     for words in list(begins) {
-        ids.spans.entry((process, words.clone())).or_default().push(draft.spans.len());
-        draft.spans.push(Span { process, words, from: lane, to: None, times: (when, None) });
+        ids.spans.entry((process, words.clone())).or_default().push(draft.run.spans.len());
+        draft.run.spans.push(Span { process, words, from: lane, to: None, times: (when, None) });
     }
     let name = name.map(|name| words(&name)).unwrap_or_default();
     let known = RecordedEvent {
@@ -178,7 +178,7 @@ fn event(draft: &mut Draft, ids: &mut Ids, Line { number, process, mut fields, .
     };
     let event = draft.event(known);
     if let Some(text) = note {
-        draft.notes.push(Note { events: vec![event], text: words(&text) });
+        draft.run.notes.push(Note { events: vec![event], text: words(&text) });
     }
     let to = to.map(|to| draft.process(&to));
     let sent = list(sends).map(|id| (id, false));
@@ -237,11 +237,11 @@ impl Ids {
 
     /// Makes messages of what was sent and received. Returns whether there is any.
     fn join(mut self, draft: &mut Draft) -> bool {
-        let line = |draft: &Draft, event: u32| draft.events[event as usize].line;
-        let name = |draft: &Draft, process: ProcessId| draft.processes[process.index()].name.clone();
+        let line = |draft: &Draft, event: u32| draft.run.events[event as usize].line;
+        let name = |draft: &Draft, process: ProcessId| draft.run.processes[process.index()].name.clone();
         let any = !self.sent.is_empty() || !self.received.is_empty();
         for (id, event) in std::mem::take(&mut self.received) {
-            let to = draft.events[event as usize].process;
+            let to = draft.run.events[event as usize].process;
             let sending = self.sent.get_mut(&id);
             if let Some(known) = sending.filter(|known| known.process != to && known.other.is_none()) {
                 known.received.push(event);
@@ -277,14 +277,14 @@ impl Ids {
             let (sent, from, line) = (Some(event), Some(process), line(draft, event));
             let one = RecordedMessage { text: text.into(), sent, from, to, lost, line, ..RecordedMessage::default() };
             if let [event] = received[..] {
-                let to = Some(draft.events[event as usize].process);
+                let to = Some(draft.run.events[event as usize].process);
                 draft.message(RecordedMessage { to, received, lost: false, ..one });
                 continue;
             }
             // One id may go to several processes; each of them has its own message.
             let mut receivers: BTreeMap<ProcessId, Vec<u32>> = BTreeMap::new();
             for event in received {
-                receivers.entry(draft.events[event as usize].process).or_default().push(event);
+                receivers.entry(draft.run.events[event as usize].process).or_default().push(event);
             }
             if receivers.is_empty() {
                 draft.message(one.clone());

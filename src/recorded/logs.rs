@@ -106,7 +106,8 @@ pub fn read_log(sources: &[Source<'_>]) -> Result<Vec<RecordedRun>, RecordedErro
     let mut runs: Vec<Draft> = Vec::new();
     for (place, execution) in files.into_iter().flat_map(|executions| executions.into_iter().enumerate()) {
         if runs.len() <= place {
-            runs.push(Draft { title: execution.name.clone(), ..all.clone() });
+            runs.push(all.clone());
+            runs[place].run.title.clone_from(&execution.name);
         }
         add(&mut runs[place], execution, &processes);
     }
@@ -144,7 +145,7 @@ fn sort_by_clocks(draft: &mut Draft, events: &mut Vec<Logged>, processes: &[Proc
     for (host, places) in hosts {
         let late = places.windows(2).find(|pair| own(&events[pair[0]]) > own(&events[pair[1]]));
         let Some(late) = late else { continue };
-        let host = &draft.processes[processes[host as usize].index()].name;
+        let host = &draft.run.processes[processes[host as usize].index()].name;
         let text = format!(
             "the lines of {host} stand in another order than their clocks say; the order of the clocks is taken."
         );

@@ -61,23 +61,23 @@ pub fn read_printed(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError
         let line = event.line;
         if event.process.is_empty() || !event.counts() {
             if event.process.is_empty() || !["crash", "recover"].contains(&event.kind.as_str()) {
-                let last = (draft.events.len() as u32).checked_sub(1);
+                let last = (draft.run.events.len() as u32).checked_sub(1);
                 let text = event.text("detail");
-                draft.notes.extend(last.map(|last| Note { events: vec![last], text }));
+                draft.run.notes.extend(last.map(|last| Note { events: vec![last], text }));
                 continue;
             }
             let process = draft.process(&event.process);
             let place = lanes.get(&process).map_or(0, Vec::len) as u32;
             if event.kind == "crash" {
-                down.insert(process, draft.spans.len());
-                draft.spans.push(Span {
+                down.insert(process, draft.run.spans.len());
+                draft.run.spans.push(Span {
                     process,
                     words: "crashed".to_owned(),
                     from: place,
                     to: None,
                     times: (time, None),
                 });
-            } else if let Some(span) = down.remove(&process).and_then(|span| draft.spans.get_mut(span)) {
+            } else if let Some(span) = down.remove(&process).and_then(|span| draft.run.spans.get_mut(span)) {
                 (span.to, span.times.1) = (Some(place), time);
             }
             continue;
@@ -104,7 +104,7 @@ pub fn read_printed(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError
         let (from, to) = (Some(from), Some(process));
         draft.message(RecordedMessage { text, sent, from, to, received, line, ..RecordedMessage::default() });
     }
-    let unknown = draft.messages.iter().filter(|message| message.sent.is_none()).count();
+    let unknown = draft.run.messages.iter().filter(|message| message.sent.is_none()).count();
     if unknown > 0 {
         let messages = counted(unknown, "message", "messages");
         let text = format!(

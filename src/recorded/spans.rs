@@ -65,12 +65,12 @@ pub fn read_spans(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError> 
     let mut first: Vec<usize> = (0..spans.len()).collect();
     first.sort_by_key(|number| (spans[*number].start, turns[*number]));
     first.iter().for_each(|number| _ = draft.process(&names[*number]));
-    if draft.processes.len() > MAX_PROCESSES {
-        return Err(RecordedError::ManyProcesses { given: draft.processes.len() });
+    if draft.run.processes.len() > MAX_PROCESSES {
+        return Err(RecordedError::ManyProcesses { given: draft.run.processes.len() });
     }
     let mut places: Vec<Place> =
         names.iter().map(|name| Place { process: draft.process(name), ..Place::default() }).collect();
-    let mut lanes: Vec<Vec<Raw>> = (0..draft.processes.len()).map(|_| Vec::new()).collect();
+    let mut lanes: Vec<Vec<Raw>> = (0..draft.run.processes.len()).map(|_| Vec::new()).collect();
     for (number, span) in spans.iter_mut().enumerate() {
         let lane = &mut lanes[places[number].process.index()];
         let (first, last) = turns[number];

@@ -42,7 +42,7 @@ impl Reader {
             let (from, to) = if arrow.points == Points::Left { (right, left) } else { (left, right) };
             let mut arrow = arrow.clone();
             // The cross at a lane that ends is no loss.
-            let name = to.map(|to| self.draft.processes[to.index()].name.as_str());
+            let name = to.map(|to| self.draft.run.processes[to.index()].name.as_str());
             arrow.is_lost &= dying.is_none() || name != dying.as_deref();
             self.last = Some((from, to));
             if arrow.begins_call || (self.calls_always && !arrow.is_dotted) {

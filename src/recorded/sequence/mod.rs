@@ -69,7 +69,7 @@ pub fn read_sequence(text: &str, first: u32, dialect: Dialect) -> Result<Recorde
     let script = script(text, first, dialect);
     let read = Reader::read(&script, dialect, &[]);
     let mut lanes: Vec<(i32, String)> = Vec::new();
-    for process in &read.draft.processes {
+    for process in &read.draft.run.processes {
         lanes.push((read.orders.get(&process.name).copied().unwrap_or(0), process.name.clone()));
     }
     // Lanes may say their places only after others have come.
@@ -85,5 +85,5 @@ pub fn read_sequence(text: &str, first: u32, dialect: Dialect) -> Result<Recorde
 /// Number of lines that are no part of a diagram of this language; `None` if these are more than a quarter, or no message is in it.
 pub fn misfits(text: &str, dialect: Dialect) -> Option<usize> {
     let read = Reader::read(&script(text, 1, dialect), dialect, &[]);
-    (!read.draft.messages.is_empty() && 4 * read.strange.len() <= read.count).then_some(read.strange.len())
+    (!read.draft.run.messages.is_empty() && 4 * read.strange.len() <= read.count).then_some(read.strange.len())
 }

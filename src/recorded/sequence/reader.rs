@@ -122,7 +122,7 @@ impl Reader {
     pub fn read(script: &Script, dialect: Dialect, lanes: &[String]) -> Reader {
         let mut reader = Reader {
             dialect,
-            draft: Draft { title: spoken(&script.title), ..Draft::default() },
+            draft: Draft::of(RecordedRun { title: spoken(&script.title), ..RecordedRun::default() }),
             names: BTreeMap::new(),
             owners: BTreeMap::new(),
             orders: BTreeMap::new(),
@@ -224,7 +224,7 @@ impl Reader {
             (_, false) => {}
             (open, true) => match open.take() {
                 Some(Open::Note(over, words)) => self.annotate(&over, &words),
-                Some(Open::Title(words)) => self.draft.title = spoken(&words),
+                Some(Open::Title(words)) => self.draft.run.title = spoken(&words),
                 _ => {}
             },
         }
@@ -290,7 +290,7 @@ impl Reader {
             "return" if self.dialect == Dialect::PlantUml => self.answer(rest),
             "autonumber" => self.skip("numbering"),
             "title" if rest.is_empty() && !is_mermaid => self.open = Some(Open::Title(String::new())),
-            "title" => self.draft.title = spoken(rest.trim_start_matches([':', ' '])),
+            "title" => self.draft.run.title = spoken(rest.trim_start_matches([':', ' '])),
             "legend" => self.open = Some(Open::Margin),
             "header" | "footer" if rest.is_empty() => self.open = Some(Open::Margin),
             "header" | "footer" => {}
@@ -361,7 +361,7 @@ impl Reader {
             return;
         }
         // Beside the last arrow, or over several lanes: no single event.
-        let events = (self.draft.events.len() as u32).checked_sub(1).into_iter().collect();
-        self.draft.notes.push(Note { events, text });
+        let events = (self.draft.run.events.len() as u32).checked_sub(1).into_iter().collect();
+        self.draft.run.notes.push(Note { events, text });
     }
 }

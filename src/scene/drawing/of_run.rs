@@ -36,13 +36,13 @@ pub fn record_without(
         return Err(RecordedError::Form(text));
     }
     let mut draft = Draft::default();
-    draft.title = title.to_owned();
+    draft.run.title = title.to_owned();
     let count = recording.plan().processes;
     let start = recording.world_at(from);
     for process in ProcessId::all(count) {
         draft.process(&process.to_string());
         let role = start.role(process).map_or("", |role| role.name);
-        draft.processes[process.index()].role = role.to_owned();
+        draft.run.processes[process.index()].role = role.to_owned();
     }
     let mut conditions = Conditions::before(&recording.world_at(from - 1));
     // Events of the drawing by their numbers in the run, and how many each process has so far.
@@ -65,7 +65,7 @@ pub fn record_without(
             conditions.follow(recording, event, &|process| lanes.get(process.index()).copied().unwrap_or(0));
         }
     }
-    draft.spans = conditions.spans;
+    draft.run.spans = conditions.spans;
     for (event, number) in events.clone().iter() {
         for serial in recording.sent_between(*event, *event) {
             let Some(row) = recording.message(serial).filter(|row| !drawn.leaves_out(row)) else { continue };
