@@ -6,12 +6,12 @@ use std::io::{self, Read};
 use crate::catalog::{self, CatalogEntry};
 use crate::document::{
     Document, DocumentError, DocumentReplay, Exercise, MAX_EVENTS, OpenedDocument, ReplayedDocument, USUAL_EVENTS,
-    Warning, open_exercise, open_own, open_records,
+    Warning, open_exercise, open_inputs, open_own_input,
 };
 use crate::links::{Network, PRESETS};
 use crate::model::{name_processes, unmarked};
 use crate::program::{Mistake, Place, is_program, nearest};
-use crate::recorded::{READABLE, RecordedError, Source, file_text};
+use crate::recorded::{READABLE, RecordInput, RecordedError, file_text};
 use crate::sim::{CURRENT_RULES, Plan, PlanError};
 use crate::trace::Recording;
 
@@ -181,19 +181,18 @@ pub fn from_outside(subject: &str, more: &[String]) -> Result<((OpenedDocument, 
     }
     let files = files::read([subject].into_iter().chain(more.iter().map(String::as_str)))?;
     let from_link = subject == STANDARD_INPUT && !files[0].text.trim_start().starts_with('{');
+    let inputs: Vec<_> = files.iter().map(|file| RecordInput::trimmed(&file.name, &file.text)).collect();
     if let [file] = files.as_slice() {
         if file.name.ends_with(PROGRAM) || is_program(&file.text) {
             return program(file).map(|document| (document, false));
         }
-        let own = open_own(&file.text);
+        let own = open_own_input(&inputs[0]);
         // JSON that does not even name Orrery may be a record that nobody knows.
         if let Some(own) = own.filter(|own| own.is_ok() || from_link || file.text.contains("\"orrery\"")) {
             return own.map(|own| (own, from_link)).map_err(|error| named(subject, error));
         }
     }
-    let sources: Vec<Source<'_>> =
-        files.iter().map(|file| Source { name: &file.name, text: unmarked(&file.text).trim() }).collect();
-    let opened = open_records(&sources).map_err(|error| match error {
+    let opened = open_inputs(&inputs, None).map_err(|error| match error {
         DocumentError::Recorded(RecordedError::Empty) => RecordedError::Form(READABLE.to_owned()).into(),
         error => error,
     });

@@ -37,7 +37,7 @@ use std::sync::Arc;
 
 use crate::model::unmarked;
 use crate::program::is_program;
-use crate::recorded::{self, FieldNames, RecordedError, RecordedForm, Source, field_names};
+use crate::recorded::{self, FieldNames, RecordInput, RecordedError, RecordedForm, RecordedRun, Source};
 
 /// Document that was read, with warnings for the reader.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -59,10 +59,11 @@ pub fn open_exercise(text: &str) -> Result<(OpenedDocument, Exercise), DocumentE
         let document = Document::of_program(text).map_err(DocumentError::from)?;
         return Ok((OpenedDocument { document, warnings: Vec::new() }, Exercise::default()));
     }
-    if let Some(own) = open_own(text) {
+    let input = RecordInput::trimmed("", text);
+    if let Some(own) = open_own_input(&input) {
         return own;
     }
-    let opened = open_records(&[Source { name: "", text: unmarked(text).trim() }]);
+    let opened = open_inputs(&[input], None);
     let document = opened.map_err(|error| match error {
         DocumentError::Recorded(RecordedError::Empty) => DocumentError::Unknown,
         error => error,
@@ -72,8 +73,13 @@ pub fn open_exercise(text: &str) -> Result<(OpenedDocument, Exercise), DocumentE
 
 /// Reads a link, a fragment or a file of Orrery; `None` if the text is neither.
 pub fn open_own(text: &str) -> Option<Result<(OpenedDocument, Exercise), DocumentError>> {
-    let text = unmarked(text).trim();
-    if file::is_file(text) || (text.starts_with('{') && RecordedForm::of(text) == RecordedForm::Text) {
+    open_own_input(&RecordInput::trimmed("", text))
+}
+
+/// Like [`open_own`], for a text that is read as a record next if it is neither.
+pub(crate) fn open_own_input(input: &RecordInput<'_>) -> Option<Result<(OpenedDocument, Exercise), DocumentError>> {
+    let text = unmarked(input.source.text).trim();
+    if file::is_file(text) || (text.starts_with('{') && input.form() == RecordedForm::Text) {
         return Some(file::read(text));
     }
     let fragment = text.rsplit_once('#').map_or(text, |(_, fragment)| fragment);
@@ -86,13 +92,24 @@ pub fn open_own(text: &str) -> Option<Result<(OpenedDocument, Exercise), Documen
 
 /// Reads a record of a run, which may be in several files: one for each process.
 pub fn open_records(sources: &[Source<'_>]) -> Result<OpenedDocument, DocumentError> {
-    let names = sources.first().map(|source| field_names(source.text, usize::MAX).0);
-    open_named_records(sources, &names.unwrap_or_default())
+    open_executions(recorded::read(sources)?)
 }
 
 /// Reads a record whose JSON lines have these names for their fields.
 pub fn open_named_records(sources: &[Source<'_>], names: &FieldNames) -> Result<OpenedDocument, DocumentError> {
-    let runs = recorded::read_named(sources, names)?;
+    open_executions(recorded::read_named(sources, names)?)
+}
+
+/// Reads a record from files that remember their forms. Without `names`, those of the fields are guessed.
+pub(crate) fn open_inputs(
+    inputs: &[RecordInput<'_>],
+    names: Option<&FieldNames>,
+) -> Result<OpenedDocument, DocumentError> {
+    open_executions(recorded::read_inputs(inputs, names)?)
+}
+
+/// Document of the first execution, with the others beside it.
+fn open_executions(runs: Vec<RecordedRun>) -> Result<OpenedDocument, DocumentError> {
     let count = runs.len();
     let mut warnings = Vec::new();
     if count > 1 {

@@ -36,8 +36,10 @@ mod write_text;
 mod write_tikz;
 mod zipkin;
 
+use std::cell::OnceCell;
+
 use crate::history::uncoloured;
-use crate::model::{NotText, decoded};
+use crate::model::{NotText, decoded, unmarked};
 
 pub use arrange::{Draft, RecordedError};
 pub use drawing::READABLE;
@@ -115,7 +117,12 @@ impl RecordedForm {
 
     /// Form of a text whose fields somebody has named.
     pub fn named(text: &str, names: &FieldNames) -> RecordedForm {
-        match RecordedForm::of(text) {
+        RecordedForm::of(text).with_names(text, names)
+    }
+
+    /// This form of a text, or JSON lines where it is none and has fields of these names.
+    pub(crate) fn with_names(self, text: &str, names: &FieldNames) -> RecordedForm {
+        match self {
             RecordedForm::Text if lines::has_fields(text, names) => RecordedForm::Lines,
             form => form,
         }
@@ -142,25 +149,56 @@ impl RecordedForm {
     }
 }
 
+/// File that remembers its form, because recognising a form takes several passes over the text.
+pub(crate) struct RecordInput<'a> {
+    pub source: Source<'a>,
+    form: OnceCell<RecordedForm>,
+}
+
+impl<'a> RecordInput<'a> {
+    pub fn new(source: Source<'a>) -> RecordInput<'a> {
+        RecordInput { source, form: OnceCell::new() }
+    }
+
+    /// File without a byte order mark and without blanks at its ends.
+    pub fn trimmed(name: &'a str, text: &'a str) -> RecordInput<'a> {
+        RecordInput::new(Source { name, text: unmarked(text).trim() })
+    }
+
+    /// Form of the text, recognised at the first call.
+    pub fn form(&self) -> RecordedForm {
+        *self.form.get_or_init(|| RecordedForm::of(self.source.text))
+    }
+}
+
 /// Reads a record, which may be in several files, one for each process. Only logs with vector clocks can hold several executions.
 pub fn read(sources: &[Source<'_>]) -> Result<Vec<RecordedRun>, RecordedError> {
-    let names = sources.first().map(|source| field_names(source.text, usize::MAX).0);
-    read_named(sources, &names.unwrap_or_default())
+    read_inputs(&sources.iter().copied().map(RecordInput::new).collect::<Vec<_>>(), None)
 }
 
 /// Reads a record whose JSON lines have these names for their fields.
 pub fn read_named(sources: &[Source<'_>], names: &FieldNames) -> Result<Vec<RecordedRun>, RecordedError> {
-    let size: usize = sources.iter().map(|source| source.text.len()).sum();
+    read_inputs(&sources.iter().copied().map(RecordInput::new).collect::<Vec<_>>(), Some(names))
+}
+
+/// Reads a record. Without `names`, those of the fields are guessed from the first file.
+pub(crate) fn read_inputs(
+    inputs: &[RecordInput<'_>],
+    names: Option<&FieldNames>,
+) -> Result<Vec<RecordedRun>, RecordedError> {
+    let size: usize = inputs.iter().map(|input| input.source.text.len()).sum();
     if size > MAX_FILES {
         let text = format!("{} MB are more than the limit of {} MB: choose a part", size >> 20, MAX_FILES >> 20);
         return Err(RecordedError::Form(text));
     }
-    let forms: Vec<RecordedForm> = sources.iter().map(|source| RecordedForm::named(source.text, names)).collect();
+    let first = inputs.first().ok_or(RecordedError::Empty)?;
+    let names = &names.cloned().unwrap_or_else(|| field_names(first.source.text, usize::MAX).0);
+    let forms: Vec<RecordedForm> =
+        inputs.iter().map(|input| input.form().with_names(input.source.text, names)).collect();
     // Other files may lie beside those of a run.
-    let known = forms.iter().copied().find(|form| *form != RecordedForm::Text);
-    let Some(form) = known.or(forms.first().copied()) else { return Err(RecordedError::Empty) };
+    let form = forms.iter().copied().find(|form| *form != RecordedForm::Text).unwrap_or(RecordedForm::Text);
     let (mut kept, mut others) = (Vec::new(), Vec::new());
-    for (source, other) in sources.iter().zip(&forms) {
+    for (RecordInput { source, .. }, other) in inputs.iter().zip(&forms) {
         let is_part = *other == form && (form.may_be_in_several_files() || kept.is_empty());
         if is_part { kept.push(*source) } else { others.push(source.name) }
     }

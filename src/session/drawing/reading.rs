@@ -1,9 +1,9 @@
 //! Opening a run that a program has recorded: what was understood of its files, before they are opened.
 
-use crate::document::{Exercise, OpenedDocument, UNTITLED, open_named_records, open_own};
+use crate::document::{Exercise, OpenedDocument, UNTITLED, open_inputs, open_own_input};
 use crate::history::{self, counted};
 use crate::program::is_program;
-use crate::recorded::{FieldNames, RecordedForm, Source, field_names};
+use crate::recorded::{FieldNames, RecordInput, RecordedForm, Source, field_names};
 use crate::session::session::Session;
 use crate::session::{HistoryMessage, Panel};
 
@@ -50,27 +50,34 @@ impl ReadingPanel {
         !self.fields.is_empty()
     }
 
-    fn look(&mut self) {
+    fn refresh_preview(&mut self) {
         (self.opened, self.is_history) = (None, false);
-        let Some((_, first)) = self.files.first() else {
+        let inputs: Vec<_> = self.files.iter().map(|(name, text)| RecordInput::new(Source { name, text })).collect();
+        if !self.is_naming {
+            // Only lines in JSON have fields whose names somebody has chosen.
+            let named =
+                inputs.first().filter(|input| !matches!(input.form(), RecordedForm::Journal | RecordedForm::Spans));
+            (self.names, self.fields) =
+                named.map_or_else(Default::default, |input| field_names(input.source.text, FIELDS));
+        }
+        let Some(first) = inputs.first() else {
             self.preview = None;
             return;
         };
         // A link or a file of ours has no fields to name.
         if self.files.len() == 1
-            && let Some(Ok(own)) = open_own(first)
+            && let Some(Ok(own)) = open_own_input(first)
         {
             let title = &own.0.document.title;
             self.preview = Some(Ok(vec![format!("A run of Orrery: {title}.")]));
             self.opened = Some(own);
             return;
         }
-        let sources: Vec<Source<'_>> = self.files.iter().map(|(name, text)| Source { name, text }).collect();
-        let form = RecordedForm::named(first, &self.names);
+        let form = first.form().with_names(first.source.text, &self.names);
         let may_be_history = matches!(form, RecordedForm::Lines | RecordedForm::Log | RecordedForm::Text);
         if self.files.len() == 1
             && may_be_history
-            && let Ok(history) = history::read(first, None)
+            && let Ok(history) = history::read(first.source.text, None)
         {
             let operations = history.operations.len();
             self.is_history = true;
@@ -81,7 +88,7 @@ impl ReadingPanel {
             ]));
             return;
         }
-        self.preview = Some(match open_named_records(&sources, &self.names) {
+        self.preview = Some(match open_inputs(&inputs, Some(&self.names)) {
             Ok(mut opened) => {
                 // A log has no title of its own.
                 if let [(name, _)] = self.files.as_slice()
@@ -145,20 +152,14 @@ impl Session {
                 self.playback.playing = false;
             }
             ReadMessage::Files(files) => {
-                // Only lines in JSON have fields whose names somebody has chosen.
-                let is_known =
-                    |text: &str| matches!(RecordedForm::of(text), RecordedForm::Journal | RecordedForm::Spans);
-                let named = files.first().filter(|(_, text)| !is_known(text));
-                (panel.names, panel.fields) =
-                    named.map_or_else(Default::default, |(_, text)| field_names(text, FIELDS));
                 (panel.files, panel.is_naming) = (files, false);
-                panel.look();
+                panel.refresh_preview();
                 self.view.panel = Panel::Open;
             }
             ReadMessage::Field(place, name) => {
                 panel.names.set(place, name);
                 panel.is_naming = true;
-                panel.look();
+                panel.refresh_preview();
             }
             ReadMessage::Clear => *panel = ReadingPanel::default(),
             ReadMessage::Open if panel.is_history => {
