@@ -50,7 +50,7 @@ impl IndexedHistory {
         let initial = initial_state(model, initial, &mut values)?;
         let mut acts = Vec::with_capacity(history.operations.len());
         for operation in &history.operations {
-            acts.push(act(model, operation, &mut values)?);
+            acts.push(object_operation(model, operation, &mut values)?);
         }
         // A set is one object for each element, unless somebody asks for all of them.
         let whole = acts.iter().flatten().any(|act| matches!(act, ObjectOperation::Elements(_)));
@@ -195,18 +195,46 @@ fn answers_nothing(model: SequentialSpec, function: OperationKind) -> bool {
     }
 }
 
-/// Operation in the terms of the model. `None` if it failed: then it did not happen, and says nothing of its object.
-fn act(
-    model: SequentialSpec,
-    operation: &Operation,
-    values: &mut Values,
-) -> Result<Option<ObjectOperation>, HistoryError> {
+/// Checks that the model has the operation's function, and that an update which answers nothing has no answer.
+fn check_against_model(model: SequentialSpec, operation: &Operation) -> Result<(), HistoryError> {
     let Operation { function, argument, outcome, line, answer_line, .. } = operation;
     if !model.functions().contains(function) {
         let known: Vec<&str> = model.functions().iter().map(|function| function.name()).collect();
         let (line, known) = (*line, known.join(", "));
         return Err(HistoryError::Foreign { line, model: model.name(), function: function.name(), known });
     }
+    let OperationOutcome::Ok(Some(answer)) = outcome else { return Ok(()) };
+    // An update that answers nothing may repeat what it was asked for; some files write nil, or that it was done.
+    let only_confirms = match answer {
+        Datum::Nil => true,
+        Datum::Truth(true) => !matches!(argument, Datum::Truth(_)),
+        other => other == argument,
+    };
+    if answers_nothing(model, *function) && !only_confirms {
+        let wanted = "nothing, or with what it was called with";
+        return Err(HistoryError::Answer { line: *answer_line, function: function.name(), wanted });
+    }
+    Ok(())
+}
+
+/// Elements that a read of a set has answered, ascending. The error says what the answer should have been.
+fn set_elements(answer: &Datum, values: &mut Values) -> Result<Vec<ValueId>, &'static str> {
+    let Datum::List(list) = answer else { return Err("a list of values") };
+    let set: Set<ValueId> = values.numbers(list).into_iter().collect();
+    if set.len() < list.len() {
+        return Err("a list in which no element stands twice");
+    }
+    Ok(set.iter().copied().collect())
+}
+
+/// Operation in the terms of the model. `None` if it failed: then it did not happen, and says nothing of its object.
+fn object_operation(
+    model: SequentialSpec,
+    operation: &Operation,
+    values: &mut Values,
+) -> Result<Option<ObjectOperation>, HistoryError> {
+    check_against_model(model, operation)?;
+    let Operation { function, argument, outcome, line, answer_line, .. } = operation;
     let bad_argument = |wanted| HistoryError::Argument { line: *line, function: function.name(), wanted };
     let bad_answer = |wanted| HistoryError::Answer { line: *answer_line, function: function.name(), wanted };
     let failed = *outcome == OperationOutcome::Fail;
@@ -229,15 +257,6 @@ fn act(
         Some(other) if other == argument => Ok(None),
         Some(_) => Err(bad_answer("true or false")),
     };
-    // An update that answers nothing may repeat what it was asked for; some files write nil, or that it was done.
-    let done = |answer: &Datum| match answer {
-        Datum::Nil => true,
-        Datum::Truth(true) => !matches!(argument, Datum::Truth(_)),
-        other => other == argument,
-    };
-    if answers_nothing(model, *function) && !answer.is_none_or(done) {
-        return Err(bad_answer("nothing, or with what it was called with"));
-    }
     let act = match (model, function) {
         (SequentialSpec::Register | SequentialSpec::CasRegister, OperationKind::Read) => {
             nothing()?;
@@ -293,19 +312,7 @@ fn act(
         }
         (SequentialSpec::Set, _) => {
             nothing()?;
-            let list = match answer {
-                None => None,
-                Some(Datum::List(list)) => Some(values.numbers(list)),
-                Some(_) => return Err(bad_answer("a list of values")),
-            };
-            let ordered = |list: Vec<ValueId>| {
-                let set: Set<ValueId> = list.iter().copied().collect();
-                if set.len() < list.len() {
-                    return Err(bad_answer("a list in which no element stands twice"));
-                }
-                Ok(set.iter().copied().collect())
-            };
-            ObjectOperation::Elements(list.map(ordered).transpose()?)
+            ObjectOperation::Elements(answer.map(|list| set_elements(list, values)).transpose().map_err(bad_answer)?)
         }
         (_, OperationKind::Append) => {
             let place = match answer {
