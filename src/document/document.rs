@@ -5,6 +5,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use super::error::{DocumentError, Warning, short};
+use super::limits::{MAX_DECISIONS, MAX_EVENTS, MAX_NAME, MAX_REPLAY, MAX_SCRIPT, MAX_TITLE, MAX_ZOOM};
 use crate::catalog::{self, CatalogEntry};
 use crate::faults::Fault;
 use crate::model::{Map, Set};
@@ -14,21 +15,8 @@ use crate::trace::{BranchTree, Decision, MAX_BRANCHES};
 
 /// Number of events of a run if it is not given: many algorithms never end.
 pub const USUAL_EVENTS: u32 = 10_000;
-/// Greatest number of an event in a document.
-pub const MAX_EVENTS: u32 = 1_000_000;
-/// Greatest number of decisions, in all branches together.
-pub const MAX_DECISIONS: usize = 10_000;
-/// Greatest number of events that are run again to open a document, in all branches together.
-pub const MAX_REPLAY: u64 = 1_000_000;
-pub const MAX_SCRIPT: usize = 10_000;
-/// Greatest length of a title, in characters.
-pub const MAX_TITLE: usize = 200;
 /// Title of a record that has none.
 pub const UNTITLED: &str = "Recorded run";
-/// Greatest zoom, in millionths of a pixel from one event to the next.
-pub const MAX_ZOOM: u32 = 1_000_000_000;
-/// Greatest length of a name, in characters: branches, parameters, variants, words of the view.
-pub const MAX_NAME: usize = 80;
 /// Greatest distance by which a process is moved in the arena, in thousandths of its size.
 const FARTHEST: i16 = 1_000;
 
@@ -44,6 +32,13 @@ pub struct Document {
     pub view: DocumentView,
     /// Id of the shipped scenario from which the run was made.
     pub origin: Option<String>,
+}
+
+/// Document that was read, with warnings for the reader.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct OpenedDocument {
+    pub document: Document,
+    pub warnings: Vec<Warning>,
 }
 
 /// Branch of the run, described by its decisions.

@@ -2,9 +2,9 @@
 
 use thiserror::Error;
 
-use super::document::{MAX_DECISIONS, MAX_EVENTS, MAX_REPLAY, MAX_SCRIPT, MAX_ZOOM};
-use super::file::VERSION;
-use super::replay::{MAX_REPLAY_BYTES, MAX_REPLAY_TIME};
+use super::limits::{
+    MAX_DECISIONS, MAX_EVENTS, MAX_REPLAY, MAX_REPLAY_BYTES, MAX_REPLAY_TIME, MAX_SCRIPT, MAX_ZOOM, VERSION,
+};
 use crate::question::QuestionFault;
 use crate::recorded::RecordedError;
 use crate::sim::PlanError;
@@ -143,11 +143,29 @@ pub(super) fn short(text: &str) -> String {
 }
 
 /// First letters of a text, on one line.
-pub(super) fn beginning(text: &str, shown: usize) -> String {
+fn beginning(text: &str, shown: usize) -> String {
     let mut letters = text.chars();
     let mut short: String = letters.by_ref().take(shown).map(|c| if c.is_control() { ' ' } else { c }).collect();
     if letters.next().is_some() {
         short.push('…');
     }
     short
+}
+
+/// Beginning of the parser's message when a field stands twice in one object.
+pub(super) const TWICE: &str = "duplicate field ";
+
+/// Error with the parser's own words, which name the field, the line and the column.
+pub(super) fn json_error(what: &'static str, error: &serde_json::Error) -> DocumentError {
+    const SHOWN: usize = 200;
+    let text = error.to_string();
+    let (problem, place) = text.rsplit_once(" at line ").unwrap_or((&text, ""));
+    // A parser says “duplicate field `plan`”.
+    let twice = problem.strip_prefix(TWICE).map(|field| format!("“{}” stands twice", field.trim_matches('`')));
+    let problem = twice.as_deref().unwrap_or(problem);
+    let problem = match place.split_once(" column ") {
+        Some((line, column)) => format!("line {line}, column {column}: {}", beginning(problem, SHOWN)),
+        None => beginning(problem, SHOWN),
+    };
+    DocumentError::Json { what, problem }
 }

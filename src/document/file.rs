@@ -3,17 +3,13 @@
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Serialize};
 
-use super::OpenedDocument;
-use super::document::{Document, DocumentBranch, DocumentView};
-use super::error::{DocumentError, beginning};
+use super::document::{Document, DocumentBranch, DocumentView, OpenedDocument};
+use super::error::{DocumentError, TWICE, json_error};
 use super::exercise::Exercise;
+use super::limits::VERSION;
 use super::named;
 use crate::recorded::{MAX_FILES, Recorded};
-use crate::sim::{CURRENT_RULES, Plan};
-
-/// Version of files and links as they are written. It rises when an older reader would misunderstand a newer writer;
-/// all earlier versions are read. It is also the version of the rules that algorithms follow today.
-pub const VERSION: u64 = CURRENT_RULES as u64;
+use crate::sim::Plan;
 
 /// Greatest size of a file in bytes, checked before anything is read. One that holds a record may be as large as the logs from which
 /// records are made: [`MAX_FILES`].
@@ -172,22 +168,4 @@ fn within(text: &str, is_record: bool, instead: &'static str) -> Result<(), Docu
         return Err(DocumentError::TooLong { what: "file", given: text.len(), limit, instead });
     }
     Ok(())
-}
-
-/// Beginning of the parser's message when a field stands twice in one object.
-const TWICE: &str = "duplicate field ";
-
-/// Error with the parser's own words, which name the field, the line and the column.
-pub(super) fn json_error(what: &'static str, error: &serde_json::Error) -> DocumentError {
-    const SHOWN: usize = 200;
-    let text = error.to_string();
-    let (problem, place) = text.rsplit_once(" at line ").unwrap_or((&text, ""));
-    // A parser says “duplicate field `plan`”.
-    let twice = problem.strip_prefix(TWICE).map(|field| format!("“{}” stands twice", field.trim_matches('`')));
-    let problem = twice.as_deref().unwrap_or(problem);
-    let problem = match place.split_once(" column ") {
-        Some((line, column)) => format!("line {line}, column {column}: {}", beginning(problem, SHOWN)),
-        None => beginning(problem, SHOWN),
-    };
-    DocumentError::Json { what, problem }
 }

@@ -13,12 +13,11 @@ use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
 use serde::{Deserialize, Serialize};
 
-use super::OpenedDocument;
-use super::document::{Document, DocumentBranch, DocumentView, MovedProcess, entry, is_false, is_zero};
-use super::error::{DocumentError, Warning, short};
+use super::document::{Document, DocumentBranch, DocumentView, MovedProcess, OpenedDocument, entry, is_false, is_zero};
+use super::error::{DocumentError, Warning, json_error, short};
 use super::exercise::Exercise;
-use super::file::{VERSION, json_error};
 use super::former;
+use super::limits::VERSION;
 use crate::clocks::ClockSetting;
 use crate::links::{LinkOverride, LinkStack, Network, TimingModel};
 use crate::model::{Card, Map, Parameter, Set, digest_of};

@@ -10,6 +10,7 @@
 //! since, its `CORRECTIONS` say what, and `Plan::rules` names the version whose rule the run keeps. Where a shipped
 //! scenario has another plan now, `former.jsonl` holds the one that links refer to.
 
+mod limits;
 mod document;
 mod error;
 mod exercise;
@@ -22,29 +23,22 @@ mod link;
 
 #[doc(hidden)]
 pub use crate::former::document::*;
-pub use document::{
-    Document, DocumentBranch, DocumentView, MAX_DECISIONS, MAX_EVENTS, MAX_NAME, MAX_REPLAY, MAX_SCRIPT, MAX_TITLE,
-    UNTITLED, USUAL_EVENTS,
-};
+pub use document::{Document, DocumentBranch, DocumentView, OpenedDocument, UNTITLED, USUAL_EVENTS};
 pub use error::{DocumentError, Warning};
 pub use exercise::{Density, Exercise, MAX_NOTE, MAX_NOTES, MAX_QUESTIONS};
-pub use file::{MAX_FILE, VERSION};
+pub use file::MAX_FILE;
+pub use limits::{
+    MAX_DECISIONS, MAX_EVENTS, MAX_NAME, MAX_REPLAY, MAX_REPLAY_BYTES, MAX_REPLAY_TIME, MAX_SCRIPT, MAX_TITLE, VERSION,
+};
 pub use link::{MAX_INFLATED, MAX_LINK, fingerprint, refers_to};
 pub use named::{load_names, read_script};
-pub use replay::{DocumentReplay, MAX_REPLAY_BYTES, MAX_REPLAY_TIME, ReplayedDocument};
+pub use replay::{DocumentReplay, ReplayedDocument};
 
 use std::sync::Arc;
 
 use crate::model::unmarked;
 use crate::program::is_program;
 use crate::recorded::{self, FieldNames, RecordInput, RecordedError, RecordedForm, RecordedRun, Source};
-
-/// Document that was read, with warnings for the reader.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct OpenedDocument {
-    pub document: Document,
-    pub warnings: Vec<Warning>,
-}
 
 /// Reads a link, a link's fragment (`#s=…` or `#json=…`), or the text of a file. An exercise is ignored.
 pub fn open(text: &str) -> Result<OpenedDocument, DocumentError> {

@@ -8,8 +8,7 @@ use serde::Serialize;
 use serde_json::Value;
 
 use super::document::entry;
-use super::error::DocumentError;
-use super::file::json_error;
+use super::error::{DocumentError, json_error};
 use crate::links::{Network, PRESETS};
 use crate::model::unmarked;
 use crate::sim::{ActWordsError, DynAlgorithm, Plan, ScriptEntry, read_act, read_entry};

@@ -1,7 +1,8 @@
 //! Documents of algorithms that people write as a text.
 
-use super::document::{Document, MAX_TITLE};
+use super::document::Document;
 use super::error::DocumentError;
+use super::limits::MAX_TITLE;
 use crate::program::{self, Mistake};
 use crate::program_run::{first_plan, title};
 

@@ -6,15 +6,11 @@
 use std::rc::Rc;
 use std::time::Duration;
 
-use super::document::Document;
+use super::document::{Document, DocumentBranch};
 use super::error::{DocumentError, Warning};
+use super::limits::{MAX_REPLAY_BYTES, MAX_REPLAY_TIME};
 use crate::sim::Plan;
 use crate::trace::{BranchTree, Recording};
-
-/// Greatest time to run a document again. It applies where the caller measures time.
-pub const MAX_REPLAY_TIME: Duration = Duration::from_secs(60);
-/// Greatest memory of its recordings, in bytes.
-pub const MAX_REPLAY_BYTES: usize = 1 << 30;
 
 /// Number of events that are recorded between two checks of the memory.
 const SLICE: u32 = 20_000;
@@ -146,7 +142,7 @@ impl DocumentReplay {
 
     /// Number of recorded events, and number of all events if no run ends before.
     pub fn progress(&self) -> (u64, u64) {
-        let own = |(end, branch): (u32, &super::DocumentBranch)| u64::from(end.saturating_sub(branch.from_event));
+        let own = |(end, branch): (u32, &DocumentBranch)| u64::from(end.saturating_sub(branch.from_event));
         let all = self.events.iter().copied().zip(&self.document.branches).map(own).sum();
         let lengths = self.branches.list().iter().map(|branch| branch.recording.len());
         let done: u64 = lengths.zip(&self.document.branches).map(own).sum();

@@ -1,0 +1,36 @@
+//! Version and limits of documents, which both their checks and their errors name.
+
+use std::time::Duration;
+
+use crate::sim::CURRENT_RULES;
+
+/// Version of files and links as they are written. It rises when an older reader would misunderstand a newer writer;
+/// all earlier versions are read. It is also the version of the rules that algorithms follow today.
+pub const VERSION: u64 = CURRENT_RULES as u64;
+
+/// Greatest number of an event in a document.
+pub const MAX_EVENTS: u32 = 1_000_000;
+
+/// Greatest number of decisions, in all branches together.
+pub const MAX_DECISIONS: usize = 10_000;
+
+/// Greatest number of events that are run again to open a document, in all branches together.
+pub const MAX_REPLAY: u64 = 1_000_000;
+
+/// Greatest number of entries, in all fault scripts together.
+pub const MAX_SCRIPT: usize = 10_000;
+
+/// Greatest length of a title, in characters.
+pub const MAX_TITLE: usize = 200;
+
+/// Greatest zoom, in millionths of a pixel from one event to the next.
+pub const MAX_ZOOM: u32 = 1_000_000_000;
+
+/// Greatest length of a name, in characters: branches, parameters, variants, words of the view.
+pub const MAX_NAME: usize = 80;
+
+/// Greatest time to run a document again. It applies where the caller measures time.
+pub const MAX_REPLAY_TIME: Duration = Duration::from_secs(60);
+
+/// Greatest memory of its recordings, in bytes.
+pub const MAX_REPLAY_BYTES: usize = 1 << 30;
