@@ -1,10 +1,12 @@
 //! Histories that have an entry for each call and one for each answer, as Jepsen, Knossos and Porcupine write them.
 
+use super::datum::Datum;
 use super::error::HistoryError;
-use super::number::number;
-use super::operation::{Datum, History, HistoryBuilder, OperationKind, OperationOutcome};
+use super::number::{Number, number};
+use super::operation::{History, HistoryBuilder, OperationOutcome};
 use super::parser::{Form, FormKind};
 use super::points::in_order;
+use super::spec::OperationKind;
 use super::time::time;
 use crate::model::{Map, Set};
 
@@ -49,7 +51,7 @@ impl Callers {
         let nemesis = |name: &str| name.get(..7).is_some_and(|start| start.eq_ignore_ascii_case("nemesis"));
         Ok(match &process.kind {
             FormKind::Text(name) => match number(name) {
-                Some(FormKind::Number(number)) => Some(number.to_string()),
+                Some(Number::Whole(number)) => Some(number.to_string()),
                 _ => Some(name.clone()).filter(|name| !nemesis(name) && self.0.contains(name)),
             },
             _ => Some(client(process)?),

@@ -7,9 +7,10 @@
 //! Without real time later updates stay, and only later answers are forgotten, because a read may see what was called
 //! after it.
 
+use super::datum::Datum;
 use super::error::HistoryError;
 use super::indexed::{ClientOperation, HistoryEvent, IndexedHistory, StateTable};
-use super::operation::{Datum, History};
+use super::operation::History;
 use super::order::PartialOrder;
 use super::reads_from::{ReadsFromChoices, reads_from_choices};
 use super::search::{AnswerProbe, FEW, OrderSearchResult, SearchBudget, SearchItem, search};

@@ -1,9 +1,8 @@
 //! Errors of histories that cannot be read or checked, one sentence each. Lines count from 1; a history that was put
 //! together has line 0.
 
+use super::words::counted;
 use thiserror::Error;
-
-use super::operation::counted;
 
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum HistoryError {

@@ -1,8 +1,9 @@
 //! History prepared for a check: which object each operation acts on, and what it does there.
 
+use super::datum::Datum;
 use super::error::HistoryError;
-use super::operation::{Datum, History, Operation, OperationKind, OperationOutcome};
-use super::spec::{EMPTY, NIL, ObjectOperation, SequentialSpec, ValueId, number_of, number_to};
+use super::operation::{History, Operation, OperationOutcome};
+use super::spec::{EMPTY, NIL, ObjectOperation, OperationKind, SequentialSpec, ValueId, number_of, number_to};
 use super::tables::Interner;
 use crate::model::{Set, digest_of, shown};
 

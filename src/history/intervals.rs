@@ -1,10 +1,12 @@
 //! Reader of our own JSON: an entry for each operation, with the times of its call and its answer.
 
 use super::calls::{client, function};
+use super::datum::Datum;
 use super::error::HistoryError;
-use super::operation::{Datum, History, HistoryBuilder, OperationKind, OperationOutcome};
+use super::operation::{History, HistoryBuilder, OperationOutcome};
 use super::parser::{Form, FormKind};
 use super::points::in_order;
+use super::spec::OperationKind;
 use super::time::{BILLION, time};
 
 pub fn read_intervals(operations: &[Form]) -> Result<History, HistoryError> {

@@ -1,8 +1,9 @@
 //! Check of a proposed order of operations, for example after a linearization point was moved.
 
+use super::datum::Datum;
 use super::error::HistoryError;
 use super::indexed::{IndexedHistory, StateTable};
-use super::operation::{Datum, History};
+use super::operation::History;
 use super::spec::SequentialSpec;
 
 /// Error in an order of operations.

@@ -6,6 +6,8 @@
 //! each client's own order (sequential consistency), or an order for each client ([`SessionGuarantees`]: the session guarantees, and
 //! with them PRAM and causal consistency). The question is NP-complete, so the work is bounded and “undecided” is an answer.
 
+mod datum;
+mod words;
 mod calls;
 mod check;
 mod error;
@@ -32,15 +34,14 @@ pub use crate::former::history::*;
 pub use check::{
     ClientView, ConsistencyModel, HistoryLimits, HistoryReport, HistoryVerdict, Inconsistency, broken_guarantees, check,
 };
+pub use datum::Datum;
 pub use error::HistoryError;
 pub use judge::{OrderError, check_order};
-pub use operation::{
-    Datum, History, HistoryBuilder, MAX_CLIENTS, MAX_OPERATIONS, Operation, OperationKind, OperationOutcome, counted,
-    left_out,
-};
+pub use operation::{History, HistoryBuilder, MAX_CLIENTS, MAX_OPERATIONS, Operation, OperationOutcome};
 pub(crate) use parser::{Form, FormKind, FormReader};
 pub use points::LinearizationPoints;
 pub(crate) use read::uncoloured;
 pub use read::{HistoryFormat, MAX_TEXT, read, value};
 pub use session_guarantees::SessionGuarantees;
-pub use spec::SequentialSpec;
+pub use spec::{OperationKind, SequentialSpec};
+pub use words::{counted, left_out};

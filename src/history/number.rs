@@ -1,15 +1,21 @@
 //! Numbers as files write them. What is no whole number in 64 bits is kept as text, always in the same form, so that equal
 //! numbers are equal values: `1.50` and `15e-1` are “1.5”, `2.0` is 2.
 
-use super::parser::FormKind;
+/// Number of a file.
+#[derive(Debug, PartialEq, Eq)]
+pub enum Number {
+    Whole(i64),
+    /// Number with a fraction, or beyond 64 bits.
+    Decimal(String),
+}
 
 /// More digits than this are not written out: `1e999` stays as it is.
 const LONGEST: i32 = 40;
 
 /// The number that a word is, if it is one.
-pub fn number(word: &str) -> Option<FormKind> {
+pub fn number(word: &str) -> Option<Number> {
     if let Ok(number) = word.parse() {
-        return Some(FormKind::Number(number));
+        return Some(Number::Whole(number));
     }
     let (sign, digits) = match word.strip_prefix('-') {
         Some(digits) => ("-", digits),
@@ -38,16 +44,16 @@ pub fn number(word: &str) -> Option<FormKind> {
     Some(match part {
         "" => {
             let all = format!("{sign}{whole}");
-            all.parse().map_or(FormKind::Text(all), FormKind::Number)
+            all.parse().map_or(Number::Decimal(all), Number::Whole)
         }
-        part => FormKind::Text(format!("{sign}{whole}.{part}")),
+        part => Number::Decimal(format!("{sign}{whole}.{part}")),
     })
 }
 
-/// Whether a text is what [`number`] makes of a number that is no [`FormKind::Number`].
+/// Whether a text is what [`number`] makes of a number that is no [`Number::Whole`].
 pub fn is_number(text: &str) -> bool {
     let begins = text.trim_start_matches('-').starts_with(|letter: char| letter.is_ascii_digit());
-    begins && number(text) == Some(FormKind::Text(text.to_owned()))
+    begins && number(text) == Some(Number::Decimal(text.to_owned()))
 }
 
 #[cfg(test)]
@@ -56,13 +62,13 @@ mod tests {
 
     #[test]
     fn equal_numbers_are_equal_values() {
-        let text = |text: &str| Some(FormKind::Text(text.to_owned()));
+        let text = |text: &str| Some(Number::Decimal(text.to_owned()));
         for (word, found) in [
-            ("+7", Some(FormKind::Number(7))),
-            ("2.0", Some(FormKind::Number(2))),
-            ("-0.0", Some(FormKind::Number(0))),
-            ("1.2e3", Some(FormKind::Number(1200))),
-            ("5N", Some(FormKind::Number(5))),
+            ("+7", Some(Number::Whole(7))),
+            ("2.0", Some(Number::Whole(2))),
+            ("-0.0", Some(Number::Whole(0))),
+            ("1.2e3", Some(Number::Whole(1200))),
+            ("5N", Some(Number::Whole(5))),
             ("1.50", text("1.5")),
             ("15e-1", text("1.5")),
             ("-.5", None),

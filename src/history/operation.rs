@@ -5,107 +5,13 @@
 
 use std::fmt;
 
+use super::datum::Datum;
 use super::error::HistoryError;
-use super::number::is_number;
-use super::spec::SequentialSpec;
-use crate::model::{Map, shown};
+use super::spec::{OperationKind, SequentialSpec};
+use crate::model::Map;
 
 pub const MAX_OPERATIONS: usize = 100_000;
 pub const MAX_CLIENTS: usize = 10_000;
-
-/// A value as it stands in a file. A number with a fraction, or beyond 64 bits, is a text in the shortest form: `1.5`. So is a
-/// map, as JSON.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Datum {
-    Nil,
-    Truth(bool),
-    Number(i64),
-    Text(String),
-    List(Vec<Datum>),
-}
-
-impl fmt::Display for Datum {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Datum::Nil => f.write_str("nil"),
-            Datum::Truth(truth) => write!(f, "{truth}"),
-            Datum::Number(number) => write!(f, "{number}"),
-            Datum::Text(text) if is_number(text) => f.write_str(text),
-            Datum::Text(text) => write!(f, "“{}”", shown(text)),
-            Datum::List(items) => {
-                f.write_str("[")?;
-                for (place, item) in items.iter().enumerate() {
-                    write!(f, "{}{item}", if place > 0 { " " } else { "" })?;
-                }
-                f.write_str("]")
-            }
-        }
-    }
-}
-
-/// Kind of an operation. The [`SequentialSpec`] decides which kinds an object knows.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum OperationKind {
-    Read,
-    Write,
-    Cas,
-    Get,
-    Put,
-    Append,
-    Enqueue,
-    Dequeue,
-    Push,
-    Pop,
-    Add,
-    Remove,
-    Contains,
-    Acquire,
-    Release,
-}
-
-impl OperationKind {
-    pub const ALL: [OperationKind; 15] = [
-        OperationKind::Read,
-        OperationKind::Write,
-        OperationKind::Cas,
-        OperationKind::Get,
-        OperationKind::Put,
-        OperationKind::Append,
-        OperationKind::Enqueue,
-        OperationKind::Dequeue,
-        OperationKind::Push,
-        OperationKind::Pop,
-        OperationKind::Add,
-        OperationKind::Remove,
-        OperationKind::Contains,
-        OperationKind::Acquire,
-        OperationKind::Release,
-    ];
-
-    pub fn name(self) -> &'static str {
-        match self {
-            OperationKind::Read => "read",
-            OperationKind::Write => "write",
-            OperationKind::Cas => "cas",
-            OperationKind::Get => "get",
-            OperationKind::Put => "put",
-            OperationKind::Append => "append",
-            OperationKind::Enqueue => "enqueue",
-            OperationKind::Dequeue => "dequeue",
-            OperationKind::Push => "push",
-            OperationKind::Pop => "pop",
-            OperationKind::Add => "add",
-            OperationKind::Remove => "remove",
-            OperationKind::Contains => "contains",
-            OperationKind::Acquire => "acquire",
-            OperationKind::Release => "release",
-        }
-    }
-
-    pub fn named(name: &str) -> Option<OperationKind> {
-        OperationKind::ALL.into_iter().find(|function| function.name() == name)
-    }
-}
 
 /// Outcome of an operation. There are three, never two.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -152,16 +58,6 @@ impl fmt::Display for Operation {
             OperationOutcome::Open => f.write_str(" …"),
         }
     }
-}
-
-/// So many of something, in words.
-pub fn counted(count: usize, one: &str, many: &str) -> String {
-    format!("{count} {}", if count == 1 { one } else { many })
-}
-
-/// Number of entries that were left out of the history, in words.
-pub fn left_out(entries: u32) -> String {
-    counted(entries as usize, "entry that is no operation of a client", "entries that are no operations of clients")
 }
 
 /// Operations in the order of their calls.

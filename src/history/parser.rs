@@ -1,9 +1,9 @@
 //! Parser of EDN and JSON, with the line of each form. It also takes what Python prints: nothing that one of them
 //! writes means something else in another.
 
+use super::datum::Datum;
 use super::error::HistoryError;
-use super::number::number;
-use super::operation::Datum;
+use super::number::{Number, number};
 use super::points::in_order;
 use super::write::datum;
 use crate::model::digest_of;
@@ -250,8 +250,12 @@ impl<'a> FormReader<'a> {
             "nil" | "null" | "None" | "NaN" => FormKind::Nil,
             "true" | "True" => FormKind::Truth(true),
             "false" | "False" => FormKind::Truth(false),
-            // A name without quotes, as JavaScript writes it.
-            _ => number(word).unwrap_or_else(|| FormKind::Text(word.trim_end_matches(':').to_owned())),
+            _ => match number(word) {
+                Some(Number::Whole(number)) => FormKind::Number(number),
+                Some(Number::Decimal(text)) => FormKind::Text(text),
+                // A name without quotes, as JavaScript writes it.
+                None => FormKind::Text(word.trim_end_matches(':').to_owned()),
+            },
         })
     }
 

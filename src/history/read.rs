@@ -3,10 +3,11 @@
 use std::borrow::Cow;
 
 use super::calls::read_maps;
+use super::datum::Datum;
 use super::error::HistoryError;
 use super::intervals::read_intervals;
 use super::log::{columns, read_log};
-use super::operation::{Datum, History};
+use super::operation::History;
 use super::parser::{Form, FormKind, FormReader};
 use super::spec::SequentialSpec;
 use super::time::time;

@@ -5,8 +5,8 @@
 //! total from additions that make it up, a lock that is taken from a release, or from nobody. Where several
 //! updates fit, each is a possibility.
 
+use super::datum::Datum;
 use super::indexed::{ClientOperation, IndexedHistory};
-use super::operation::Datum;
 use super::spec::{EMPTY, NIL, ObjectOperation, ValueId, number_of};
 
 /// More possibilities of one answer, or more attempts to find them, are not looked at.

@@ -1,6 +1,70 @@
 //! Sequential specifications: register, queue, mutex and others, and what each makes of an operation.
 
-use super::operation::{Datum, OperationKind};
+use super::datum::Datum;
+
+/// Kind of an operation. The [`SequentialSpec`] decides which kinds an object knows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum OperationKind {
+    Read,
+    Write,
+    Cas,
+    Get,
+    Put,
+    Append,
+    Enqueue,
+    Dequeue,
+    Push,
+    Pop,
+    Add,
+    Remove,
+    Contains,
+    Acquire,
+    Release,
+}
+
+impl OperationKind {
+    pub const ALL: [OperationKind; 15] = [
+        OperationKind::Read,
+        OperationKind::Write,
+        OperationKind::Cas,
+        OperationKind::Get,
+        OperationKind::Put,
+        OperationKind::Append,
+        OperationKind::Enqueue,
+        OperationKind::Dequeue,
+        OperationKind::Push,
+        OperationKind::Pop,
+        OperationKind::Add,
+        OperationKind::Remove,
+        OperationKind::Contains,
+        OperationKind::Acquire,
+        OperationKind::Release,
+    ];
+
+    pub fn name(self) -> &'static str {
+        match self {
+            OperationKind::Read => "read",
+            OperationKind::Write => "write",
+            OperationKind::Cas => "cas",
+            OperationKind::Get => "get",
+            OperationKind::Put => "put",
+            OperationKind::Append => "append",
+            OperationKind::Enqueue => "enqueue",
+            OperationKind::Dequeue => "dequeue",
+            OperationKind::Push => "push",
+            OperationKind::Pop => "pop",
+            OperationKind::Add => "add",
+            OperationKind::Remove => "remove",
+            OperationKind::Contains => "contains",
+            OperationKind::Acquire => "acquire",
+            OperationKind::Release => "release",
+        }
+    }
+
+    pub fn named(name: &str) -> Option<OperationKind> {
+        OperationKind::ALL.into_iter().find(|function| function.name() == name)
+    }
+}
 
 /// A sequential specification: an object as it behaves when operations come one after the other.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,6 +1,6 @@
 //! Times as files write them: whole numbers, fractions, numbers in quotes, dates. All are compared exactly.
 
-use super::number::number;
+use super::number::{Number, number};
 use super::parser::FormKind;
 use crate::model::timestamp;
 
@@ -12,8 +12,8 @@ pub fn time(kind: &FormKind) -> Option<i128> {
         FormKind::Number(number) => Some(i128::from(*number) * BILLION),
         FormKind::Text(text) => match number(text) {
             None => timestamp(text),
-            Some(FormKind::Text(text)) => text.split_once('.').and_then(|(whole, part)| exact(whole, part)),
-            Some(whole) => time(&whole),
+            Some(Number::Decimal(text)) => text.split_once('.').and_then(|(whole, part)| exact(whole, part)),
+            Some(Number::Whole(whole)) => time(&FormKind::Number(whole)),
         },
         _ => None,
     }

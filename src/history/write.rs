@@ -2,8 +2,10 @@
 
 use std::fmt::Write;
 
+use super::datum::Datum;
 use super::number::is_number;
-use super::operation::{Datum, History, Operation, OperationKind, OperationOutcome};
+use super::operation::{History, Operation, OperationOutcome};
+use super::spec::OperationKind;
 
 impl History {
     /// The text that [`super::read()`] reads back.

@@ -1,0 +1,36 @@
+//! Values in a history: keys, arguments and answers.
+
+use std::fmt;
+
+use super::number::is_number;
+use crate::model::shown;
+
+/// A value as it stands in a file. A number with a fraction, or beyond 64 bits, is a text in the shortest form: `1.5`. So is a
+/// map, as JSON.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Datum {
+    Nil,
+    Truth(bool),
+    Number(i64),
+    Text(String),
+    List(Vec<Datum>),
+}
+
+impl fmt::Display for Datum {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Datum::Nil => f.write_str("nil"),
+            Datum::Truth(truth) => write!(f, "{truth}"),
+            Datum::Number(number) => write!(f, "{number}"),
+            Datum::Text(text) if is_number(text) => f.write_str(text),
+            Datum::Text(text) => write!(f, "“{}”", shown(text)),
+            Datum::List(items) => {
+                f.write_str("[")?;
+                for (place, item) in items.iter().enumerate() {
+                    write!(f, "{}{item}", if place > 0 { " " } else { "" })?;
+                }
+                f.write_str("]")
+            }
+        }
+    }
+}

@@ -1,0 +1,11 @@
+//! Counts in words, for errors and reports.
+
+/// So many of something, in words.
+pub fn counted(count: usize, one: &str, many: &str) -> String {
+    format!("{count} {}", if count == 1 { one } else { many })
+}
+
+/// Number of entries that were left out of the history, in words.
+pub fn left_out(entries: u32) -> String {
+    counted(entries as usize, "entry that is no operation of a client", "entries that are no operations of clients")
+}
