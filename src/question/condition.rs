@@ -3,8 +3,8 @@
 use serde::{Deserialize, Serialize};
 
 use super::event::{Event, Pattern, has_words};
-use super::judge::{Judge, Shown};
-use super::measure::{Measure, Variable, value_of};
+use super::judge::{Judge, Shown, value_of};
+use super::measure::{Measure, Variable};
 use super::turn::Change;
 use crate::model::{ProcessId, Value};
 use crate::sim::{PropertyStatus, flags};

@@ -3,8 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::event::{Event, is_false};
-use super::judge::Judge;
-use super::measure::value_of;
+use super::judge::{Judge, value_of};
 use crate::causality::Frontier;
 use crate::model::{ProcessId, Value};
 

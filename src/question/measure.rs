@@ -5,11 +5,11 @@ use serde::{Deserialize, Serialize};
 use super::cut::Cut;
 use super::event::{Event, Pattern, has_words, said};
 use super::given::Given;
-use super::judge::{Judge, Shown};
+use super::judge::{Judge, Shown, value_of};
 use super::turn::Change;
 use crate::causality::ProcessEvent;
 use crate::model::{ProcessId, Time, Value};
-use crate::sim::{NO_MESSAGE, World};
+use crate::sim::NO_MESSAGE;
 
 /// A variable of a process, by the name that the inspector shows.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -247,14 +247,6 @@ impl Judge {
         let (Some(a), Some(b)) = (point(a), point(b)) else { return false };
         self.run.causal_order().precedes(a, b)
     }
-}
-
-/// Value of a variable as the inspector shows it; of a crashed process, as it was stored.
-pub(super) fn value_of(world: &World, process: ProcessId, name: &str) -> Option<Value> {
-    let (host, behaviour) = (world.host(process)?, world.algorithm());
-    let mut variables = host.state.as_ref().map(|state| behaviour.variables(&**state)).unwrap_or_default();
-    variables.extend(behaviour.stable_variables(host.stable.as_deref()));
-    Some(variables.into_iter().find(|variable| variable.name == name)?.value)
 }
 
 fn in_milliseconds(micros: i64) -> i64 {

@@ -66,6 +66,7 @@
 //! | a cut that is drawn | `right` as `cut` |
 //! | a state that was recorded | `was`, or the numbers in what is said: `sum` of `said` |
 
+mod marking;
 mod condition;
 mod cut;
 mod error;
@@ -87,7 +88,8 @@ pub use event::{Event, Pattern};
 pub use form::{Answer, MOST_ANSWERS, Next, Note, Question};
 pub(crate) use form::{at_most, text};
 pub use given::{Given, Judged, Offered};
-pub use judge::{Shown, notes_in};
+pub use judge::Shown;
+pub use marking::notes_in;
 pub use measure::{Holding, Measure, Right, Variable};
 pub use naming::{sayings, sayings_in};
 pub use questions::Questions;
