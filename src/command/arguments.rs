@@ -2,6 +2,7 @@
 
 use std::ffi::OsString;
 
+use crate::catalog;
 use crate::check::{Budget, SchedulingMode, SearchOrder};
 use crate::history::{ConsistencyModel, Datum, HistoryFormat, SequentialSpec};
 use crate::links::{LinkAbstraction, TimingModel};
@@ -16,7 +17,7 @@ use clap::{Arg, CommandFactory, FromArgMatches, Parser, Subcommand, ValueEnum, V
 use clap_complete::Shell;
 
 use super::error::CommandError;
-use super::source;
+use super::subject::is_link;
 use super::usage;
 use super::values::{self, EVENT, Suggested, number, one_of};
 
@@ -432,7 +433,7 @@ pub fn parse(words: impl Iterator<Item = OsString>) -> Result<Request, CommandEr
     let first = all.get(1).cloned().unwrap_or_default();
     let read = definition().try_get_matches_from(&all).and_then(|matches| Arguments::from_arg_matches(&matches));
     match read {
-        Ok(arguments) => match arguments.command.plan().and_then(source::second_subject) {
+        Ok(arguments) => match arguments.command.plan().and_then(second_subject) {
             Some(second) => Err(CommandError::TwoSubjects { command: first, second: second.to_owned() }),
             None => Ok(Request::Command(Box::new(arguments.command))),
         },
@@ -441,6 +442,12 @@ pub fn parse(words: impl Iterator<Item = OsString>) -> Result<Request, CommandEr
         }
         Err(error) => Err(usage::explain(&error, &all)),
     }
+}
+
+/// A word behind a subject that is complete: only files can have others beside them.
+fn second_subject(plan: &PlanArguments) -> Option<&str> {
+    let is_complete = catalog::find(&plan.subject).is_some() || is_link(&plan.subject);
+    plan.files.first().filter(|_| is_complete).map(String::as_str)
 }
 
 /// The command line as Clap knows it. What follows an option that takes a value is its value, even if it begins with a hyphen:

@@ -15,8 +15,8 @@ use crate::trace::Recording;
 use serde::Serialize;
 
 use super::arguments::{CheckArguments, Reduction, SearchedLinks};
-use super::command::{ExitOutcome, say};
 use super::error::CommandError;
+use super::outcome::{ExitOutcome, say};
 use super::progress::Progress;
 use super::{run, source};
 

@@ -4,10 +4,9 @@ use std::ffi::OsString;
 use std::io::{self, BufWriter, Write};
 use std::process::ExitCode;
 
-use crate::model::shown;
-
 use super::arguments::{self, Command, Request};
 use super::error::CommandError;
+use super::outcome::{ExitOutcome, say};
 use super::visible::Visible;
 use super::{check, completion, draw, history, link, list, mark, render, run, sweep};
 use crate::catalog::{self, CatalogEntry};
@@ -15,15 +14,6 @@ use crate::catalog::{self, CatalogEntry};
 const VIOLATED: u8 = 1;
 const WRONG: u8 = 2;
 const UNDECIDED: u8 = 3;
-
-/// Outcome of a command that succeeded.
-pub enum ExitOutcome {
-    /// Done, and nothing wrong was found.
-    Success,
-    Violation,
-    /// The work that was allowed did not suffice to tell.
-    Undecided,
-}
 
 /// Does what the command line says. `own`: algorithms of the program itself, which are treated like those that come with Orrery, and
 /// found first.
@@ -78,9 +68,4 @@ fn execute(words: impl Iterator<Item = OsString>, out: &mut impl Write) -> Resul
         Command::History(options) => return history::history(&options, out),
     }
     Ok(ExitOutcome::Success)
-}
-
-/// A sentence on standard error. If nobody listens there, there is nobody to tell.
-pub fn say(sentence: &str) {
-    let _unheard = writeln!(io::stderr(), "{}", shown(sentence));
 }

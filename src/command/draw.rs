@@ -9,8 +9,8 @@ use crate::scene::draw::theme::Tone;
 use crate::scene::drawing::{Blanks, DrawingSheet, record_without};
 
 use super::arguments::{DrawArguments, DrawingForm};
-use super::command::say;
 use super::error::CommandError;
+use super::outcome::say;
 use super::picture::{FinishedPicture, SHARPNESS};
 use super::source;
 

@@ -1,12 +1,13 @@
 //! Files of one run: those that somebody names, and those of a folder.
 
-use std::fs;
+use std::fs::{self, File};
+use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
-use crate::recorded::MAX_FILES;
+use crate::recorded::{MAX_FILES, file_text};
 
 use super::error::CommandError;
-use super::source::{STANDARD_INPUT, did_you_mean, text_of};
+use super::subject::did_you_mean;
 
 /// File with its text.
 pub struct RecordFile {
@@ -71,4 +72,28 @@ fn in_folder(path: &str, folder: &Path) -> Result<Vec<String>, CommandError> {
     }
     found.sort();
     Ok(found.into_iter().map(|path| path.to_string_lossy().into_owned()).collect())
+}
+
+/// Name of standard input where a file is wanted.
+pub const STANDARD_INPUT: &str = "-";
+
+/// A file as it is called in sentences.
+pub fn called(path: &str) -> &str {
+    if path == STANDARD_INPUT { "standard input" } else { path }
+}
+
+/// The text of a file or of standard input, but never more of it than could be what is wanted.
+pub fn text_of(path: &str, limit: usize) -> Result<String, CommandError> {
+    let name = || called(path).to_owned();
+    let bad = |error| CommandError::Read { path: name(), error };
+    let file: Box<dyn Read> = match path {
+        STANDARD_INPUT => Box::new(io::stdin()),
+        _ => Box::new(File::open(path).map_err(bad)?),
+    };
+    let mut bytes = Vec::new();
+    file.take(limit as u64 + 1).read_to_end(&mut bytes).map_err(bad)?;
+    if bytes.len() > limit {
+        return Err(CommandError::LargeFile { path: name(), limit });
+    }
+    file_text(bytes).map_err(|error| CommandError::Encoding { path: name(), error })
 }

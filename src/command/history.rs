@@ -15,10 +15,10 @@ use crate::scene::draw::theme::{Theme, Tone};
 use serde::Serialize;
 
 use super::arguments::HistoryArguments;
-use super::command::ExitOutcome;
 use super::error::CommandError;
+use super::files::{called, text_of};
+use super::outcome::ExitOutcome;
 use super::picture::{FinishedPicture, SHARPNESS};
-use super::source::{called, text_of};
 
 /// Result as JSON. These names are public: add, never rename.
 #[derive(Serialize)]

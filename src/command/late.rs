@@ -5,8 +5,8 @@ use std::io::Write;
 use serde::Serialize;
 
 use super::arguments::SweepArguments;
-use super::command::ExitOutcome;
 use super::error::CommandError;
+use super::outcome::ExitOutcome;
 use super::source;
 use crate::scene::words::telling;
 use crate::sweep::{LateCurve, Lateness, point};

@@ -8,8 +8,8 @@ use crate::sim::{Action, PropertyStatus};
 use crate::trace::Recording;
 
 use super::arguments::LinkArguments;
-use super::command::say;
 use super::error::CommandError;
+use super::outcome::say;
 use super::source;
 
 pub fn link(options: &LinkArguments, out: &mut impl Write) -> Result<(), CommandError> {

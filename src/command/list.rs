@@ -8,7 +8,7 @@ use crate::sim::{Plan, PropertyKind, RequestArgument, RequestKind};
 use serde::Serialize;
 
 use super::error::CommandError;
-use super::source;
+use super::subject::did_you_mean;
 
 #[derive(Serialize)]
 struct Listed {
@@ -76,7 +76,7 @@ struct Argument {
 /// Lists the algorithms of these names, or all.
 pub fn list(names: &[String], json: bool, out: &mut impl Write) -> Result<(), CommandError> {
     let named = names.iter().map(|name| {
-        let unknown = || CommandError::UnknownAlgorithm { name: name.clone(), suggestion: source::did_you_mean(name) };
+        let unknown = || CommandError::UnknownAlgorithm { name: name.clone(), suggestion: did_you_mean(name) };
         catalog::find(name).ok_or_else(unknown)
     });
     let named = named.collect::<Result<Vec<&CatalogEntry>, _>>()?;

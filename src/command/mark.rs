@@ -5,9 +5,9 @@ use std::io::Write;
 use crate::lesson::{HandedReport, Lessons, mark_all, table};
 use crate::question::Questions;
 
-use super::command::say;
 use super::error::CommandError;
-use super::source::{called, text_of};
+use super::files::{called, text_of};
+use super::outcome::say;
 
 /// Longest text with links, in bytes.
 const LONGEST: usize = 32 << 20;

@@ -12,6 +12,8 @@
 //! }
 //! ```
 
+mod subject;
+mod outcome;
 mod arguments;
 mod check;
 mod command;

@@ -11,8 +11,8 @@ use crate::paint::svg::{SvgOptions, svg_in};
 use crate::scene::draw::display_list::DisplayList;
 use crate::scene::draw::theme::Tone;
 
-use super::command::say;
 use super::error::CommandError;
+use super::outcome::say;
 
 /// Pixels of a PNG to one of the picture, if nobody says otherwise.
 pub const SHARPNESS: u32 = 2;

@@ -13,8 +13,8 @@ use crate::scene::words::sentence;
 use crate::session::{Density, ExportColours, ExportOptions, ExportViews, SIDES, Session, outside};
 
 use super::arguments::{RenderArguments, TimeDirection};
-use super::command::say;
 use super::error::CommandError;
+use super::outcome::say;
 use super::picture::FinishedPicture;
 use super::source;
 use super::values::PictureView;

@@ -10,8 +10,8 @@ use crate::sim::{DeliveryStatus, PropertyKind, PropertyStatus, World};
 use serde::Serialize;
 
 use super::arguments::{RunArguments, RunEnd};
-use super::command::{ExitOutcome, say};
 use super::error::CommandError;
+use super::outcome::{ExitOutcome, say};
 use super::source;
 use super::walker::{RunWalker, WalkedEvent};
 

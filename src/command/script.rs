@@ -9,9 +9,9 @@ use crate::model::Time;
 use crate::scene::words::script;
 use crate::sim::{Action, Plan, ScriptEntry};
 
-use super::command::say;
 use super::error::CommandError;
-use super::source::{STANDARD_INPUT, text_of};
+use super::files::{STANDARD_INPUT, text_of};
+use super::outcome::say;
 
 /// Larger files are no scripts.
 const MOST: usize = 8 << 20;

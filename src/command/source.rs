@@ -1,8 +1,5 @@
 //! Sources of a run: the catalogue, a file, or a link.
 
-use std::fs::File;
-use std::io::{self, Read};
-
 use crate::catalog::{self, CatalogEntry};
 use crate::document::{
     Document, DocumentError, DocumentReplay, Exercise, MAX_EVENTS, OpenedDocument, ReplayedDocument, USUAL_EVENTS,
@@ -10,17 +7,18 @@ use crate::document::{
 };
 use crate::links::{Network, PRESETS};
 use crate::model::{name_processes, unmarked};
-use crate::program::{Mistake, Place, is_program, nearest};
-use crate::recorded::{READABLE, RecordInput, RecordedError, file_text};
+use crate::program::{Mistake, Place, is_program};
+use crate::recorded::{READABLE, RecordInput, RecordedError};
 use crate::sim::{CURRENT_RULES, Plan, PlanError};
 use crate::trace::Recording;
 
 use super::arguments::{PlanArguments, RunEnd};
-use super::command::say;
 use super::error::CommandError;
-use super::files::{self, RecordFile};
+use super::files::{self, RecordFile, STANDARD_INPUT, called};
+use super::outcome::say;
 use super::progress::Progress;
 use super::script;
+use super::subject::is_link;
 
 /// The run that the options describe, and how many events it has when nobody says otherwise. `network` is the name of a preset.
 pub fn document(
@@ -105,17 +103,6 @@ fn with_names(entry: &CatalogEntry, error: PlanError) -> CommandError {
     if known.is_empty() { error.into() } else { CommandError::UnknownSetting { error, known: known.join(", ") } }
 }
 
-/// “ (did you mean raft?)” where a name is near that of an algorithm, or is another name for it.
-pub fn did_you_mean(name: &str) -> String {
-    let ids = catalog::listed().map(|entry| (entry.card.id, entry.card.id));
-    let others = catalog::OTHER_NAMES.iter().flat_map(|(id, names)| names.split(';').map(|name| (name.trim(), *id)));
-    let known: Vec<(&str, &str)> = ids.chain(others).collect();
-    let near = nearest(name, known.iter().map(|(name, _)| *name));
-    let begun = known.iter().map(|(known, _)| *known).find(|known| known.split('-').next() == Some(name));
-    let id = near.as_deref().or(begun).and_then(|near| known.iter().find(|(name, _)| *name == near).map(|(_, id)| *id));
-    id.map_or_else(String::new, |id| format!(" (did you mean {id}?)"))
-}
-
 /// Runs the document again, as long and as large as that may be.
 pub fn grown(document: &Document, subject: &str) -> Result<ReplayedDocument, CommandError> {
     const SLICE: u32 = 5_000;
@@ -162,16 +149,6 @@ fn apply(options: &PlanArguments, plan: &mut Plan) {
     }
     plan.variants.extend(options.variants.iter().cloned());
     plan.parameters.extend(options.settings.iter().cloned());
-}
-
-fn is_link(subject: &str) -> bool {
-    ["s=", "json="].iter().any(|start| subject.starts_with(start) || subject.contains(&format!("#{start}")))
-}
-
-/// A word behind a subject that is complete: only files can have others beside them.
-pub fn second_subject(plan: &PlanArguments) -> Option<&str> {
-    let is_complete = catalog::find(&plan.subject).is_some() || is_link(&plan.subject);
-    plan.files.first().filter(|_| is_complete).map(String::as_str)
 }
 
 /// The run that a subject stands for with what goes along with it, and whether it was a link. `more`: other files of the same run.
@@ -238,30 +215,6 @@ fn remark(subject: &str, count: usize, first: &str) {
         count => format!(" There are {} more such places.", count - 1),
     };
     say(&format!("orrery: {}: {first}{more}", called(subject)));
-}
-
-/// Name of standard input where a file is wanted.
-pub const STANDARD_INPUT: &str = "-";
-
-/// A file as it is called in sentences.
-pub fn called(path: &str) -> &str {
-    if path == STANDARD_INPUT { "standard input" } else { path }
-}
-
-/// The text of a file or of standard input, but never more of it than could be what is wanted.
-pub fn text_of(path: &str, limit: usize) -> Result<String, CommandError> {
-    let name = || called(path).to_owned();
-    let bad = |error| CommandError::Read { path: name(), error };
-    let file: Box<dyn Read> = match path {
-        STANDARD_INPUT => Box::new(io::stdin()),
-        _ => Box::new(File::open(path).map_err(bad)?),
-    };
-    let mut bytes = Vec::new();
-    file.take(limit as u64 + 1).read_to_end(&mut bytes).map_err(bad)?;
-    if bytes.len() > limit {
-        return Err(CommandError::LargeFile { path: name(), limit });
-    }
-    file_text(bytes).map_err(|error| CommandError::Encoding { path: name(), error })
 }
 
 /// Error of a document, with the name of the file or link.

@@ -11,8 +11,8 @@ use crate::sweep::{Distribution, EventTime, FOREVER, FinalStatus, RunOutcome, Sw
 use serde::Serialize;
 
 use super::arguments::{RunEnd, SweepArguments};
-use super::command::{ExitOutcome, say};
 use super::error::CommandError;
+use super::outcome::{ExitOutcome, say};
 use super::run::not_promised;
 use super::{late, source};
 

@@ -1,0 +1,19 @@
+//! What every command gives beside its output: an outcome, and sentences on standard error.
+
+use std::io::{self, Write};
+
+use crate::model::shown;
+
+/// Outcome of a command that succeeded.
+pub enum ExitOutcome {
+    /// Done, and nothing wrong was found.
+    Success,
+    Violation,
+    /// The work that was allowed did not suffice to tell.
+    Undecided,
+}
+
+/// A sentence on standard error. If nobody listens there, there is nobody to tell.
+pub fn say(sentence: &str) {
+    let _unheard = writeln!(io::stderr(), "{}", shown(sentence));
+}
