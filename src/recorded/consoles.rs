@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use super::lines::{tidy, words};
+use super::source::{tidy, words};
 use super::span_forms::{
     Fields, RequestSpan, SpanKind, attributes, failure, hexadecimal, items, of_service, pairs, text, whole,
 };

@@ -7,7 +7,7 @@ use std::ops::Range;
 
 use serde_json::{Map as Object, Value, json};
 
-use super::MAX_FILES;
+use super::source::MAX_FILES;
 
 /// Beginning of a journal: the structure of an event, which has four parts, or three without its id.
 const JOURNAL: [&[u8]; 2] = [b"\xef\xdcev\x04", b"\xef\xdcev\x03"];

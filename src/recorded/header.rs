@@ -3,9 +3,9 @@
 use serde_json::{Value, json};
 
 use super::arrange::Draft;
-use super::lines::words;
 use super::members::Members;
 use super::run::{Note, RecordedCut, RecordedRun, Span};
+use super::source::words;
 use crate::model::ProcessId;
 
 /// Whether the lines of two events can say where a span begins and ends.

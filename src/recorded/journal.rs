@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::arrange::{Draft, RecordedError};
 use super::fressian::BROKEN;
-use super::lines::{Source, tidy};
 use super::run::{EventDetails, RecordedEvent, RecordedMessage, RecordedRun};
+use super::source::{Source, tidy};
 use crate::history::{Form, FormKind, FormReader};
 
 /// Whether a text has entries of sent and received messages.

@@ -12,15 +12,9 @@ use super::members::Members;
 use super::names::name_processes;
 use super::objects::Objects;
 use super::printed::{is_printed, read_printed};
-use super::run::{EventDetails, MAX_WORDS, Note, RecordedEvent, RecordedMessage, RecordedRun, Span, StatedClock};
-use crate::model::{ProcessId, is_hidden, timestamp};
-
-/// Text of a file, with its name.
-#[derive(Clone, Copy, Debug)]
-pub struct Source<'a> {
-    pub name: &'a str,
-    pub text: &'a str,
-}
+use super::run::{EventDetails, Note, RecordedEvent, RecordedMessage, RecordedRun, Span, StatedClock};
+use super::source::{Source, words};
+use crate::model::{ProcessId, timestamp};
 
 /// Whether a text has JSON lines of events: its objects name a process or an event, and little stands between them.
 pub fn is_lines(text: &str) -> bool {
@@ -304,24 +298,6 @@ fn list(value: Option<Value>) -> impl Iterator<Item = String> {
         one => (Vec::new(), one),
     };
     ids.into_iter().chain(one).map(|id| words(&id))
-}
-
-/// Value as a text on one line, not longer than anybody reads.
-pub(super) fn words(value: &Value) -> String {
-    match value {
-        Value::String(text) => tidy(text),
-        other => tidy(&other.to_string()),
-    }
-}
-
-/// Text on one line, not longer than anybody reads.
-pub(super) fn tidy(text: &str) -> String {
-    let text = text.trim();
-    if text.len() <= MAX_WORDS && text.bytes().all(|byte| matches!(byte, b' '..=b'~')) {
-        return text.to_owned();
-    }
-    let shown = text.chars().map(|letter| if is_hidden(letter) { ' ' } else { letter });
-    shown.take(MAX_WORDS).collect()
 }
 
 /// Time in microseconds: a date with a time, or a number, which counts seconds. One that is too large for these has counted since 1970 in

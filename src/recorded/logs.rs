@@ -11,9 +11,9 @@ use regex_lite::Regex;
 
 use super::arrange::{Draft, RecordedError};
 use super::clocks::join_by_clocks;
-use super::lines::{Source, tidy};
 use super::members::Members;
 use super::run::{EventDetails, RecordedEvent, RecordedRun, StatedClock};
+use super::source::{Source, tidy};
 use crate::model::ProcessId;
 
 /// Where a log has what happened, seen from the line with the clock.

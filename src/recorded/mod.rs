@@ -5,6 +5,7 @@
 //!
 //! **Invariant:** what is read is bounded first. What does not fit together becomes a remark at its place, and is never hidden.
 
+mod source;
 mod arrange;
 mod clocks;
 mod code;
@@ -45,13 +46,14 @@ pub use arrange::{Draft, RecordedError};
 pub use drawing::READABLE;
 pub use edit::{Edit, edited};
 pub use fields::{FieldNames, field_names};
-pub use lines::{Source, read_lines};
+pub use lines::read_lines;
 pub use run::{
     EventDetails, MAX_EVENTS, MAX_PROCESSES, Note, RecordedCut, RecordedEvent, RecordedMessage, RecordedProcess,
     RecordedRun, Remark, Span, StatedClock,
 };
 use sequence::Dialect;
 pub use sequence::Language;
+pub use source::{MAX_FILES, Source};
 pub use stamps::{ClockRule, CountingRule, LogicalClock, Mark, Numbers, numbers};
 pub use stored::Recorded;
 pub use text::{MAX_TEXT, read_text};
@@ -59,9 +61,6 @@ pub use write_lines::write_lines;
 pub use write_sequence::write_sequence;
 pub use write_text::{write_short_text, write_text};
 pub use write_tikz::write_tikz;
-
-/// Greatest size of all files of a run together, in bytes, checked before anything is read.
-pub const MAX_FILES: usize = 64 << 20;
 
 /// Text of a file that may hold a record, however it was saved.
 pub fn file_text(bytes: Vec<u8>) -> Result<String, NotText> {

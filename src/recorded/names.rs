@@ -3,7 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::fields::FieldNames;
-use super::lines::{Line, Source};
+use super::lines::Line;
+use super::source::Source;
 
 /// Fields by which one process of a machine is told from another, but not from one of another machine.
 const LOCAL: [&str; 2] = ["pid", "thread"];

@@ -9,10 +9,10 @@ use serde_json::Value;
 
 use super::arrange::{Draft, RecordedError};
 use super::fields::beginning;
-use super::lines::{Source, words};
 use super::members::Members;
 use super::objects::Objects;
 use super::run::{MAX_PROCESSES, Note, RecordedEvent, RecordedMessage, RecordedRun, Span};
+use super::source::{Source, words};
 use crate::history::counted;
 use crate::model::ProcessId;
 

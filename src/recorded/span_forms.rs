@@ -9,7 +9,7 @@ use serde_json::Value;
 use super::arrange::RecordedError;
 use super::consoles::of_console;
 use super::javascript::printed_objects;
-use super::lines::{Source, tidy, words};
+use super::source::{Source, tidy, words};
 use super::zipkin::{is_zipkin, of_zipkin, part_shared};
 
 /// Part of a request that one service works on.

@@ -7,8 +7,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::arrange::{Draft, RecordedError};
-use super::lines::Source;
 use super::run::{EventDetails, MAX_PROCESSES, RecordedEvent, RecordedMessage, RecordedRun};
+use super::source::Source;
 use super::span_forms::{Fields, RequestSpan, SpanId, SpanKind, request_spans};
 use crate::history::counted;
 use crate::model::ProcessId;

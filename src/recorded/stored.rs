@@ -8,8 +8,9 @@ use serde_json::Value;
 
 use super::arrange::RecordedError;
 use super::fields::FieldNames;
-use super::lines::{Source, read_lines};
+use super::lines::read_lines;
 use super::run::RecordedRun;
+use super::source::Source;
 use super::text::read_text;
 use super::write_lines::write_lines;
 

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
-use super::lines::{tidy, words};
+use super::source::{tidy, words};
 use super::span_forms::{Fields, RequestSpan, SpanId, SpanKind, hexadecimal, items, text, whole};
 
 /// What is added to the id of a caller whose server has the same one.

@@ -1,6 +1,6 @@
 //! Words of a sequence diagram as a reader sees them: without the signs that only say how they look.
 
-use crate::recorded::lines::tidy;
+use crate::recorded::source::tidy;
 
 /// Signs that have a name in HTML and that diagrams use.
 const NAMED: [(&str, char); 18] = [

@@ -1,0 +1,34 @@
+//! Files of a record, and their texts as they may be shown.
+
+use serde_json::Value;
+
+use super::run::MAX_WORDS;
+use crate::model::is_hidden;
+
+/// Greatest size of all files of a run together, in bytes, checked before anything is read.
+pub const MAX_FILES: usize = 64 << 20;
+
+/// Text of a file, with its name.
+#[derive(Clone, Copy, Debug)]
+pub struct Source<'a> {
+    pub name: &'a str,
+    pub text: &'a str,
+}
+
+/// Value as a text on one line, not longer than anybody reads.
+pub(super) fn words(value: &Value) -> String {
+    match value {
+        Value::String(text) => tidy(text),
+        other => tidy(&other.to_string()),
+    }
+}
+
+/// Text on one line, not longer than anybody reads.
+pub(super) fn tidy(text: &str) -> String {
+    let text = text.trim();
+    if text.len() <= MAX_WORDS && text.bytes().all(|byte| matches!(byte, b' '..=b'~')) {
+        return text.to_owned();
+    }
+    let shown = text.chars().map(|letter| if is_hidden(letter) { ' ' } else { letter });
+    shown.take(MAX_WORDS).collect()
+}
