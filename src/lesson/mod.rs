@@ -89,6 +89,7 @@ pub use lecture::{Lecture, LectureError, LectureItem, LectureStep, RunStretch, l
 pub use lessons::{IDS, Lessons, TITLES};
 pub use mark::{Mark, Work};
 pub use packed::PackedError;
+pub(crate) use packed::{pack, unpack};
 pub use progress::Progress;
 pub use report::{HandedReport, MarkedBeat, mark_all, table};
 pub use setup::{Begun, Setup};
