@@ -126,10 +126,7 @@ pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutco
     if let Some(links) = options.network {
         document.plan.network.fifo = links == SearchedLinks::Ordered;
     }
-    let grown = source::grown(&document, &options.plan.subject)?;
-    for warning in &grown.warnings {
-        say(&format!("orrery: {warning}"));
-    }
+    let grown = source::replay_and_warn(&document, &options.plan.subject)?;
     let branch = document.view.branch;
     let mut recording = grown.branches.get(branch as usize).recording.clone();
     let (from, world) = root(&mut recording, options.from)?;

@@ -10,7 +10,6 @@ use crate::scene::drawing::{Blanks, DrawingSheet, record_without};
 
 use super::arguments::{DrawArguments, DrawingForm};
 use super::error::CommandError;
-use super::outcome::say;
 use super::picture::{FinishedPicture, SHARPNESS};
 use super::source;
 
@@ -18,10 +17,7 @@ pub fn draw(options: &DrawArguments, out: &mut impl Write) -> Result<(), Command
     let run = &options.run;
     let subject = &run.plan.subject;
     let (document, usual) = source::document(&run.plan, run.seed, run.network.as_deref())?;
-    let mut grown = source::grown(&document, subject)?;
-    for warning in &grown.warnings {
-        say(&format!("orrery: {warning}"));
-    }
+    let mut grown = source::replay_and_warn(&document, subject)?;
     let recording = &mut grown.branches.get_mut(document.view.branch as usize).recording;
     let last = source::record(recording, run.end, usual);
     let record = record_without(recording, &document.title, (options.from.unwrap_or(1), last), &options.without)

@@ -14,7 +14,6 @@ use crate::session::{Density, ExportColours, ExportOptions, ExportViews, SIDES, 
 
 use super::arguments::{RenderArguments, TimeDirection};
 use super::error::CommandError;
-use super::outcome::say;
 use super::picture::FinishedPicture;
 use super::source;
 use super::values::PictureView;
@@ -59,10 +58,7 @@ fn opened(options: &RenderArguments) -> Result<(Session, String), CommandError> 
     let subject = &run.plan.subject;
     let (document, usual) = source::document(&run.plan, run.seed, run.network.as_deref())?;
     let entry = document.entry().map_err(|error| source::named(subject, error))?;
-    let mut grown = source::grown(&document, subject)?;
-    for warning in &grown.warnings {
-        say(&format!("orrery: {warning}"));
-    }
+    let mut grown = source::replay_and_warn(&document, subject)?;
     let branch = document.view.branch as usize;
     let recording = &mut grown.branches.get_mut(branch).recording;
     let told = run.end.until.is_some() || run.end.events.is_some();

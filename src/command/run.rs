@@ -98,10 +98,7 @@ struct Violation {
 
 pub fn run(run: &RunArguments, json: bool, states: bool, out: &mut impl Write) -> Result<ExitOutcome, CommandError> {
     let (document, usual) = source::document(&run.plan, run.seed, run.network.as_deref())?;
-    let grown = source::grown(&document, &run.plan.subject)?;
-    for warning in &grown.warnings {
-        say(&format!("orrery: {warning}"));
-    }
+    let grown = source::replay_and_warn(&document, &run.plan.subject)?;
     let recording = grown.branches.get(document.view.branch as usize).recording.clone();
     let RunEnd { until, events } = run.end;
     let limit = match (events, until) {

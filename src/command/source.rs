@@ -118,6 +118,15 @@ pub fn grown(document: &Document, subject: &str) -> Result<ReplayedDocument, Com
     grow().map_err(|error| named(subject, error))
 }
 
+/// Runs the document again, and says on standard error what could not be done again.
+pub fn replay_and_warn(document: &Document, subject: &str) -> Result<ReplayedDocument, CommandError> {
+    let grown = grown(document, subject)?;
+    for warning in &grown.warnings {
+        say(&format!("orrery: {warning}"));
+    }
+    Ok(grown)
+}
+
 /// Records as far as `run` would go, and says which event is the last.
 pub fn record(recording: &mut Recording, end: RunEnd, usual: u32) -> u32 {
     let Some(until) = end.until else {
