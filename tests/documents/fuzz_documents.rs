@@ -11,7 +11,7 @@ use orrery::document::{Document, DocumentBranch, Exercise, MAX_INFLATED, MAX_LIN
 use orrery::faults::{ByzantineStrategy, EffectFilter, Fault, When};
 use orrery::links::{
     CutPolicy, DelayDistribution, FlapSchedule, LinkAbstraction, LinkOverride, LinkStack, MAX_DELAY, Network, PRESETS,
-    TimingModel, process_random_below,
+    TimingModel,
 };
 use orrery::model::{MessageId, ProcessId, Time, digest_of};
 use orrery::question::{Given, Questions};
@@ -19,25 +19,10 @@ use orrery::session::{QuestionMessage, RunMessage, Session};
 use orrery::sim::{Action, MAX_PENDING, Plan};
 use orrery::trace::Decision;
 
+use crate::support::Dice;
+
 /// One answer may take this long, also on a busy machine and without optimisation.
 const SOON: Duration = Duration::from_secs(2);
-
-/// Numbers that belong to a seed.
-struct Dice {
-    seed: u64,
-    nth: u32,
-}
-
-impl Dice {
-    fn below(&mut self, bound: usize) -> usize {
-        self.nth += 1;
-        process_random_below(self.seed, ProcessId(0), self.nth, bound.max(1) as u64) as usize
-    }
-
-    fn pick<'a, T>(&mut self, list: &'a [T]) -> &'a T {
-        &list[self.below(list.len())]
-    }
-}
 
 /// Valid documents of several shapes.
 fn documents() -> Vec<Document> {
@@ -117,14 +102,14 @@ fn mutate(bytes: &mut Vec<u8>, other: &[u8], dice: &mut Dice) {
             .splice(place..place, std::iter::repeat_n(*b"[{0a,".get(dice.below(5)).unwrap_or(&b'['), 300))
             .for_each(drop),
         5 => bytes.extend_from_slice(&other[dice.below(other.len())..]),
-        6 => bytes[place] = *dice.pick(b"{}[]\",:0123456789eE+-.\\%#=\0\xff"),
+        6 => bytes[place] = *dice.one_of(b"{}[]\",:0123456789eE+-.\\%#=\0\xff"),
         7 => {
             // A number becomes another one, often far too large.
             let numbers =
                 ["-1", "0", "65535", "4294967295", "18446744073709551615", "99999999999999999999", "1e308", "0.5"];
             if let Some(at) = (place..bytes.len()).find(|&at| bytes[at].is_ascii_digit()) {
                 let end = (at..bytes.len()).find(|&end| !bytes[end].is_ascii_digit()).unwrap_or(bytes.len());
-                bytes.splice(at..end, dice.pick(&numbers).bytes());
+                bytes.splice(at..end, dice.one_of(&numbers).bytes());
             }
         }
         _ => {
@@ -133,7 +118,7 @@ fn mutate(bytes: &mut Vec<u8>, other: &[u8], dice: &mut Dice) {
                 ["crash", "isolate", "deliver", "fire", "request", "fault", "at", "after", "raft", "null", "true"];
             if let Some(at) = (place..bytes.len()).find(|&at| bytes[at].is_ascii_lowercase()) {
                 let end = (at..bytes.len()).find(|&end| !bytes[end].is_ascii_lowercase()).unwrap_or(bytes.len());
-                bytes.splice(at..end, dice.pick(&words).bytes());
+                bytes.splice(at..end, dice.one_of(&words).bytes());
             }
         }
     }
@@ -168,8 +153,8 @@ fn mutated_files() {
     let files: Vec<String> = documents().iter().map(|document| document.to_json().expect("valid")).collect();
     let mut opened = 0;
     for seed in 0..4_000 {
-        let mut dice = Dice { seed, nth: 0 };
-        let (file, other) = (dice.pick(&files).clone(), dice.pick(&files).clone());
+        let mut dice = Dice::new(seed);
+        let (file, other) = (dice.one_of(&files).clone(), dice.one_of(&files).clone());
         let text = mutated(file.as_bytes(), other.as_bytes(), &mut dice);
         opened += u32::from(try_it(&String::from_utf8_lossy(&text), seed));
     }
@@ -182,8 +167,8 @@ fn mutated_links() {
     let links: Vec<String> = documents().iter().map(|document| document.to_link().expect("valid")).collect();
     let mut opened = 0;
     for seed in 0..4_000 {
-        let mut dice = Dice { seed, nth: 0 };
-        let (link, other) = (dice.pick(&links).clone(), dice.pick(&links).clone());
+        let mut dice = Dice::new(seed);
+        let (link, other) = (dice.one_of(&links).clone(), dice.one_of(&links).clone());
         let text = mutated(link.as_bytes(), other.as_bytes(), &mut dice);
         opened += u32::from(try_it(&String::from_utf8_lossy(&text), seed));
     }
@@ -196,9 +181,9 @@ fn mutated_bodies_with_a_good_checksum() {
     let links: Vec<String> = documents().iter().map(|document| document.to_link().expect("valid")).collect();
     let mut opened = 0;
     for seed in 0..4_000 {
-        let mut dice = Dice { seed, nth: 0 };
-        let (flags, body) = body_of(dice.pick(&links).as_str());
-        let (_, other) = body_of(dice.pick(&links).as_str());
+        let mut dice = Dice::new(seed);
+        let (flags, body) = body_of(dice.one_of(&links).as_str());
+        let (_, other) = body_of(dice.one_of(&links).as_str());
         // Half of them are changed as packed, half as text.
         let text = match flags {
             1 => miniz_oxide::inflate::decompress_to_vec(&body).expect("deflated by us"),
@@ -225,8 +210,8 @@ fn mutated_questions() {
     }
     let mut asked = 0;
     for seed in 0..1_500 {
-        let mut dice = Dice { seed, nth: 0 };
-        let (file, other) = (dice.pick(&files).clone(), dice.pick(&files).clone());
+        let mut dice = Dice::new(seed);
+        let (file, other) = (dice.one_of(&files).clone(), dice.one_of(&files).clone());
         let (run, question) = file.split_at(file.find("\"exercise\"").expect("it is there"));
         let changed = mutated(question.as_bytes(), other.as_bytes(), &mut dice);
         let begun = Instant::now();
@@ -275,7 +260,7 @@ fn any_action(dice: &mut Dice, processes: u16) -> Action {
     let one = any_process(dice, processes);
     let other = any_process(dice, processes);
     let message = MessageId { from: one, to: other, nth: dice.below(3) as u32, copy: (dice.below(8) / 7) as u8 };
-    let number = *dice.pick(&[0, 1, 2, 3, 100, 9_999, u32::MAX]);
+    let number = *dice.one_of(&[0, 1, 2, 3, 100, 9_999, u32::MAX]);
     let both = dice.below(2) == 0;
     Action::Fault(match dice.below(29) {
         0 | 1 => return Action::Deliver { message },
@@ -291,7 +276,7 @@ fn any_action(dice: &mut Dice, processes: u16) -> Action {
         12 => Fault::Heal { from: one, to: other, both },
         13 => Fault::Isolate { group: vec![one, other] },
         14 if both => {
-            let in_transit = *dice.pick(&[CutPolicy::Lose, CutPolicy::Arrive, CutPolicy::Wait]);
+            let in_transit = *dice.one_of(&[CutPolicy::Lose, CutPolicy::Arrive, CutPolicy::Wait]);
             let groups = vec![vec![one], vec![other]];
             Fault::Partition { groups, one_way: number.is_multiple_of(2), in_transit }
         }
@@ -305,7 +290,7 @@ fn any_action(dice: &mut Dice, processes: u16) -> Action {
         20 => Fault::SlewClock { process: one, ppm: number as i32 },
         21 => Fault::Omit { process: one, send: number as u16, receive: (number >> 8) as u16 },
         22 => {
-            let strategy = *dice.pick(&[
+            let strategy = *dice.one_of(&[
                 ByzantineStrategy::Silent,
                 ByzantineStrategy::Arbitrary,
                 ByzantineStrategy::Replay(other),
@@ -314,7 +299,7 @@ fn any_action(dice: &mut Dice, processes: u16) -> Action {
             Fault::Byzantine { processes: vec![one, other], to: vec![other], kind: None, strategy }
         }
         24 => {
-            let of = *dice.pick(&[EffectFilter::All, EffectFilter::Stores]);
+            let of = *dice.one_of(&[EffectFilter::All, EffectFilter::Stores]);
             Fault::CrashAfterEffects { process: one, count: number, of }
         }
         27 => Fault::Impersonate { message, sender: other },
@@ -329,20 +314,20 @@ fn any_process(dice: &mut Dice, processes: u16) -> ProcessId {
 
 /// A valid document with an arbitrary plan and arbitrary deeds.
 fn any_document(dice: &mut Dice) -> Document {
-    let card = dice.pick(catalog::ALL).card;
+    let card = dice.one_of(catalog::ALL).card;
     let processes = card.processes.min + dice.below(6) as u16;
     let mut plan = Plan::new(card).processes(processes.min(card.processes.max)).seed(dice.below(usize::MAX) as u64);
-    plan.network = dice.pick(PRESETS).network;
-    plan.network.duplicate = *dice.pick(&[0, 0, 100, 1_000]);
-    plan.network.corrupt = *dice.pick(&[0, 0, 0, 200]);
-    plan.network.bandwidth = *dice.pick(&[0, 0, 0, 300]);
-    let in_transit = *dice.pick(&[CutPolicy::Lose, CutPolicy::Arrive, CutPolicy::Wait]);
+    plan.network = dice.one_of(PRESETS).network;
+    plan.network.duplicate = *dice.one_of(&[0, 0, 100, 1_000]);
+    plan.network.corrupt = *dice.one_of(&[0, 0, 0, 200]);
+    plan.network.bandwidth = *dice.one_of(&[0, 0, 0, 300]);
+    let in_transit = *dice.one_of(&[CutPolicy::Lose, CutPolicy::Arrive, CutPolicy::Wait]);
     let schedule =
         FlapSchedule { period: 40_000, down: 1 + dice.below(900) as u16, phase: dice.below(40_000) as u64, in_transit };
     plan.network.flap = (dice.below(5) == 0).then_some(schedule);
     for _ in 0..dice.below(4) * dice.below(2) {
         let (from, to) = (any_process(dice, processes), any_process(dice, processes));
-        let network = (dice.below(3) > 0).then(|| dice.pick(PRESETS).network);
+        let network = (dice.below(3) > 0).then(|| dice.one_of(PRESETS).network);
         let rule = LinkOverride { from, to, both: dice.below(2) == 0, network };
         plan = if from != to && from.max(to).0 < plan.processes { plan.link(rule) } else { plan };
     }
@@ -357,15 +342,15 @@ fn any_document(dice: &mut Dice) -> Document {
         plan = plan.timing(timing);
     }
     if dice.below(4) == 0 {
-        plan = plan.stack(LinkStack { kind: dice.pick(&LinkAbstraction::ALL).0, every: 20_000 });
+        plan = plan.stack(LinkStack { kind: dice.one_of(&LinkAbstraction::ALL).0, every: 20_000 });
     }
-    plan.sync_every = *dice.pick(&[0, 0, 20_000, MAX_DELAY]);
+    plan.sync_every = *dice.one_of(&[0, 0, 20_000, MAX_DELAY]);
     if dice.below(3) == 0 {
-        let offset = *dice.pick(&[0, 50_000, -3_600_000_000]);
-        plan = plan.clock(ProcessId(0), offset, *dice.pick(&[0, 100, -500_000]));
+        let offset = *dice.one_of(&[0, 50_000, -3_600_000_000]);
+        plan = plan.clock(ProcessId(0), offset, *dice.one_of(&[0, 100, -500_000]));
     }
     for parameter in card.parameters {
-        let value = *dice.pick(&[parameter.min, parameter.default, parameter.default, parameter.max]);
+        let value = *dice.one_of(&[parameter.min, parameter.default, parameter.default, parameter.max]);
         plan = plan.set(parameter.name, value);
     }
     for variant in card.variants {
@@ -406,7 +391,7 @@ fn any_document(dice: &mut Dice) -> Document {
 #[test]
 fn whatever_is_valid_survives_and_runs() {
     for seed in 0..1_500 {
-        let document = any_document(&mut Dice { seed, nth: 0 });
+        let document = any_document(&mut Dice::new(seed));
         let read = |text: &str| open(text).map(|opened| opened.document);
         assert_eq!(read(&document.to_json().expect("valid")).as_ref(), Ok(&document), "seed {seed}");
         assert_eq!(read(&document.to_link().expect("valid")).as_ref(), Ok(&document), "seed {seed}");

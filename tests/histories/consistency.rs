@@ -1,7 +1,7 @@
 //! The consistency checkers against the obvious: random histories of up to eight operations, every order of them tried one
 //! after the other, with models written down a second time.
 
-use crate::support::orders;
+use crate::support::{Dice, orders};
 
 use std::collections::BTreeMap;
 
@@ -11,20 +11,6 @@ use orrery::history::{
 };
 
 use orders::*;
-
-/// Numbers that belong to a seed.
-struct Dice(u64);
-
-impl Dice {
-    fn below(&mut self, bound: usize) -> usize {
-        self.0 = self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
-        ((self.0 >> 33) as usize) % bound
-    }
-
-    fn percent(&mut self, share: usize) -> bool {
-        self.below(100) < share
-    }
-}
 
 /// A call that the model knows.
 fn random_call(model: SequentialSpec, dice: &mut Dice) -> (OperationKind, Datum) {
@@ -149,7 +135,7 @@ fn agree(
     prefix: impl Fn(&History, u32) -> usize,
     allowed: impl Fn(&History, SequentialSpec, usize) -> bool,
 ) {
-    let mut dice = Dice(2_024);
+    let mut dice = Dice::new(2_024);
     for model in SequentialSpec::ALL {
         let mut seen = [0; 2];
         for _ in 0..histories {
@@ -211,7 +197,7 @@ fn session_guarantees_agree_with_every_order_of_every_client() {
     let all = |history: &History, _| answers(history, u32::MAX);
     for set in SessionGuarantees::sets() {
         let histories = if set == SessionGuarantees::CAUSAL || set == SessionGuarantees::PRAM { 1_000 } else { 120 };
-        let mut dice = Dice(7);
+        let mut dice = Dice::new(7);
         if histories == 1_000 {
             agree(ConsistencyModel::Session(set), histories, all, answers, |history, model, answers| {
                 session(history, model, set, answers)

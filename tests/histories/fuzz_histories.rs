@@ -11,16 +11,7 @@ use orrery::history::{check, read, value};
 /// One answer may take this long, also on a busy machine and without optimisation.
 const SOON: Duration = Duration::from_secs(5);
 
-struct Dice(u64);
-
-impl Dice {
-    fn below(&mut self, bound: usize) -> usize {
-        self.0 = self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
-        ((self.0 >> 33) as usize) % bound.max(1)
-    }
-}
-
-use crate::support::recorded;
+use crate::support::{Dice, recorded};
 
 const EDN: &str = "[#jepsen.history.Op{:index 0, :time 3, :type :invoke, :process 0, :f :write, :value [\"x\" 1]}
  {:type :invoke, :process 1, :f :read, :value [\"x\" nil]} ; a comment
@@ -253,7 +244,7 @@ fn mutations_are_read_or_refused() {
     let (mut read_well, mut refused) = (0, 0);
     for (format, text) in texts() {
         for seed in 0..1_500 {
-            let mut dice = Dice(seed);
+            let mut dice = Dice::new(seed);
             let mut letters: Vec<char> = text.chars().collect();
             for _ in 0..1 + dice.below(4) {
                 let place = dice.below(letters.len());
