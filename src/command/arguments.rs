@@ -188,7 +188,7 @@ pub struct RenderArguments {
     #[arg(long, value_parser = one_of(values::VIEWS), default_value = "space-time")]
     pub view: values::PictureView,
     /// The colours of the picture; greys are for print.
-    #[arg(long, value_parser = one_of(values::inks()), default_value = "light")]
+    #[arg(long, value_parser = one_of(values::colours()), default_value = "light")]
     pub theme: ExportColours,
     /// Width in pixels, 200 to 4000; otherwise as the view needs it.
     #[arg(long, value_name = "PX", value_parser = values::side)]

@@ -40,7 +40,7 @@ struct Report {
     #[serde(skip_serializing_if = "Option::is_none")]
     alike: Option<Vec<String>>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    schedule: Option<Vec<One>>,
+    schedule: Option<Vec<ScheduleStep>>,
 }
 
 #[derive(Serialize)]
@@ -108,7 +108,7 @@ impl Extent {
 /// Move: an act, or the word `clock` where the clock goes on.
 #[derive(Serialize)]
 #[serde(untagged)]
-enum One {
+enum ScheduleStep {
     Act(Action),
     Clock(&'static str),
 }
@@ -116,25 +116,25 @@ enum One {
 /// States that are expanded between two looks at the time.
 const SLICE: u32 = 2_000;
 /// Without other words a search ends here.
-const STATES: u32 = 20_000_000;
-const BYTES: usize = 1 << 30;
-const DEPTH: u32 = 1_000;
-const SECONDS: u64 = 60;
+const DEFAULT_STATES: u32 = 20_000_000;
+const MAX_BYTES: usize = 1 << 30;
+const DEFAULT_DEPTH: u32 = 1_000;
+const DEFAULT_SECONDS: u64 = 60;
 
 pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutcome, CommandError> {
     let (mut document, _) = source::document(&options.plan, options.seed, None)?;
     if let Some(links) = options.network {
         document.plan.network.fifo = links == SearchedLinks::Ordered;
     }
-    let grown = source::replay_and_warn(&document, &options.plan.subject)?;
+    let replayed = source::replay_and_warn(&document, &options.plan.subject)?;
     let branch = document.view.branch;
-    let mut recording = grown.branches.get(branch as usize).recording.clone();
+    let mut recording = replayed.branches.get(branch as usize).recording.clone();
     let (from, world) = root(&mut recording, options.from)?;
     let infos = recording.algorithm().properties();
     let limits = SearchLimits {
-        depth: options.depth.unwrap_or(DEPTH),
-        states: options.states.unwrap_or(STATES),
-        bytes: BYTES,
+        depth: options.depth.unwrap_or(DEFAULT_DEPTH),
+        states: options.states.unwrap_or(DEFAULT_STATES),
+        bytes: MAX_BYTES,
         cycles: true,
         sleep: matches!(options.reduce, Reduction::Sleep | Reduction::All),
     };
@@ -143,49 +143,56 @@ pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutco
     let repeats = options.network == Some(SearchedLinks::Duplicating);
     let CheckArguments { pace, budget, order, .. } = *options;
     let symmetry = matches!(options.reduce, Reduction::Symmetry | Reduction::All);
-    let wish = CheckRequest { goals: goals.clone(), pace, budget, repeats, symmetry, order, limits };
-    if let Some(why) = StagedCheck::pointless(&world, &wish) {
+    let request = CheckRequest { goals: goals.clone(), pace, budget, repeats, symmetry, order, limits };
+    if let Some(why) = StagedCheck::pointless(&world, &request) {
         return Err(why.into());
     }
-    if let Some(why) = StagedCheck::unalike(&world, &wish).filter(|_| symmetry) {
+    if let Some(why) = StagedCheck::unalike(&world, &request).filter(|_| symmetry) {
         return Err(why.into());
     }
     let begin = if options.depth.is_some() { StagedCheck::no_deeper } else { StagedCheck::new };
-    let mut inquiry = begin(world.clone(), wish);
-    let most = options.seconds.unwrap_or(SECONDS);
+    let mut staged_check = begin(world.clone(), request);
+    let most = options.seconds.unwrap_or(DEFAULT_SECONDS);
     let mut progress = Progress::begin();
-    let mut late = false;
-    let mut told = String::new();
-    while !late && !inquiry.run_for(SLICE) {
-        late = progress.elapsed() >= Duration::from_secs(most);
-        let found = found_so_far(&inquiry, infos, &goals);
-        if found != told {
+    let mut timed_out = false;
+    let mut announced = String::new();
+    while !timed_out && !staged_check.run_for(SLICE) {
+        timed_out = progress.elapsed() >= Duration::from_secs(most);
+        let found = found_so_far(&staged_check, infos, &goals);
+        if found != announced {
             progress.announce(&format!("orrery: {found}; looking for a shorter way, for at most {most} s (--seconds)"));
-            told = found;
+            announced = found;
         }
-        progress.tell(|| if told.is_empty() { how_far(&inquiry) } else { format!("{told}; {}", how_far(&inquiry)) });
+        progress.tell(|| {
+            if announced.is_empty() {
+                how_far(&staged_check)
+            } else {
+                format!("{announced}; {}", how_far(&staged_check))
+            }
+        });
     }
     let seconds = progress.elapsed().as_secs_f64();
     drop(progress);
-    let answers: Vec<PropertyResult> = (0..goals.len()).map(|goal| inquiry.answer(goal)).collect();
+    let answers: Vec<PropertyResult> = (0..goals.len()).map(|goal| staged_check.answer(goal)).collect();
     // The shortest of all that was found, but what is so already where the search begins needs no way.
     let found = (0..goals.len()).filter_map(|place| match &answers[place] {
-        PropertyResult::Found(finding) if !finding.is_at_start() => Some((place, finding)),
+        PropertyResult::Found(counterexample) if !counterexample.is_at_start() => Some((place, counterexample)),
         _ => None,
     });
-    let best = found.min_by_key(|(_, finding)| finding.schedule.choices.len());
-    let saved =
-        best.map(|(place, finding)| saved(&document, branch, from, finding, infos[usize::from(goals[place].0)].name));
+    let best = found.min_by_key(|(_, counterexample)| counterexample.schedule.choices.len());
+    let saved = best.map(|(place, counterexample)| {
+        saved(&document, branch, from, counterexample, infos[usize::from(goals[place].0)].name)
+    });
     match (&options.save, &saved) {
         (Some(path), Some(document)) => {
-            let text = document.to_json().map_err(|error| source::named(path, error))?;
+            let text = document.to_json().map_err(|error| source::document_error(path, error))?;
             std::fs::write(path, text).map_err(|error| CommandError::WriteFile { path: path.clone(), error })?;
         }
         (Some(path), None) => say(&format!("orrery: {path} is not written: no steps were found that could be saved")),
         (None, _) => {}
     }
-    let mut report = report(&mut inquiry, &world, &goals, &answers, best, seconds);
-    if late {
+    let mut report = report(&mut staged_check, &world, &goals, &answers, best, seconds);
+    if timed_out {
         let unfinished = report.properties.iter_mut().filter_map(|property| property.searched.as_mut());
         unfinished.filter(|searched| !searched.whole).for_each(|searched| searched.limit = Some("time"));
     }
@@ -194,21 +201,21 @@ pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutco
         writeln!(out)?;
     } else {
         for property in &report.properties {
-            writeln!(out, "property     {}: {}", property.name, answer(property, late))?;
+            writeln!(out, "property     {}: {}", property.name, answer(property, timed_out))?;
             if let Some(waits) = &property.waits {
                 writeln!(out, "             {MAY_WAIT}: {waits}.")?;
             }
             run::not_promised(&property.not_promised, out)?;
         }
-        if let (Some((_, finding)), Some(document)) = (best, &saved) {
-            narrate(document, from, finding, out)?;
+        if let (Some((_, counterexample)), Some(document)) = (best, &saved) {
+            narrate(document, from, counterexample, out)?;
             if let Some(path) = &options.save {
                 let events = document.view.event + 1;
                 writeln!(out, "\nsaved        {path}: “orrery run {path} --events {events}” ends with these steps")?;
             }
             writeln!(out)?;
         }
-        conclude(&report, &inquiry, late.then_some(most), out)?;
+        conclude(&report, &staged_check, timed_out.then_some(most), out)?;
     }
     let found = answers.iter().any(|answer| matches!(answer, PropertyResult::Found(_)));
     let violated = goal == SearchGoal::Violation && found;
@@ -256,14 +263,14 @@ fn goals(
 }
 
 /// The document with what was found as a fork.
-fn saved(document: &Document, branch: u32, from: u32, finding: &Counterexample, property: &str) -> Document {
-    let events = finding.schedule.moves().count() as u32;
+fn saved(document: &Document, branch: u32, from: u32, counterexample: &Counterexample, property: &str) -> Document {
+    let events = counterexample.schedule.moves().count() as u32;
     let name = format!("Counterexample: {property}");
-    document.clone().with_fork(name, (branch, from), &finding.schedule.acts(), events)
+    document.clone().with_fork(name, (branch, from), &counterexample.schedule.acts(), events)
 }
 
 fn report(
-    inquiry: &mut StagedCheck,
+    staged_check: &mut StagedCheck,
     world: &World,
     goals: &[(u8, SearchGoal)],
     answers: &[PropertyResult],
@@ -271,12 +278,14 @@ fn report(
     seconds: f64,
 ) -> Report {
     let infos = world.algorithm().properties();
-    let (states, transitions, depth, peak_bytes) = inquiry.totals();
-    let usual = inquiry.question().pace;
+    let (states, transitions, depth, peak_bytes) = staged_check.totals();
+    let usual = staged_check.question().pace;
     let one = |(place, (&(property, goal), answer)): (usize, (&(u8, SearchGoal), &PropertyResult))| {
-        let (verdict, pace, finding) = match answer {
-            PropertyResult::Found(finding) if goal == SearchGoal::Witness => ("witnessed", finding.pace, Some(finding)),
-            PropertyResult::Found(finding) => ("violated", finding.pace, Some(finding)),
+        let (verdict, pace, counterexample) = match answer {
+            PropertyResult::Found(counterexample) if goal == SearchGoal::Witness => {
+                ("witnessed", counterexample.pace, Some(counterexample))
+            }
+            PropertyResult::Found(counterexample) => ("violated", counterexample.pace, Some(counterexample)),
             PropertyResult::Nothing(searched) if goal == SearchGoal::Witness => ("unreachable", searched.pace, None),
             PropertyResult::Nothing(searched) => ("holds", searched.pace, None),
             PropertyResult::Unknown(searched) => ("bounded", searched.map_or(usual, |searched| searched.pace), None),
@@ -289,20 +298,22 @@ fn report(
             name: infos[usize::from(property)].name.to_owned(),
             verdict,
             pace: if pace == SchedulingMode::Free { "free" } else { "clock" },
-            steps: finding.map(|finding| finding.schedule.choices.len()),
-            faults: finding.map(|finding| finding.schedule.faults()),
-            since: finding.filter(|finding| finding.is_at_start()).map(|_| match world.property_status(property) {
-                PropertyStatus::Broken { event, .. } => event,
-                _ => world.events().saturating_sub(1),
+            steps: counterexample.map(|counterexample| counterexample.schedule.choices.len()),
+            faults: counterexample.map(|counterexample| counterexample.schedule.faults()),
+            since: counterexample.filter(|counterexample| counterexample.is_at_start()).map(|_| {
+                match world.property_status(property) {
+                    PropertyStatus::Broken { event, .. } => event,
+                    _ => world.events().saturating_sub(1),
+                }
             }),
-            shortest: finding.map(|finding| finding.shortest.is_some()),
-            within: finding.map_or(whole, |finding| finding.shortest).map(|budget| budget.write()),
-            minimal: finding.map(|finding| finding.minimal),
-            round: finding.and_then(|finding| finding.schedule.round),
-            not_promised: finding
+            shortest: counterexample.map(|counterexample| counterexample.shortest.is_some()),
+            within: counterexample.map_or(whole, |counterexample| counterexample.shortest).map(|budget| budget.write()),
+            minimal: counterexample.map(|counterexample| counterexample.minimal),
+            round: counterexample.and_then(|counterexample| counterexample.schedule.round),
+            not_promised: counterexample
                 .filter(|_| goal == SearchGoal::Violation)
-                .map_or(Vec::new(), |finding| not_promised(world, finding, property)),
-            waits: inquiry.waits(place).filter(|_| finding.is_none()).map(str::to_owned),
+                .map_or(Vec::new(), |counterexample| not_promised(world, counterexample, property)),
+            waits: staged_check.waits(place).filter(|_| counterexample.is_none()).map(str::to_owned),
             searched: match answer {
                 PropertyResult::Nothing(searched) | PropertyResult::Unknown(Some(searched)) => {
                     Some(Extent::of(searched))
@@ -331,13 +342,13 @@ fn report(
         states_per_second: (states as f64 / seconds.max(1e-6)) as u64,
         peak_bytes,
         unmet_assumptions: missing.map(|missing| format!("{} {missing}", world.algorithm().card().name)).collect(),
-        alike: inquiry.question().symmetry.as_ref().map(Symmetry::names),
-        schedule: best.map(|(_, finding)| {
+        alike: staged_check.question().symmetry.as_ref().map(Symmetry::names),
+        schedule: best.map(|(_, counterexample)| {
             let one = |next: &ReplayStep| match next {
-                ReplayStep::Act(action) => One::Act(action.clone()),
-                ReplayStep::Clock => One::Clock("clock"),
+                ReplayStep::Act(action) => ScheduleStep::Act(action.clone()),
+                ReplayStep::Clock => ScheduleStep::Clock("clock"),
             };
-            finding.schedule.moves().map(one).collect()
+            counterexample.schedule.moves().map(one).collect()
         }),
     }
 }
@@ -350,7 +361,7 @@ fn within(budget: &str, silences: &[&str]) -> String {
 }
 
 /// Result for one property, in the words of the page.
-fn answer(property: &OneProperty, late: bool) -> String {
+fn answer(property: &OneProperty, timed_out: bool) -> String {
     let order = if property.pace == "free" { "in any order" } else { "by the clock" };
     let none = match property.verdict {
         "unreachable" => "it never comes about",
@@ -375,7 +386,7 @@ fn answer(property: &OneProperty, late: bool) -> String {
         };
         return format!("{} in {steps} steps {faults}, {order} ({how})", property.verdict);
     }
-    let time = if late { "; the time was up" } else { "" };
+    let time = if timed_out { "; the time was up" } else { "" };
     let Some(Extent { budget, states, depth, whole, limit, silences }) = &property.searched else {
         return format!("not searched{time}");
     };
@@ -397,9 +408,9 @@ fn answer(property: &OneProperty, late: bool) -> String {
 }
 
 /// What a search has found while it looks for something shorter: “atomicity” is violated in 9 steps.
-fn found_so_far(inquiry: &StagedCheck, infos: &[PropertyInfo<&str>], goals: &[(u8, SearchGoal)]) -> String {
+fn found_so_far(staged_check: &StagedCheck, infos: &[PropertyInfo<&str>], goals: &[(u8, SearchGoal)]) -> String {
     let one = |(place, (property, goal)): (usize, &(u8, SearchGoal))| {
-        let steps = inquiry.known(place)?.schedule.choices.len();
+        let steps = staged_check.known(place)?.schedule.choices.len();
         let what = if *goal == SearchGoal::Witness { "comes about" } else { "is violated" };
         Some(format!("“{}” {what} in {steps} steps", infos[usize::from(*property)].name))
     };
@@ -407,15 +418,15 @@ fn found_so_far(inquiry: &StagedCheck, infos: &[PropertyInfo<&str>], goals: &[(u
 }
 
 /// For whoever waits.
-fn how_far(inquiry: &StagedCheck) -> String {
-    let ((states, _, depth, bytes), (round, rounds)) = (inquiry.totals(), inquiry.round());
+fn how_far(staged_check: &StagedCheck) -> String {
+    let ((states, _, depth, bytes), (round, rounds)) = (staged_check.totals(), staged_check.round());
     format!("{states} states, depth {depth}, {} MB, search {round} of at most {rounds}", bytes >> 20)
 }
 
 /// Writes the extent of the search, and the seconds after which it was ended.
 fn conclude(
     report: &Report,
-    inquiry: &StagedCheck,
+    staged_check: &StagedCheck,
     ended: Option<u64>,
     out: &mut impl Write,
 ) -> Result<(), CommandError> {
@@ -431,7 +442,7 @@ fn conclude(
     if let Some(seconds) = ended {
         writeln!(out, "             ended after {seconds} s; --seconds sets another limit")?;
     }
-    let question = inquiry.question();
+    let question = staged_check.question();
     if let Some(alike) = &report.alike {
         let once =
             if question.budget.allows(Budgeted::Crashes) { ", as soon as nobody may crash any more" } else { "" };
@@ -441,18 +452,22 @@ fn conclude(
 }
 
 /// The counterexample in sentences.
-fn narrate(document: &Document, from: u32, finding: &Counterexample, out: &mut impl Write) -> Result<(), CommandError> {
-    let grown = document.replay().map_err(|error| CommandError::Picture(error.to_string()))?;
-    let mut recording = grown.branches.get(document.view.branch as usize).recording.clone();
+fn narrate(
+    document: &Document,
+    from: u32,
+    counterexample: &Counterexample,
+    out: &mut impl Write,
+) -> Result<(), CommandError> {
+    let replayed = document.replay().map_err(|error| CommandError::Picture(error.to_string()))?;
+    let mut recording = replayed.branches.get(document.view.branch as usize).recording.clone();
     let last = document.view.event;
     recording.record_to(last + 1);
     writeln!(out)?;
     for event in from + 1..=last.min(recording.last()) {
         let at = (event - from) as usize;
-        let round = finding
-            .schedule
-            .round
-            .is_some_and(|round| at == 1 + finding.schedule.choices[..round].iter().map(Vec::len).sum::<usize>());
+        let round = counterexample.schedule.round.is_some_and(|round| {
+            at == 1 + counterexample.schedule.choices[..round].iter().map(Vec::len).sum::<usize>()
+        });
         if round {
             writeln!(out, "             from here on it goes round for ever")?;
         }

@@ -16,10 +16,10 @@ use super::source;
 pub fn draw(options: &DrawArguments, out: &mut impl Write) -> Result<(), CommandError> {
     let run = &options.run;
     let subject = &run.plan.subject;
-    let (document, usual) = source::document(&run.plan, run.seed, run.network.as_deref())?;
-    let mut grown = source::replay_and_warn(&document, subject)?;
-    let recording = &mut grown.branches.get_mut(document.view.branch as usize).recording;
-    let last = source::record(recording, run.end, usual);
+    let (document, usual_events) = source::document(&run.plan, run.seed, run.network.as_deref())?;
+    let mut replayed = source::replay_and_warn(&document, subject)?;
+    let recording = &mut replayed.branches.get_mut(document.view.branch as usize).recording;
+    let last = source::record(recording, run.end, usual_events);
     let record = record_without(recording, &document.title, (options.from.unwrap_or(1), last), &options.without)
         .map_err(|error| CommandError::Picture(error.to_string()))?;
     let Some(text) = written(&record, options) else {

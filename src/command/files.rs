@@ -16,7 +16,7 @@ pub struct RecordFile {
 }
 
 /// Most files that a folder may have.
-const MOST: usize = 1_000;
+const MOST_FILES: usize = 1_000;
 /// Endings of files in which programs keep what they log.
 const LOGS: [&str; 10] = ["jsonl", "ndjson", "json", "log", "txt", "out", "err", "edn", "fressian", "trace"];
 /// Folder of a test in which Maelstrom keeps its journal.
@@ -63,8 +63,8 @@ fn in_folder(path: &str, folder: &Path) -> Result<Vec<String>, CommandError> {
         if is_log && !is_hidden && entry.is_file() {
             found.push(entry);
         }
-        if found.len() > MOST {
-            return Err(CommandError::ManyFiles { path: path.to_owned(), limit: MOST });
+        if found.len() > MOST_FILES {
+            return Err(CommandError::ManyFiles { path: path.to_owned(), limit: MOST_FILES });
         }
     }
     if found.is_empty() {
@@ -78,13 +78,13 @@ fn in_folder(path: &str, folder: &Path) -> Result<Vec<String>, CommandError> {
 pub const STANDARD_INPUT: &str = "-";
 
 /// A file as it is called in sentences.
-pub fn called(path: &str) -> &str {
+pub fn display_name(path: &str) -> &str {
     if path == STANDARD_INPUT { "standard input" } else { path }
 }
 
 /// The text of a file or of standard input, but never more of it than could be what is wanted.
 pub fn text_of(path: &str, limit: usize) -> Result<String, CommandError> {
-    let name = || called(path).to_owned();
+    let name = || display_name(path).to_owned();
     let bad = |error| CommandError::Read { path: name(), error };
     let file: Box<dyn Read> = match path {
         STANDARD_INPUT => Box::new(io::stdin()),

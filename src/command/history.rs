@@ -16,7 +16,7 @@ use serde::Serialize;
 
 use super::arguments::HistoryArguments;
 use super::error::CommandError;
-use super::files::{called, text_of};
+use super::files::{display_name, text_of};
 use super::outcome::ExitOutcome;
 use super::picture::{FinishedPicture, SHARPNESS};
 
@@ -65,7 +65,7 @@ struct Refused<'a> {
 }
 
 pub fn history(options: &HistoryArguments, out: &mut impl Write) -> Result<ExitOutcome, CommandError> {
-    let path = called(&options.file);
+    let path = display_name(&options.file);
     let named = |error| match error {
         HistoryError::UnknownFormat => CommandError::FormatOfHistory { path: path.to_owned(), error },
         error => CommandError::History { path: path.to_owned(), error },

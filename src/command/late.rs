@@ -23,10 +23,10 @@ struct Point<'a> {
 
 pub fn late(options: &SweepArguments, out: &mut impl Write) -> Result<ExitOutcome, CommandError> {
     let subject = &options.plan.subject;
-    let (document, usual) = source::document(&options.plan, None, options.network.as_deref())?;
-    let mut grown = source::grown(&document, subject)?;
-    let recording = &mut grown.branches.get_mut(document.view.branch as usize).recording;
-    source::record(recording, options.end, usual);
+    let (document, usual_events) = source::document(&options.plan, None, options.network.as_deref())?;
+    let mut replayed = source::replay(&document, subject)?;
+    let recording = &mut replayed.branches.get_mut(document.view.branch as usize).recording;
+    source::record(recording, options.end, usual_events);
     let Some(broken) = recording.head().violations().first().cloned() else {
         return Err(CommandError::NothingViolated);
     };

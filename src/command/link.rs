@@ -30,10 +30,10 @@ pub fn link(options: &LinkArguments, out: &mut impl Write) -> Result<(), Command
     match options.at {
         Some(at) => document.view.event = at,
         None if from_link || document.view.event > 0 => {}
-        None => document.view.event = incident(&document, subject)?,
+        None => document.view.event = opening_event(&document, subject)?,
     }
     let text = if from_link { document.to_json_with(&exercise) } else { document.to_link_with(&exercise) };
-    let text = text.map_err(|error| source::named(subject, error))?;
+    let text = text.map_err(|error| source::document_error(subject, error))?;
     // What an address has behind `#` is another run.
     let page = options.page.as_deref().filter(|_| !from_link).unwrap_or_default();
     let page = page.split('#').next().unwrap_or_default();
@@ -43,9 +43,9 @@ pub fn link(options: &LinkArguments, out: &mut impl Write) -> Result<(), Command
 
 /// Event at which something happens that is worth opening the run for: the first violation, or else the last entry of the script. 0 if
 /// there is neither.
-fn incident(document: &Document, subject: &str) -> Result<u32, CommandError> {
-    let mut grown = source::grown(document, subject)?;
-    let recording = &mut grown.branches.get_mut(document.view.branch as usize).recording;
+fn opening_event(document: &Document, subject: &str) -> Result<u32, CommandError> {
+    let mut replayed = source::replay(document, subject)?;
+    let recording = &mut replayed.branches.get_mut(document.view.branch as usize).recording;
     let origin = document.origin.as_deref().and_then(|id| catalog::find(&document.algorithm)?.scenario(id));
     recording.record_to(origin.map_or(USUAL_EVENTS, |shipped| shipped.events));
     let broken = recording.head().property_statuses().into_iter().filter_map(|status| match status {
@@ -58,6 +58,6 @@ fn incident(document: &Document, subject: &str) -> Result<u32, CommandError> {
 /// Event of the last entry of the script that has happened.
 fn last_entry(recording: &Recording) -> Option<u32> {
     let script = &recording.plan().script;
-    let is_entry = |act: &Action| script.iter().any(|cue| cue.act == *act);
+    let is_entry = |act: &Action| script.iter().any(|scripted| scripted.act == *act);
     recording.acts(1, recording.last()).iter().rev().find(|(_, act)| is_entry(act)).map(|(event, _)| *event)
 }

@@ -96,12 +96,12 @@ pub fn list(names: &[String], json: bool, out: &mut impl Write) -> Result<(), Co
 fn listed(entry: &CatalogEntry) -> Listed {
     let card = entry.card;
     let plan = Plan::new(card);
-    let behaviour = (entry.behaviour)(&plan);
+    let algorithm = (entry.behaviour)(&plan);
     let range = card.processes;
     let parameter =
         |p: &crate::model::Parameter| Parameter { name: p.name, default: p.default, min: p.min, max: p.max };
     let variant = |variant: &crate::model::Variant| {
-        let idle = behaviour.idle_variant(variant.id, &plan);
+        let idle = algorithm.idle_variant(variant.id, &plan);
         Variant { id: variant.id, breaks: variant.breaks, idle }
     };
     let property = |info: &crate::sim::PropertyInfo<&str>| {
@@ -125,9 +125,9 @@ fn listed(entry: &CatalogEntry) -> Listed {
         processes: Processes { min: range.min, default: range.default, max: range.max },
         parameters: card.parameters.iter().map(parameter).collect(),
         variants: card.variants.iter().map(variant).collect(),
-        properties: behaviour.properties().iter().map(property).collect(),
-        requests: behaviour.offers().iter().map(request).collect(),
-        messages: behaviour.kinds().iter().map(|kind| kind.name.to_owned()).collect(),
+        properties: algorithm.properties().iter().map(property).collect(),
+        requests: algorithm.offers().iter().map(request).collect(),
+        messages: algorithm.kinds().iter().map(|kind| kind.name.to_owned()).collect(),
         scenarios: (entry.scenarios)().iter().map(|scenario| scenario.id).collect(),
         program: twin(card.id).map(|program| program.file),
     }

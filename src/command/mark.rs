@@ -6,7 +6,7 @@ use crate::lesson::{HandedReport, Lessons, mark_all, table};
 use crate::question::Questions;
 
 use super::error::CommandError;
-use super::files::{called, text_of};
+use super::files::{display_name, text_of};
 use super::outcome::say;
 
 /// Longest text with links, in bytes.
@@ -16,7 +16,7 @@ pub fn mark(file: &str, json: bool, out: &mut impl Write) -> Result<(), CommandE
     let text = text_of(file, LONGEST)?;
     let marked = mark_all(&text, &Lessons::shipped(), &Questions::shipped());
     if marked.is_empty() {
-        return Err(CommandError::NoLinks { path: called(file).to_owned() });
+        return Err(CommandError::NoLinks { path: display_name(file).to_owned() });
     }
     let mut reports: Vec<HandedReport> = Vec::new();
     for (number, report) in (1..).zip(marked) {

@@ -64,10 +64,10 @@ impl FinishedPicture<'_> {
             }
             Format::Pdf => pdf(self.list, self.colours, self.ground, self.title),
         };
-        let strangers = missing(self.list);
-        if format != Format::Svg && !strangers.is_empty() {
-            let named: Vec<String> = strangers.iter().take(5).map(char::to_string).collect();
-            let more = if strangers.len() > named.len() { " and others" } else { "" };
+        let missing_letters = missing(self.list);
+        if format != Format::Svg && !missing_letters.is_empty() {
+            let named: Vec<String> = missing_letters.iter().take(5).map(char::to_string).collect();
+            let more = if missing_letters.len() > named.len() { " and others" } else { "" };
             let named = named.join(", ");
             say(&format!(
                 "orrery: the fonts of PNG and PDF lack {named}{more}, which are drawn as boxes; an SVG has them"

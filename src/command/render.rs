@@ -57,20 +57,20 @@ fn opened(options: &RenderArguments) -> Result<(Session, String), CommandError> 
     let run = &options.run;
     let subject = &run.plan.subject;
     let (document, usual) = source::document(&run.plan, run.seed, run.network.as_deref())?;
-    let entry = document.entry().map_err(|error| source::named(subject, error))?;
-    let mut grown = source::replay_and_warn(&document, subject)?;
+    let entry = document.entry().map_err(|error| source::document_error(subject, error))?;
+    let mut replayed = source::replay_and_warn(&document, subject)?;
     let branch = document.view.branch as usize;
-    let recording = &mut grown.branches.get_mut(branch).recording;
-    let told = run.end.until.is_some() || run.end.events.is_some();
+    let recording = &mut replayed.branches.get_mut(branch).recording;
+    let has_end = run.end.until.is_some() || run.end.events.is_some();
     let last = source::record(recording, run.end, usual);
     // A file and a scenario say where to look; of a run that has only just been thought of, the end is shown.
-    let opens = !told && (document.origin.is_some() || run.plan.scenario.is_some() || document.view.event > 0);
+    let opens = !has_end && (document.origin.is_some() || run.plan.scenario.is_some() || document.view.event > 0);
     let usual_event = if opens { document.view.event.min(last) } else { last };
     let event = options.at.unwrap_or(usual_event);
     if event > last {
         return Err(CommandError::BeyondTheEnd { option: "--at", at: event, last });
     }
-    let mut session = Session::from_branches(entry, grown.branches, branch, event);
+    let mut session = Session::from_branches(entry, replayed.branches, branch, event);
     let shared = document.view.axis.as_deref().and_then(TimeAxis::named);
     session.view.looks.axis = options.axis.or(shared).unwrap_or_default();
     session.view.looks.stamp = document.view.stamps.as_deref().and_then(TimestampKind::named).unwrap_or_default();

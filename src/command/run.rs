@@ -45,7 +45,7 @@ struct Event {
 
 /// The last line.
 #[derive(Serialize)]
-struct Last<'a> {
+struct SummaryLine<'a> {
     summary: &'a Summary,
 }
 
@@ -97,14 +97,14 @@ struct Violation {
 }
 
 pub fn run(run: &RunArguments, json: bool, states: bool, out: &mut impl Write) -> Result<ExitOutcome, CommandError> {
-    let (document, usual) = source::document(&run.plan, run.seed, run.network.as_deref())?;
-    let grown = source::replay_and_warn(&document, &run.plan.subject)?;
-    let recording = grown.branches.get(document.view.branch as usize).recording.clone();
+    let (document, usual_events) = source::document(&run.plan, run.seed, run.network.as_deref())?;
+    let replayed = source::replay_and_warn(&document, &run.plan.subject)?;
+    let recording = replayed.branches.get(document.view.branch as usize).recording.clone();
     let RunEnd { until, events } = run.end;
     let limit = match (events, until) {
         (Some(events), _) => events,
         (None, Some(_)) => MAX_EVENTS,
-        (None, None) => usual.max(recording.len()),
+        (None, None) => usual_events.max(recording.len()),
     };
     if !json {
         let card = recording.algorithm().card();
@@ -136,7 +136,7 @@ pub fn run(run: &RunArguments, json: bool, states: bool, out: &mut impl Write) -
     summary.close(&walk);
     summary.states = states.then(|| variables(walk.world()));
     if json {
-        serde_json::to_writer(&mut *out, &Last { summary: &summary })?;
+        serde_json::to_writer(&mut *out, &SummaryLine { summary: &summary })?;
         writeln!(out)?;
     } else {
         for NotApplied { entry, act, why } in &summary.script {
@@ -190,18 +190,18 @@ impl Summary {
                 self.messages.sent += 1;
                 add(&mut self.messages.by_kind, walked.kind_name(message.kind));
             }
-            self.seal(message.fate);
+            self.count_delivery(message.fate);
         }
-        for (_, fate) in &walked.step.fates {
-            self.seal(*fate);
+        for (_, status) in &walked.step.fates {
+            self.count_delivery(*status);
         }
         for (name, _) in walked.indications() {
             add(&mut self.indications, name);
         }
     }
 
-    fn seal(&mut self, fate: DeliveryStatus) {
-        match fate {
+    fn count_delivery(&mut self, status: DeliveryStatus) {
+        match status {
             DeliveryStatus::InFlight => {}
             DeliveryStatus::Delivered | DeliveryStatus::Ignored => self.messages.delivered += 1,
             DeliveryStatus::Lost
@@ -215,9 +215,9 @@ impl Summary {
 
     fn close(&mut self, walk: &RunWalker) {
         let world = walk.world();
-        let lamps = world.algorithm().properties().iter().zip(world.property_statuses());
-        self.violations = lamps
-            .filter_map(|(info, lamp)| match lamp {
+        let statuses = world.algorithm().properties().iter().zip(world.property_statuses());
+        self.violations = statuses
+            .filter_map(|(info, status)| match status {
                 PropertyStatus::Broken { event, .. } => {
                     let not_promised = world.plan().not_promised(&**world.algorithm(), info);
                     Some(Violation { property: info.name.to_owned(), event, not_promised })
@@ -230,9 +230,13 @@ impl Summary {
         self.script = (1..)
             .zip(&world.plan().script)
             .zip(&states)
-            .filter_map(|((entry, cue), state)| {
-                let behaviour = world.algorithm().as_ref();
-                let act = format!("{} {}", sentence::action(behaviour, &cue.act), script::when(behaviour, cue.when));
+            .filter_map(|((entry, scripted), state)| {
+                let algorithm = world.algorithm().as_ref();
+                let act = format!(
+                    "{} {}",
+                    sentence::action(algorithm, &scripted.act),
+                    script::when(algorithm, scripted.when)
+                );
                 Some(NotApplied { entry, act, why: script::trouble(state, over)? })
             })
             .collect();
@@ -268,8 +272,8 @@ fn conclude(summary: &Summary, walk: &RunWalker, out: &mut impl Write) -> Result
     writeln!(out, "messages     {sent} sent ({}), {delivered} received, {lost} lost", list(by_kind))?;
     writeln!(out, "indications  {}", list(&summary.indications))?;
     let world = walk.world();
-    for (info, lamp) in world.algorithm().properties().iter().zip(world.property_statuses()) {
-        let state = match lamp {
+    for (info, status) in world.algorithm().properties().iter().zip(world.property_statuses()) {
+        let state = match status {
             PropertyStatus::Holds => "holds".to_owned(),
             PropertyStatus::Reached => "reached".to_owned(),
             PropertyStatus::Open(why) => format!("not yet: {why}"),

@@ -14,18 +14,18 @@ use super::files::{STANDARD_INPUT, text_of};
 use super::outcome::say;
 
 /// Larger files are no scripts.
-const MOST: usize = 8 << 20;
+const MAX_SCRIPT_BYTES: usize = 8 << 20;
 
 /// Adds entries to the script of a plan, each at its time.
 pub fn add(given: &[String], entry: &CatalogEntry, plan: &mut Plan) -> Result<(), CommandError> {
     if given.is_empty() {
         return Ok(());
     }
-    let behaviour = (entry.behaviour)(plan);
+    let algorithm = (entry.behaviour)(plan);
     for words in given {
         let is_file = words == STANDARD_INPUT || Path::new(words).is_file();
-        let text = if is_file { text_of(words, MOST)? } else { words.clone() };
-        let entries = read_script(&text, &*behaviour, plan).map_err(CommandError::Script)?;
+        let text = if is_file { text_of(words, MAX_SCRIPT_BYTES)? } else { words.clone() };
+        let entries = read_script(&text, &*algorithm, plan).map_err(CommandError::Script)?;
         entries.into_iter().for_each(|entry| insert(&mut plan.script, entry));
     }
     Ok(())
@@ -44,17 +44,17 @@ fn insert(script: &mut Vec<ScriptEntry>, entry: ScriptEntry) {
 
 /// Names requests of a script whose number means nothing, because they take none.
 pub fn warn_of_idle_numbers(entry: &CatalogEntry, plan: &Plan) {
-    if !plan.script.iter().any(|cue| matches!(cue.act, Action::Request { argument: 1.., .. })) {
+    if !plan.script.iter().any(|scripted| matches!(scripted.act, Action::Request { argument: 1.., .. })) {
         return;
     }
-    let behaviour = (entry.behaviour)(plan);
-    for (number, cue) in (1..).zip(&plan.script) {
-        let Action::Request { offer, argument, .. } = cue.act else { continue };
-        let Some(kind) = behaviour.offers().get(usize::from(offer)).filter(|kind| kind.argument.is_none()) else {
+    let algorithm = (entry.behaviour)(plan);
+    for (number, scripted) in (1..).zip(&plan.script) {
+        let Action::Request { offer, argument, .. } = scripted.act else { continue };
+        let Some(kind) = algorithm.offers().get(usize::from(offer)).filter(|kind| kind.argument.is_none()) else {
             continue;
         };
         if argument > 0 {
-            let when = script::when(&*behaviour, cue.when);
+            let when = script::when(&*algorithm, scripted.when);
             say(&format!(
                 "orrery: entry {number} of the script, {when}: “{}” takes no number, and {argument} is ignored",
                 kind.name

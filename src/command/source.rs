@@ -14,7 +14,7 @@ use crate::trace::Recording;
 
 use super::arguments::{PlanArguments, RunEnd};
 use super::error::CommandError;
-use super::files::{self, RecordFile, STANDARD_INPUT, called};
+use super::files::{self, RecordFile, STANDARD_INPUT, display_name};
 use super::outcome::say;
 use super::progress::Progress;
 use super::script;
@@ -52,7 +52,7 @@ pub fn document(
                 }
             }
             let document = opened.document;
-            let entry = document.entry().map_err(|error| named(&options.subject, error))?;
+            let entry = document.entry().map_err(|error| document_error(&options.subject, error))?;
             let shipped = document.origin.as_deref().and_then(|id| entry.scenario(id));
             // A record has an end of its own.
             let steps = document.plan.recorded.as_ref().map_or(USUAL_EVENTS, |recorded| recorded.0.steps() + 1);
@@ -61,12 +61,12 @@ pub fn document(
         }
     };
     change(options, seed, network, &mut document)?;
-    let entry = document.entry().map_err(|error| named(&options.subject, error))?;
-    document.validate().map_err(|error| named(&options.subject, error))?;
+    let entry = document.entry().map_err(|error| document_error(&options.subject, error))?;
+    document.validate().map_err(|error| document_error(&options.subject, error))?;
     name_processes(document.plan.process_names());
-    let behaviour = (entry.behaviour)(&document.plan);
+    let algorithm = (entry.behaviour)(&document.plan);
     for id in &document.plan.variants {
-        if let Some(why) = behaviour.idle_variant(id, &document.plan) {
+        if let Some(why) = algorithm.idle_variant(id, &document.plan) {
             say(&format!("orrery: the variant {id} changes nothing here: {why}"));
         }
     }
@@ -80,7 +80,7 @@ pub fn change(
     network: Option<&str>,
     document: &mut Document,
 ) -> Result<(), CommandError> {
-    let entry = document.entry().map_err(|error| named(&options.subject, error))?;
+    let entry = document.entry().map_err(|error| document_error(&options.subject, error))?;
     apply(options, &mut document.plan);
     document.plan.seed = seed.unwrap_or(document.plan.seed);
     if let Some(id) = network {
@@ -104,33 +104,33 @@ fn with_names(entry: &CatalogEntry, error: PlanError) -> CommandError {
 }
 
 /// Runs the document again, as long and as large as that may be.
-pub fn grown(document: &Document, subject: &str) -> Result<ReplayedDocument, CommandError> {
+pub fn replay(document: &Document, subject: &str) -> Result<ReplayedDocument, CommandError> {
     const SLICE: u32 = 5_000;
-    let grow = || {
-        let mut growth = DocumentReplay::new(document.clone())?;
+    let replay_in_slices = || {
+        let mut replay = DocumentReplay::new(document.clone())?;
         let mut progress = Progress::begin();
-        while !growth.go(SLICE, progress.elapsed())? {
-            let (done, all) = growth.progress();
+        while !replay.go(SLICE, progress.elapsed())? {
+            let (done, all) = replay.progress();
             progress.tell(|| format!("{done} of {all} events are made again"));
         }
-        Ok(growth.finish())
+        Ok(replay.finish())
     };
-    grow().map_err(|error| named(subject, error))
+    replay_in_slices().map_err(|error| document_error(subject, error))
 }
 
 /// Runs the document again, and says on standard error what could not be done again.
 pub fn replay_and_warn(document: &Document, subject: &str) -> Result<ReplayedDocument, CommandError> {
-    let grown = grown(document, subject)?;
-    for warning in &grown.warnings {
+    let replayed = replay(document, subject)?;
+    for warning in &replayed.warnings {
         say(&format!("orrery: {warning}"));
     }
-    Ok(grown)
+    Ok(replayed)
 }
 
 /// Records as far as `run` would go, and says which event is the last.
-pub fn record(recording: &mut Recording, end: RunEnd, usual: u32) -> u32 {
+pub fn record(recording: &mut Recording, end: RunEnd, usual_events: u32) -> u32 {
     let Some(until) = end.until else {
-        recording.record_to(end.events.unwrap_or(usual));
+        recording.record_to(end.events.unwrap_or(usual_events));
         return recording.last().min(end.events.map_or(u32::MAX, |events| events - 1));
     };
     let later = |recording: &Recording| recording.row(recording.last()).is_some_and(|row| row.at > until);
@@ -175,14 +175,14 @@ pub fn from_outside(subject: &str, more: &[String]) -> Result<((OpenedDocument, 
         let own = open_own_input(&inputs[0]);
         // JSON that does not even name Orrery may be a record that nobody knows.
         if let Some(own) = own.filter(|own| own.is_ok() || from_link || file.text.contains("\"orrery\"")) {
-            return own.map(|own| (own, from_link)).map_err(|error| named(subject, error));
+            return own.map(|own| (own, from_link)).map_err(|error| document_error(subject, error));
         }
     }
     let opened = open_inputs(&inputs, None).map_err(|error| match error {
         DocumentError::Recorded(RecordedError::Empty) => RecordedError::Form(READABLE.to_owned()).into(),
         error => error,
     });
-    opened.map(|opened| ((opened, Exercise::default()), from_link)).map_err(|error| named(subject, error))
+    opened.map(|opened| ((opened, Exercise::default()), from_link)).map_err(|error| document_error(subject, error))
 }
 
 /// Ending of files with programs.
@@ -192,8 +192,8 @@ const PROGRAM: &str = ".orr";
 fn program(file: &RecordFile) -> Result<(OpenedDocument, Exercise), CommandError> {
     let text = unmarked(&file.text);
     let wrong = |mistakes: Vec<Mistake>| {
-        let path = called(&file.name);
-        CommandError::Program(mistakes.iter().flat_map(|mistake| told(path, text, mistake)).collect())
+        let path = display_name(&file.name);
+        CommandError::Program(mistakes.iter().flat_map(|mistake| mistake_lines(path, text, mistake)).collect())
     };
     let document = Document::of_program(text).map_err(wrong)?;
     Ok((OpenedDocument { document, warnings: Vec::new() }, Exercise::default()))
@@ -203,7 +203,7 @@ fn program(file: &RecordFile) -> Result<(OpenedDocument, Exercise), CommandError
 const SHOWN: usize = 200;
 
 /// A mistake in a sentence, then its line with marks under the word.
-fn told(path: &str, text: &str, mistake: &Mistake) -> Vec<String> {
+fn mistake_lines(path: &str, text: &str, mistake: &Mistake) -> Vec<String> {
     let Place { line, column, length } = mistake.place;
     let sentence = format!("orrery: {path}: {mistake}");
     let written = usize::from(line).checked_sub(1).and_then(|before| text.lines().nth(before));
@@ -223,14 +223,14 @@ fn remark(subject: &str, count: usize, first: &str) {
         2 => " There is one more such place.".to_owned(),
         count => format!(" There are {} more such places.", count - 1),
     };
-    say(&format!("orrery: {}: {first}{more}", called(subject)));
+    say(&format!("orrery: {}: {first}{more}", display_name(subject)));
 }
 
 /// Error of a document, with the name of the file or link.
-pub fn named(subject: &str, error: DocumentError) -> CommandError {
+pub fn document_error(subject: &str, error: DocumentError) -> CommandError {
     if is_link(subject) {
         CommandError::Link(error)
     } else {
-        CommandError::File { path: called(subject).to_owned(), error }
+        CommandError::File { path: display_name(subject).to_owned(), error }
     }
 }

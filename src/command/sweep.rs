@@ -48,7 +48,7 @@ struct At {
 
 /// The last line.
 #[derive(Serialize)]
-struct Last {
+struct SummaryLine {
     summary: Summary,
 }
 
@@ -100,7 +100,7 @@ pub fn sweep(options: &SweepArguments, out: &mut impl Write) -> Result<ExitOutco
     if options.from_each {
         return late::late(options, out);
     }
-    let (document, usual) = source::document(&options.plan, None, options.network.as_deref())?;
+    let (document, usual_events) = source::document(&options.plan, None, options.network.as_deref())?;
     let by_hand: usize = document.branches.iter().map(|branch| branch.decisions.len()).sum();
     if by_hand > 0 {
         let times = if by_hand == 1 { "once".to_owned() } else { format!("{by_hand} times") };
@@ -110,34 +110,34 @@ pub fn sweep(options: &SweepArguments, out: &mut impl Write) -> Result<ExitOutco
     let events = match (events, until) {
         (Some(events), _) => events,
         (None, Some(_)) => crate::document::MAX_EVENTS,
-        (None, None) => usual,
+        (None, None) => usual_events,
     };
     let job = SweepPlan::new(&document, events, until.unwrap_or(FOREVER))
-        .map_err(|error| source::named(&options.plan.subject, error))?;
-    let behaviour = (job.entry.behaviour)(&job.plan);
-    let properties = behaviour.properties();
-    let missing = job.plan.missing_assumptions(&*behaviour).into_iter();
-    let missing: Vec<String> = missing.map(|missing| format!("{} {missing}", behaviour.card().name)).collect();
+        .map_err(|error| source::document_error(&options.plan.subject, error))?;
+    let algorithm = (job.entry.behaviour)(&job.plan);
+    let properties = algorithm.properties();
+    let missing = job.plan.missing_assumptions(&*algorithm).into_iter();
+    let missing: Vec<String> = missing.map(|missing| format!("{} {missing}", algorithm.card().name)).collect();
     if !options.json {
         missing.iter().for_each(|missing| say(&format!("orrery: {missing}")));
     }
-    let mut tally = SweepSummary::default();
+    let mut totals = SweepSummary::default();
     on_every_core(&job, options.seeds, |outcome| {
-        tally.add(&outcome);
+        totals.add(&outcome);
         if options.json {
             serde_json::to_writer(&mut *out, &one_run(&outcome, properties))?;
             writeln!(out)?;
         }
         Ok(())
     })?;
-    let summary = summary(&tally, properties, |info| job.plan.not_promised(&*behaviour, info));
+    let summary = summary(&totals, properties, |info| job.plan.not_promised(&*algorithm, info));
     if options.json {
-        serde_json::to_writer(&mut *out, &Last { summary: Summary { unmet_assumptions: missing, ..summary } })?;
+        serde_json::to_writer(&mut *out, &SummaryLine { summary: Summary { unmet_assumptions: missing, ..summary } })?;
         writeln!(out)?;
     } else {
-        describe(&tally, &summary, properties, &format!("{}: {}", behaviour.card().name, document.title), out)?;
+        describe(&totals, &summary, properties, &format!("{}: {}", algorithm.card().name, document.title), out)?;
     }
-    Ok(if tally.violated() > 0 { ExitOutcome::Violation } else { ExitOutcome::Success })
+    Ok(if totals.violated() > 0 { ExitOutcome::Violation } else { ExitOutcome::Success })
 }
 
 /// Runs every seed, and hands the outcomes over in the order of their seeds.
@@ -212,7 +212,7 @@ fn by_word(counts: &[u32; 5]) -> Map<&'static str, u32> {
 }
 
 fn summary(
-    tally: &SweepSummary,
+    totals: &SweepSummary,
     properties: &[PropertyInfo<&str>],
     not_promised: impl Fn(&PropertyInfo<&str>) -> Vec<String>,
 ) -> Summary {
@@ -224,14 +224,14 @@ fn summary(
             reached: reached.distribution().map(spread),
         };
     Summary {
-        runs: tally.runs,
-        outcomes: by_word(&tally.standings),
-        properties: properties.iter().zip(tally.properties.iter().zip(&tally.reached)).map(property).collect(),
-        messages: tally.messages.distribution().map(spread),
-        events: tally.events.distribution().map(spread),
-        decided: tally.decided.distribution().map(spread),
+        runs: totals.runs,
+        outcomes: by_word(&totals.standings),
+        properties: properties.iter().zip(totals.properties.iter().zip(&totals.reached)).map(property).collect(),
+        messages: totals.messages.distribution().map(spread),
+        events: totals.events.distribution().map(spread),
+        decided: totals.decided.distribution().map(spread),
         unmet_assumptions: Vec::new(),
-        digest: format!("{:016x}", tally.digest),
+        digest: format!("{:016x}", totals.digest),
     }
 }
 
@@ -244,7 +244,7 @@ fn spread(all: Distribution) -> Spread {
 const BAR: u32 = 40;
 
 fn describe(
-    tally: &SweepSummary,
+    totals: &SweepSummary,
     summary: &Summary,
     properties: &[PropertyInfo<&str>],
     title: &str,
@@ -254,21 +254,21 @@ fn describe(
         let each: Vec<String> = by_word(counts).iter().map(|(word, count)| format!("{word} {count}")).collect();
         each.join(", ")
     };
-    writeln!(out, "{title}, {} runs", tally.runs)?;
-    writeln!(out, "outcomes     {}", counts(&tally.standings))?;
-    for (property, verdicts) in summary.properties.iter().zip(&tally.properties) {
+    writeln!(out, "{title}, {} runs", totals.runs)?;
+    writeln!(out, "outcomes     {}", counts(&totals.standings))?;
+    for (property, verdicts) in summary.properties.iter().zip(&totals.properties) {
         writeln!(out, "property     {}: {}", property.name, counts(verdicts))?;
         not_promised(&property.not_promised, out)?;
     }
     let number = |value: u64| value.to_string();
     let time = |value: u64| Time(value).to_string();
-    histogram("messages sent", tally.messages.distribution(), number, out)?;
-    histogram("events", tally.events.distribution(), number, out)?;
-    histogram("time to the first decision", tally.decided.distribution(), time, out)?;
-    for (info, reached) in properties.iter().zip(&tally.reached) {
+    histogram("messages sent", totals.messages.distribution(), number, out)?;
+    histogram("events", totals.events.distribution(), number, out)?;
+    histogram("time to the first decision", totals.decided.distribution(), time, out)?;
+    for (info, reached) in properties.iter().zip(&totals.reached) {
         histogram(&format!("time until reached: {}", info.name), reached.distribution(), time, out)?;
     }
-    writeln!(out, "\ndigest       {:016x}", tally.digest)?;
+    writeln!(out, "\ndigest       {:016x}", totals.digest)?;
     Ok(())
 }
 

@@ -120,7 +120,7 @@ fn once(names: impl Iterator<Item = &'static str>) -> Vec<&'static str> {
 }
 
 /// Themes, and greys for a printer.
-pub fn inks() -> [(&'static str, ExportColours); 4] {
+pub fn colours() -> [(&'static str, ExportColours); 4] {
     let [light, dark, projector] = Theme::ALL.map(|theme| (theme.name(), ExportColours::Theme(theme)));
     [light, dark, projector, ("greys", ExportColours::Greys)]
 }

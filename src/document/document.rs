@@ -18,7 +18,7 @@ pub const USUAL_EVENTS: u32 = 10_000;
 /// Title of a record that has none.
 pub const UNTITLED: &str = "Recorded run";
 /// Greatest distance by which a process is moved in the arena, in thousandths of its size.
-const FARTHEST: i16 = 1_000;
+const MAX_MOVE: i16 = 1_000;
 
 /// Document: a run with its forks, as a user keeps or shares it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -178,13 +178,13 @@ impl Document {
 
     /// Whether this document is the other one, perhaps with more decisions and branches.
     pub fn extends(&self, other: &Document) -> bool {
-        let grown = |(was, now): (&DocumentBranch, &DocumentBranch)| {
+        let is_extended = |(was, now): (&DocumentBranch, &DocumentBranch)| {
             (was.parent, was.from_event, &was.script) == (now.parent, now.from_event, &now.script)
                 && now.decisions.starts_with(&was.decisions)
         };
         (&self.algorithm, &self.plan) == (&other.algorithm, &other.plan)
             && self.branches.len() >= other.branches.len()
-            && other.branches.iter().zip(&self.branches).all(grown)
+            && other.branches.iter().zip(&self.branches).all(is_extended)
     }
 
     /// Replaces the branches of this document by recorded ones. The view's branch is one of theirs, by its place there.
@@ -224,7 +224,7 @@ impl Document {
     /// Checks all rules. A document that breaks one must not be run.
     pub fn validate(&self) -> Result<&'static CatalogEntry, DocumentError> {
         let entry = self.entry()?;
-        line("title", &self.title, MAX_TITLE)?;
+        check_line("title", &self.title, MAX_TITLE)?;
         self.validate_plan(entry)?;
         self.validate_tree()?;
         self.validate_view()?;
@@ -276,13 +276,13 @@ impl Document {
 
     fn validate_plan(&self, entry: &'static CatalogEntry) -> Result<(), DocumentError> {
         if let Some(id) = &self.origin {
-            word("origin", id)?;
+            check_id("origin", id)?;
         }
         for name in self.plan.parameters.keys() {
-            line("plan, parameters", name, MAX_NAME)?;
+            check_line("plan, parameters", name, MAX_NAME)?;
         }
         for id in &self.plan.variants {
-            line("plan, variants", id, MAX_NAME)?;
+            check_line("plan, variants", id, MAX_NAME)?;
         }
         let scripts = || self.branches.iter().filter_map(|branch| branch.script.as_ref());
         let given = self.plan.script.len() + scripts().map(Vec::len).sum::<usize>();
@@ -294,8 +294,8 @@ impl Document {
             entry.validate(&Plan { script: script.clone(), ..self.plan.clone() })?;
         }
         for script in scripts().chain([&self.plan.script]) {
-            for (entry, cue) in script.iter().enumerate() {
-                if let Some(given) = self.large_group(&cue.act) {
+            for (entry, scripted) in script.iter().enumerate() {
+                if let Some(given) = self.large_group(&scripted.act) {
                     return Err(DocumentError::LargeGroupInScript { entry: entry + 1, given });
                 }
             }
@@ -316,7 +316,7 @@ impl Document {
             return Err(DocumentError::ManyDecisions { given });
         }
         for (index, branch) in self.branches.iter().enumerate() {
-            line(&format!("branch {index}, name"), &branch.name, MAX_NAME)?;
+            check_line(&format!("branch {index}, name"), &branch.name, MAX_NAME)?;
             match branch.parent {
                 None if index > 0 => return Err(DocumentError::NoParent { branch: index }),
                 Some(_) if index == 0 => return Err(DocumentError::RootWithParent { branch: index }),
@@ -332,11 +332,11 @@ impl Document {
     }
 
     fn validate_branch(&self, index: usize, branch: &DocumentBranch) -> Result<(), DocumentError> {
-        early(branch.from_event, || format!("branch {index}"))?;
+        check_event_number(branch.from_event, || format!("branch {index}"))?;
         let mut last = None;
         for (number, Decision { after, action }) in branch.decisions.iter().enumerate() {
             let (branch_index, decision, after) = (index, number + 1, *after);
-            early(after, || format!("branch {index}, decision {decision}"))?;
+            check_event_number(after, || format!("branch {index}, decision {decision}"))?;
             if after < branch.from_event {
                 let from = branch.from_event;
                 return Err(DocumentError::BeforeBranch { branch: branch_index, decision, after, from });
@@ -358,14 +358,14 @@ impl Document {
         if let Some(given) = zoom.filter(|zoom| *zoom > MAX_ZOOM) {
             return Err(DocumentError::LargeZoom { given });
         }
-        early(*event, || "view".to_owned())?;
+        check_event_number(*event, || "view".to_owned())?;
         let words = [("view, axis", axis), ("view, lens", lens), ("view, stamps", stamps), ("view, layout", layout)];
         for (place, text) in words {
             if let Some(text) = text {
-                word(place, text)?;
+                check_id(place, text)?;
             }
         }
-        let within = |by: i16| (-FARTHEST..=FARTHEST).contains(&by);
+        let within = |by: i16| (-MAX_MOVE..=MAX_MOVE).contains(&by);
         for (entry, (process, right, down)) in moved.iter().enumerate() {
             // In order, so that nobody is moved twice.
             let follows = entry == 0 || moved[entry - 1].0 < *process;
@@ -399,7 +399,7 @@ pub(super) fn entry(id: &str) -> Result<&'static CatalogEntry, DocumentError> {
     catalog::find(id).ok_or_else(|| DocumentError::UnknownAlgorithm { id: short(id) })
 }
 
-fn early(event: u32, place: impl FnOnce() -> String) -> Result<(), DocumentError> {
+fn check_event_number(event: u32, place: impl FnOnce() -> String) -> Result<(), DocumentError> {
     if event > MAX_EVENTS {
         return Err(DocumentError::LateEvent { place: place(), given: event });
     }
@@ -407,7 +407,7 @@ fn early(event: u32, place: impl FnOnce() -> String) -> Result<(), DocumentError
 }
 
 /// Checks one line of text from a user.
-pub(super) fn line(place: &str, text: &str, limit: usize) -> Result<(), DocumentError> {
+pub(super) fn check_line(place: &str, text: &str, limit: usize) -> Result<(), DocumentError> {
     let given = text.chars().count();
     if given > limit {
         return Err(DocumentError::LongText { place: place.to_owned(), given, limit });
@@ -419,7 +419,7 @@ pub(super) fn line(place: &str, text: &str, limit: usize) -> Result<(), Document
 }
 
 /// Checks that a name has the form of an id: lower case, digits and hyphens.
-pub(super) fn word(place: &'static str, text: &str) -> Result<(), DocumentError> {
+pub(super) fn check_id(place: &'static str, text: &str) -> Result<(), DocumentError> {
     let fits = |letter: char| matches!(letter, 'a'..='z' | '0'..='9' | '-');
     if text.len() > MAX_NAME || !text.chars().all(fits) {
         return Err(DocumentError::NotAWord { place, text: short(text) });

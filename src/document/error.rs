@@ -153,7 +153,7 @@ fn beginning(text: &str, shown: usize) -> String {
 }
 
 /// Beginning of the parser's message when a field stands twice in one object.
-pub(super) const TWICE: &str = "duplicate field ";
+pub(super) const DUPLICATE_FIELD: &str = "duplicate field ";
 
 /// Error with the parser's own words, which name the field, the line and the column.
 pub(super) fn json_error(what: &'static str, error: &serde_json::Error) -> DocumentError {
@@ -161,7 +161,8 @@ pub(super) fn json_error(what: &'static str, error: &serde_json::Error) -> Docum
     let text = error.to_string();
     let (problem, place) = text.rsplit_once(" at line ").unwrap_or((&text, ""));
     // A parser says “duplicate field `plan`”.
-    let twice = problem.strip_prefix(TWICE).map(|field| format!("“{}” stands twice", field.trim_matches('`')));
+    let twice =
+        problem.strip_prefix(DUPLICATE_FIELD).map(|field| format!("“{}” stands twice", field.trim_matches('`')));
     let problem = twice.as_deref().unwrap_or(problem);
     let problem = match place.split_once(" column ") {
         Some((line, column)) => format!("line {line}, column {column}: {}", beginning(problem, SHOWN)),

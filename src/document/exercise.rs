@@ -6,7 +6,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::document::{line, word};
+use super::document::{check_id, check_line};
 use super::error::DocumentError;
 use crate::question::{Next, Note, Question, QuestionFault};
 
@@ -59,11 +59,11 @@ impl Exercise {
         for (place, question) in self.questions.iter().enumerate() {
             let refused = |fault| DocumentError::Question { question: place + 1, fault };
             question.check().map_err(refused)?;
-            within(question).map_err(refused)?;
+            check_parts(question).map_err(refused)?;
         }
         if let Some(next) = &self.asks {
-            word("exercise, asks", next.algorithm.as_deref().unwrap_or_default())?;
-            word("exercise, asks", &next.scenario)?;
+            check_id("exercise, asks", next.algorithm.as_deref().unwrap_or_default())?;
+            check_id("exercise, asks", &next.scenario)?;
         }
         at_most("notes", self.notes.len(), MAX_NOTES)?;
         self.notes.iter().enumerate().try_for_each(|(place, note)| {
@@ -71,7 +71,7 @@ impl Exercise {
             if parts(&note.at) > MAX_PARTS {
                 return Err(DocumentError::LongText { place, given: parts(&note.at), limit: MAX_PARTS });
             }
-            line(&place, &note.text, MAX_NOTE)
+            check_line(&place, &note.text, MAX_NOTE)
         })
     }
 }
@@ -80,7 +80,7 @@ fn at_most(place: &'static str, given: usize, limit: usize) -> Result<(), Docume
     if given > limit { Err(DocumentError::Many { place, given, limit }) } else { Ok(()) }
 }
 
-fn within(question: &Question) -> Result<(), QuestionFault> {
+fn check_parts(question: &Question) -> Result<(), QuestionFault> {
     let (given, place) = (parts(question), "parts of its conditions");
     if given > MAX_PARTS {
         return Err(QuestionFault::Many { place, given, limit: MAX_PARTS });

@@ -4,7 +4,7 @@ use serde::de::IgnoredAny;
 use serde::{Deserialize, Serialize};
 
 use super::document::{Document, DocumentBranch, DocumentView, OpenedDocument};
-use super::error::{DocumentError, TWICE, json_error};
+use super::error::{DUPLICATE_FIELD, DocumentError, json_error};
 use super::exercise::Exercise;
 use super::limits::VERSION;
 use super::named;
@@ -102,7 +102,7 @@ impl Document {
         };
         let mut text = text.map_err(|error| json_error("file", &error))?;
         text.push('\n');
-        within(&text, self.plan.recorded.is_some(), "make the run shorter")?;
+        check_size(&text, self.plan.recorded.is_some(), "make the run shorter")?;
         Ok(text)
     }
 
@@ -114,9 +114,11 @@ impl Document {
 
 fn whole_file(text: &str) -> Result<(Document, Exercise), DocumentError> {
     let is_record = text.len() > MAX_FILE && text.len() <= MAX_FILES && has_record(text);
-    within(text, is_record, "this is hardly a run of Orrery")?;
+    check_size(text, is_record, "this is hardly a run of Orrery")?;
     let Header { orrery, recorded } = serde_json::from_str(text).map_err(|error| match error.classify() {
-        serde_json::error::Category::Data if !error.to_string().starts_with(TWICE) => DocumentError::NoVersion,
+        serde_json::error::Category::Data if !error.to_string().starts_with(DUPLICATE_FIELD) => {
+            DocumentError::NoVersion
+        }
         _ => json_error("file", &error),
     })?;
     if !(1..=VERSION).contains(&orrery) {
@@ -162,7 +164,7 @@ fn has_record(text: &str) -> bool {
     serde_json::from_str(text).is_ok_and(|records: Records| records.recorded.is_some() || in_plan(&records))
 }
 
-fn within(text: &str, is_record: bool, instead: &'static str) -> Result<(), DocumentError> {
+fn check_size(text: &str, is_record: bool, instead: &'static str) -> Result<(), DocumentError> {
     let limit = if is_record { MAX_FILES } else { MAX_FILE };
     if text.len() > limit {
         return Err(DocumentError::TooLong { what: "file", given: text.len(), limit, instead });

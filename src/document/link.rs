@@ -32,11 +32,11 @@ pub const MAX_LINK: usize = 64 << 10;
 pub const MAX_INFLATED: usize = 1 << 20;
 
 const DEFLATED: u8 = 1;
-const HEADER: usize = 4;
-/// Levels of compression: the usual one, and that of texts with more than `LARGE` bytes.
-const HARDEST: u8 = 10;
-const QUICK: u8 = 3;
-const LARGE: usize = 128 << 10;
+const HEADER_BYTES: usize = 4;
+/// Levels of compression: the usual one, and that of texts with more than `LARGE_BODY` bytes.
+const BEST_COMPRESSION: u8 = 10;
+const QUICK_COMPRESSION: u8 = 3;
+const LARGE_BODY: usize = 128 << 10;
 
 /// Body of a link. What is left out is as in the shipped scenario, or as in a run that nobody has changed.
 #[derive(Default, Serialize, Deserialize)]
@@ -152,7 +152,8 @@ impl Document {
             return Err(too_long(text.len()));
         }
         // A long text hardly fits into a link at all, and every step of the run asks for one.
-        let deflated = compress_to_vec(&text, if text.len() > LARGE { QUICK } else { HARDEST });
+        let deflated =
+            compress_to_vec(&text, if text.len() > LARGE_BODY { QUICK_COMPRESSION } else { BEST_COMPRESSION });
         let (flags, body) = if deflated.len() < text.len() { (DEFLATED, deflated) } else { (0, text) };
         let mut bytes = vec![VERSION as u8, flags];
         bytes.extend(checksum(flags, &body));
@@ -224,7 +225,7 @@ pub(super) fn read(code: &str) -> Result<(OpenedDocument, Exercise), DocumentErr
         // Every four characters are three bytes, so most cuts leave bits over.
         _ => damaged("its end is missing"),
     })?;
-    let Some((header, body)) = bytes.split_at_checked(HEADER) else { return Err(damaged("its end is missing")) };
+    let Some((header, body)) = bytes.split_at_checked(HEADER_BYTES) else { return Err(damaged("its end is missing")) };
     let version = u64::from(header[0]);
     if !(1..=VERSION).contains(&version) {
         return Err(DocumentError::Version { what: "link", needed: version });

@@ -15,12 +15,12 @@ use crate::sim::{ActWordsError, DynAlgorithm, Plan, ScriptEntry, read_act, read_
 
 /// Reads entries of a fault script: a JSON list, an object with a `script`, or a line for each entry, of which several may stand in one
 /// line with semicolons between them. What follows `#` at the beginning of a line is a remark.
-pub fn read_script(text: &str, behaviour: &dyn DynAlgorithm, plan: &Plan) -> Result<Vec<ScriptEntry>, String> {
+pub fn read_script(text: &str, algorithm: &dyn DynAlgorithm, plan: &Plan) -> Result<Vec<ScriptEntry>, String> {
     let text = unmarked(text).trim();
     if !text.starts_with(['[', '{']) {
         let entries =
             text.split(['\n', ';']).map(str::trim).filter(|entry| !entry.is_empty() && !entry.starts_with('#'));
-        return entries.map(|entry| read_entry(entry, behaviour, plan).map_err(|error| error.to_string())).collect();
+        return entries.map(|entry| read_entry(entry, algorithm, plan).map_err(|error| error.to_string())).collect();
     }
     let problem = |problem: DocumentError| match problem {
         DocumentError::Json { problem, .. } => problem,
@@ -35,7 +35,7 @@ pub fn read_script(text: &str, behaviour: &dyn DynAlgorithm, plan: &Plan) -> Res
         return Err("the file has no list with the name “script”".to_owned());
     };
     for (number, entry) in (1..).zip(&mut script) {
-        numbers_of(entry, "act", behaviour, plan, &format!("entry {number}")).map_err(problem)?;
+        numbers_of(entry, "act", algorithm, plan, &format!("entry {number}")).map_err(problem)?;
     }
     serde_json::from_value(Value::Array(script)).map_err(|found| problem(error(&found)))
 }
@@ -133,8 +133,8 @@ fn has_acts(file: &mut Value) -> bool {
 }
 
 fn acts_of_words(file: &mut Value) -> Result<(), DocumentError> {
-    let algorithm = file.get("algorithm").and_then(Value::as_str).unwrap_or_default();
-    let entry = entry(algorithm)?;
+    let id = file.get("algorithm").and_then(Value::as_str).unwrap_or_default();
+    let entry = entry(id)?;
     let mut plan = file.get("plan").cloned().unwrap_or_default();
     if let Some(plan) = plan.as_object_mut() {
         // It has the words that are about to be read.
@@ -142,24 +142,24 @@ fn acts_of_words(file: &mut Value) -> Result<(), DocumentError> {
     }
     let plan: Plan = serde_json::from_value(plan).map_err(|problem| error(&problem))?;
     entry.validate(&plan)?;
-    let behaviour = (entry.behaviour)(&plan);
-    each_act(file, &mut |place, entry, field| numbers_of(entry, field, &*behaviour, &plan, place))
+    let algorithm = (entry.behaviour)(&plan);
+    each_act(file, &mut |place, entry, field| numbers_of(entry, field, &*algorithm, &plan, place))
 }
 
 fn numbers_of(
     entry: &mut Value,
     field: &str,
-    behaviour: &dyn DynAlgorithm,
+    algorithm: &dyn DynAlgorithm,
     plan: &Plan,
     place: &str,
 ) -> Result<(), DocumentError> {
     let bad = |error: ActWordsError| wrong(&format!("{place}: {error}"));
     if let Some(text) = entry.as_str() {
-        *entry = value(&read_entry(text, behaviour, plan).map_err(bad)?)?;
+        *entry = value(&read_entry(text, algorithm, plan).map_err(bad)?)?;
     } else if let Some(act) = entry.get_mut(field)
         && let Some(text) = act.as_str()
     {
-        *act = value(&read_act(text, behaviour, plan).map_err(bad)?)?;
+        *act = value(&read_act(text, algorithm, plan).map_err(bad)?)?;
     }
     Ok(())
 }

@@ -35,23 +35,23 @@ pub struct DocumentReplay {
 impl Document {
     /// Runs every branch as far as its decisions, its forks and the view need.
     pub fn replay(&self) -> Result<ReplayedDocument, DocumentError> {
-        let mut growth = DocumentReplay::new(self.clone())?;
-        while !growth.go(SLICE, Duration::ZERO)? {}
-        Ok(growth.finish())
+        let mut replay = DocumentReplay::new(self.clone())?;
+        while !replay.go(SLICE, Duration::ZERO)? {}
+        Ok(replay.finish())
     }
 
     /// Differences between the new run and the document.
     fn differences(&self, branches: &BranchTree) -> Vec<Warning> {
         let mut warnings = Vec::new();
-        for (branch, grown) in self.branches.iter().zip(branches.list()) {
+        for (branch, replayed) in self.branches.iter().zip(branches.list()) {
             let name = || branch.name.clone();
             let own = |after: u32| after >= branch.from_event;
-            for (decision, why) in grown.recording.refused().iter().filter(|(decision, _)| own(decision.after)) {
+            for (decision, why) in replayed.recording.refused().iter().filter(|(decision, _)| own(decision.after)) {
                 let (after, why) = (decision.after, why.to_string());
                 warnings.push(Warning::Refused { branch: name(), after, why });
             }
-            let last = grown.recording.last();
-            let pending = grown.recording.decisions().iter().filter(|decision| own(decision.after));
+            let last = replayed.recording.last();
+            let pending = replayed.recording.decisions().iter().filter(|decision| own(decision.after));
             warnings.extend(
                 pending
                     .filter(|decision| decision.after >= last)
@@ -71,8 +71,8 @@ impl DocumentReplay {
     pub fn new(document: Document) -> Result<DocumentReplay, DocumentError> {
         let entry = document.validate()?;
         let first = document.branches.first().ok_or(DocumentError::NoBranches)?;
-        let behaviour = (entry.behaviour)(&document.plan);
-        let recording = Recording::new(behaviour, Rc::new(document.plan.clone()), first.decisions.clone());
+        let algorithm = (entry.behaviour)(&document.plan);
+        let recording = Recording::new(algorithm, Rc::new(document.plan.clone()), first.decisions.clone());
         let mut branches = BranchTree::new(recording);
         branches.get_mut(0).name.clone_from(&first.name);
         branches.get_mut(0).starred = first.starred;

@@ -103,8 +103,8 @@ impl Entry {
     }
 
     /// Adds phrases that are divided by semicolons.
-    fn add(&mut self, worth: u32, phrases: &str) {
-        self.phrases.extend(phrases.split(';').map(|phrase| (worth, words(phrase))));
+    fn add(&mut self, weight: u32, phrases: &str) {
+        self.phrases.extend(phrases.split(';').map(|phrase| (weight, words(phrase))));
     }
 
     fn command(command: CommandNames) -> Self {
@@ -119,10 +119,10 @@ impl Entry {
 /// Entries with numbers in place of words, so that a typed word is compared only once with each written one.
 struct Index {
     words: Vec<String>,
-    texts: Vec<Text>,
+    texts: Vec<IndexedEntry>,
 }
 
-struct Text {
+struct IndexedEntry {
     found: Found,
     phrases: Vec<(u32, Vec<usize>)>,
 }
@@ -134,9 +134,9 @@ impl Index {
         words.sort_unstable();
         words.dedup();
         let numbers = |phrase: Vec<String>| phrase.iter().filter_map(|word| words.binary_search(word).ok()).collect();
-        let text = |entry: Entry| Text {
+        let text = |entry: Entry| IndexedEntry {
             found: entry.found,
-            phrases: entry.phrases.into_iter().map(|(worth, phrase)| (worth, numbers(phrase))).collect(),
+            phrases: entry.phrases.into_iter().map(|(weight, phrase)| (weight, numbers(phrase))).collect(),
         };
         let texts = entries.into_iter().map(text).collect();
         Index { words, texts }
@@ -148,22 +148,22 @@ impl Index {
     }
 }
 
-impl Text {
+impl IndexedEntry {
     /// Number of words of the query that it has, and the points for them. For each word of the query, `typed` has the
     /// points of every word in the index.
     fn rank(&self, typed: &[Vec<u32>]) -> (usize, u32, Found) {
         let (mut found, mut points) = (0, 0);
         for fits in typed {
             let best = |phrase: &[usize]| phrase.iter().map(|word| fits[*word]).max().unwrap_or(0);
-            let fit = self.phrases.iter().map(|(worth, phrase)| worth * best(phrase)).max().unwrap_or(0);
+            let fit = self.phrases.iter().map(|(weight, phrase)| weight * best(phrase)).max().unwrap_or(0);
             found += usize::from(fit > 0);
             points += fit;
         }
         let is_named = |word: &&usize| typed.iter().any(|fits| fits[**word] > 0);
-        let named = |(worth, phrase): &(u32, Vec<usize>)| {
-            worth * IN_FULL * phrase.iter().filter(is_named).count() as u32 / phrase.len().max(1) as u32
+        let named = |(weight, phrase): &(u32, Vec<usize>)| {
+            weight * IN_FULL * phrase.iter().filter(is_named).count() as u32 / phrase.len().max(1) as u32
         };
-        let names = self.phrases.iter().filter(|(worth, _)| *worth >= OTHER_NAME);
+        let names = self.phrases.iter().filter(|(weight, _)| *weight >= OTHER_NAME);
         points += names.map(named).max().unwrap_or(0) * typed.len() as u32;
         points += match self.found.thing {
             Thing::Algorithm(_) => 6,
@@ -176,7 +176,7 @@ impl Text {
     /// Whether the query has its name or title in full; of an algorithm any of its names.
     fn is_named(&self, typed: &[Vec<u32>]) -> bool {
         let least = if matches!(self.found.thing, Thing::Algorithm(_)) { OTHER_NAME } else { NAME };
-        let names = self.phrases.iter().filter(|(worth, phrase)| *worth >= least && !phrase.is_empty());
+        let names = self.phrases.iter().filter(|(weight, phrase)| *weight >= least && !phrase.is_empty());
         let is_typed = |word: &usize| typed.iter().any(|fits| fits[*word] > 0);
         names.into_iter().any(|(_, phrase)| phrase.iter().all(is_typed))
     }

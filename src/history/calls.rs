@@ -12,23 +12,28 @@ use crate::model::{Map, Set};
 
 /// Type of an entry, as Jepsen names it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Type {
+pub enum EntryType {
     Invoke,
     Ok,
     Fail,
     Info,
 }
 
-impl Type {
-    pub fn named(word: &str) -> Option<Type> {
+impl EntryType {
+    pub fn named(word: &str) -> Option<EntryType> {
         let word = word.trim().trim_start_matches(':');
-        let all = [("invoke", Type::Invoke), ("ok", Type::Ok), ("fail", Type::Fail), ("info", Type::Info)];
+        let all = [
+            ("invoke", EntryType::Invoke),
+            ("ok", EntryType::Ok),
+            ("fail", EntryType::Fail),
+            ("info", EntryType::Info),
+        ];
         all.into_iter().find(|(name, _)| word.eq_ignore_ascii_case(name)).map(|(_, found)| found)
     }
 
-    pub fn of(form: &Form) -> Result<Type, HistoryError> {
+    pub fn of(form: &Form) -> Result<EntryType, HistoryError> {
         let wanted = "invoke, ok, fail or info";
-        form.text().and_then(Type::named).ok_or(HistoryError::Field { line: form.line, field: "type", wanted })
+        form.text().and_then(EntryType::named).ok_or(HistoryError::Field { line: form.line, field: "type", wanted })
     }
 }
 
@@ -39,8 +44,8 @@ pub struct Callers(Set<String>);
 
 impl Callers {
     /// Takes down what all entries say before anybody is asked for.
-    pub fn heard(&mut self, process: &Form, kind: &Form) {
-        let told = kind.text().and_then(Type::named).is_none_or(|kind| kind == Type::Info);
+    pub fn note_entry(&mut self, process: &Form, kind: &Form) {
+        let told = kind.text().and_then(EntryType::named).is_none_or(|kind| kind == EntryType::Info);
         if let (false, Some(name)) = (told, process.text()) {
             self.0.insert(name.to_owned());
         }
@@ -102,7 +107,7 @@ fn is_transaction(value: &Form) -> bool {
 pub struct Call {
     line: u32,
     client: String,
-    kind: Type,
+    kind: EntryType,
     function: OperationKind,
     key: Option<Datum>,
     value: Datum,
@@ -115,7 +120,7 @@ impl Call {
     pub fn new(
         line: u32,
         client: String,
-        kind: Type,
+        kind: EntryType,
         name: Option<&Form>,
         value: Option<&Form>,
     ) -> Result<Call, HistoryError> {
@@ -126,7 +131,7 @@ impl Call {
         };
         let function = function(name)?;
         // What it writes must be said.
-        if value.is_none() && (kind, function) == (Type::Invoke, OperationKind::Write) {
+        if value.is_none() && (kind, function) == (EntryType::Invoke, OperationKind::Write) {
             return Err(HistoryError::Missing { line, field: "value" });
         }
         let value = value.map_or(Datum::Nil, Form::datum);
@@ -139,7 +144,7 @@ pub fn read_maps(maps: &[Form], keyed: bool) -> Result<History, HistoryError> {
     let (mut calls, mut skipped, mut callers) = (Vec::with_capacity(maps.len()), 0, Callers::default());
     for map in maps {
         if let (Some(process), Some(kind)) = (map.get("process"), map.get("type")) {
-            callers.heard(process, kind);
+            callers.note_entry(process, kind);
         }
     }
     for map in maps {
@@ -152,7 +157,7 @@ pub fn read_maps(maps: &[Form], keyed: bool) -> Result<History, HistoryError> {
             skipped += 1;
             continue;
         };
-        let mut call = Call::new(line, client, Type::of(field("type")?)?, map.get("f"), map.get("value"))?;
+        let mut call = Call::new(line, client, EntryType::of(field("type")?)?, map.get("f"), map.get("value"))?;
         call.key = if keyed { Some(field("key")?) } else { map.get("key") }.map(Form::datum);
         call.time = map.get("time").and_then(|form| time(&form.kind));
         call.index = match map.get("index").map(|form| &form.kind) {
@@ -168,9 +173,9 @@ pub fn read_maps(maps: &[Form], keyed: bool) -> Result<History, HistoryError> {
 pub fn history(calls: Vec<Call>, skipped: u32) -> Result<History, HistoryError> {
     let (mut calls, by_time) = ordered(calls)?;
     if calls.iter().all(|call| call.key.is_none()) && calls.iter().any(is_keyed) {
-        apart(&mut calls);
+        split_keys(&mut calls);
     }
-    complete(&mut calls);
+    clear_prefilled_answers(&mut calls);
     let mut history = built(calls).map_err(|error| match error {
         HistoryError::Overlap { line, .. } | HistoryError::Unmatched { line, .. } if by_time => HistoryError::Syntax {
             line,
@@ -192,7 +197,8 @@ fn ordered(mut calls: Vec<Call>) -> Result<(Vec<Call>, bool), HistoryError> {
     let (order, by_time) = match by_index {
         Some((order, _)) => (order, false),
         None => {
-            let backwards = !is_in_turn(calls.iter()) && is_in_turn(calls.iter().rev());
+            let backwards =
+                !calls_and_answers_alternate(calls.iter()) && calls_and_answers_alternate(calls.iter().rev());
             if has_newest_first(&calls) {
                 calls.reverse();
             } else if backwards && calls.iter().any(|call| call.time.is_none()) {
@@ -204,7 +210,8 @@ fn ordered(mut calls: Vec<Call>) -> Result<(Vec<Call>, bool), HistoryError> {
                 return Ok((calls, false));
             }
             // At the same time calls come before answers.
-            let times = calls.iter().map(|call| call.time.unwrap_or(0) * 2 + i128::from(call.kind != Type::Invoke));
+            let times =
+                calls.iter().map(|call| call.time.unwrap_or(0) * 2 + i128::from(call.kind != EntryType::Invoke));
             (order_of(&times.collect::<Vec<i128>>()).0, true)
         }
     };
@@ -213,11 +220,11 @@ fn ordered(mut calls: Vec<Call>) -> Result<(Vec<Call>, bool), HistoryError> {
 }
 
 /// Whether each client is answered after it has called, and calls after it was answered.
-fn is_in_turn<'a>(calls: impl Iterator<Item = &'a Call>) -> bool {
+fn calls_and_answers_alternate<'a>(calls: impl Iterator<Item = &'a Call>) -> bool {
     let mut open = Set::new();
     for call in calls {
         let client = call.client.as_str();
-        let fits = if call.kind == Type::Invoke { open.insert(client) } else { open.remove(&client) };
+        let fits = if call.kind == EntryType::Invoke { open.insert(client) } else { open.remove(&client) };
         if !fits {
             return false;
         }
@@ -250,17 +257,17 @@ fn is_shuffled(calls: &[Call]) -> bool {
     for call in calls {
         let Some(time) = call.time else { return false };
         match call.kind {
-            Type::Invoke => {
+            EntryType::Invoke => {
                 open.insert(&call.client, (time, latest));
             }
-            Type::Ok | Type::Fail => {
+            EntryType::Ok | EntryType::Fail => {
                 let Some((called, before)) = open.remove(&call.client.as_str()) else { continue };
                 if time < before {
                     return true;
                 }
                 latest = latest.max(called);
             }
-            Type::Info => {}
+            EntryType::Info => {}
         }
     }
     false
@@ -270,7 +277,7 @@ fn is_shuffled(calls: &[Call]) -> bool {
 /// nothing has nil for its value, or already what will be answered.
 fn is_keyed(call: &Call) -> bool {
     let Datum::List(pair) = &call.value else { return false };
-    call.kind == Type::Invoke
+    call.kind == EntryType::Invoke
         && match (call.function, pair.as_slice()) {
             (OperationKind::Cas, [_, Datum::List(inner)]) => inner.len() == 2,
             (function, [_, _]) => answers(function),
@@ -279,12 +286,12 @@ fn is_keyed(call: &Call) -> bool {
 }
 
 /// Takes the keys out of the values, if every call has one.
-fn apart(calls: &mut [Call]) {
+fn split_keys(calls: &mut [Call]) {
     let has_key = |call: &Call| match (&call.value, call.function) {
         // Some write `[key from to]`.
-        (Datum::List(list), OperationKind::Cas) if call.kind == Type::Invoke => is_keyed(call) || list.len() == 3,
+        (Datum::List(list), OperationKind::Cas) if call.kind == EntryType::Invoke => is_keyed(call) || list.len() == 3,
         (Datum::List(pair), _) => pair.len() == 2 || call.function == OperationKind::Cas,
-        _ => call.kind != Type::Invoke,
+        _ => call.kind != EntryType::Invoke,
     };
     if !calls.iter().all(has_key) {
         return;
@@ -306,24 +313,24 @@ fn answers(function: OperationKind) -> bool {
 }
 
 /// Knossos writes into a call what will be answered. Where each call has that, it asks for nothing.
-fn complete(calls: &mut [Call]) {
+fn clear_prefilled_answers(calls: &mut [Call]) {
     let mut asked: Map<&str, &Datum> = Map::new();
     let mut completed = false;
     for call in calls.iter().filter(|call| answers(call.function)) {
         match call.kind {
-            Type::Invoke => {
+            EntryType::Invoke => {
                 asked.insert(&call.client, &call.value);
             }
-            Type::Ok => match asked.remove(&call.client.as_str()) {
+            EntryType::Ok => match asked.remove(&call.client.as_str()) {
                 Some(value) if *value != call.value => return,
                 value => completed |= value.is_some_and(|value| *value != Datum::Nil),
             },
-            Type::Fail | Type::Info => {}
+            EntryType::Fail | EntryType::Info => {}
         }
     }
     // Entries of a log are read by their places, which may be what they hold.
     if completed && calls.iter().all(|call| call.function != OperationKind::Append) {
-        for call in calls.iter_mut().filter(|call| answers(call.function) && call.kind == Type::Invoke) {
+        for call in calls.iter_mut().filter(|call| answers(call.function) && call.kind == EntryType::Invoke) {
             call.value = Datum::Nil;
         }
     }
@@ -332,7 +339,7 @@ fn complete(calls: &mut [Call]) {
 fn built(calls: Vec<Call>) -> Result<History, HistoryError> {
     let mut builder = HistoryBuilder::new();
     for Call { line, client, kind, function, key, value, time: _, index: _ } in calls {
-        if kind == Type::Invoke {
+        if kind == EntryType::Invoke {
             // What is asked for is written where the answer will be: as nil.
             builder.call(&client, function, key, value, None, line)?;
             continue;
@@ -346,11 +353,11 @@ fn built(calls: Vec<Call>) -> Result<History, HistoryError> {
             return Err(other("key"));
         }
         let outcome = match kind {
-            Type::Ok => {
+            EntryType::Ok => {
                 OperationOutcome::Ok(Some(value).filter(|value| answers(function) || *value != called.argument))
             }
-            Type::Fail => OperationOutcome::Fail,
-            Type::Invoke | Type::Info => OperationOutcome::Open,
+            EntryType::Fail => OperationOutcome::Fail,
+            EntryType::Invoke | EntryType::Info => OperationOutcome::Open,
         };
         builder.answer(&client, outcome, None, line)?;
     }

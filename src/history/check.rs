@@ -13,8 +13,8 @@ use super::indexed::{ClientOperation, HistoryEvent, IndexedHistory, StateTable};
 use super::operation::History;
 use super::order::PartialOrder;
 use super::reads_from::{ReadsFromChoices, reads_from_choices};
-use super::search::{AnswerProbe, FEW, OrderSearchResult, SearchBudget, SearchItem, search};
-use super::session_guarantees::{SessionGuarantees, part, program_order, view};
+use super::search::{AnswerProbe, MAX_PROBED_STATES, OrderSearchResult, SearchBudget, SearchItem, search};
+use super::session_guarantees::{SessionGuarantees, program_order, search_item, view};
 use super::spec::SequentialSpec;
 use crate::model::shown;
 
@@ -111,18 +111,20 @@ pub fn check(
     limits: HistoryLimits,
     go_on: &mut dyn FnMut() -> bool,
 ) -> Result<HistoryReport, HistoryError> {
-    let task = IndexedHistory::new(history, model, initial)?;
-    let work = SearchBudget::new(limits.steps, limits.memory, go_on);
-    let mut checker = Checker { history, states: StateTable::new(&task.initial), task, work };
+    let indexed = IndexedHistory::new(history, model, initial)?;
+    let budget = SearchBudget::new(limits.steps, limits.memory, go_on);
+    let mut checker = Checker { history, states: StateTable::new(&indexed.initial), indexed, budget };
     let verdict = match consistency {
         ConsistencyModel::Linearizable => checker.linearizable(),
-        ConsistencyModel::Sequential => checker.weak(&|checker, known| checker.sequential(known), "in one order"),
+        ConsistencyModel::Sequential => {
+            checker.without_real_time(&|checker, known| checker.sequential(known), "in one order")
+        }
         ConsistencyModel::Session(guarantees) => {
             let rule = rule(guarantees);
-            checker.weak(&|checker, known| checker.session(guarantees, known), &rule)
+            checker.without_real_time(&|checker, known| checker.session(guarantees, known), &rule)
         }
     };
-    Ok(HistoryReport { verdict, steps: checker.work.steps })
+    Ok(HistoryReport { verdict, steps: checker.budget.steps })
 }
 
 /// Broken session guarantees: the smallest sets of them that cannot be kept together. The second list has the sets that
@@ -134,9 +136,9 @@ pub fn broken_guarantees(
     limits: HistoryLimits,
     go_on: &mut dyn FnMut() -> bool,
 ) -> Result<(Vec<SessionGuarantees>, Vec<SessionGuarantees>), HistoryError> {
-    let task = IndexedHistory::new(history, model, initial)?;
-    let work = SearchBudget::new(limits.steps, limits.memory, go_on);
-    let mut checker = Checker { history, states: StateTable::new(&task.initial), task, work };
+    let indexed = IndexedHistory::new(history, model, initial)?;
+    let budget = SearchBudget::new(limits.steps, limits.memory, go_on);
+    let mut checker = Checker { history, states: StateTable::new(&indexed.initial), indexed, budget };
     let (mut broken, mut open): (Vec<SessionGuarantees>, Vec<SessionGuarantees>) = (Vec::new(), Vec::new());
     for set in SessionGuarantees::sets() {
         if broken.iter().any(|part| set.has(*part)) {
@@ -152,10 +154,10 @@ pub fn broken_guarantees(
 }
 
 /// The steps of a first search of one of several objects, and how many times as many the next one may take.
-const FEW_STEPS: u64 = 20_000;
-const MORE: u64 = 8;
+const FIRST_ROUND_STEPS: u64 = 20_000;
+const ROUND_GROWTH: u64 = 8;
 /// To look at so many operations costs about as much as a step of a search.
-const LOOKED_AT: u64 = 8;
+const OPERATIONS_PER_STEP: u64 = 8;
 
 enum Answer {
     Yes(Vec<ClientView>),
@@ -165,9 +167,9 @@ enum Answer {
 
 struct Checker<'a> {
     history: &'a History,
-    task: IndexedHistory,
+    indexed: IndexedHistory,
     states: StateTable,
-    work: SearchBudget<'a>,
+    budget: SearchBudget<'a>,
 }
 
 impl Checker<'_> {
@@ -175,34 +177,34 @@ impl Checker<'_> {
         &mut self,
         items: &[SearchItem],
         order: PartialOrder,
-        watch: Option<&mut AnswerProbe>,
+        probe: Option<&mut AnswerProbe>,
     ) -> OrderSearchResult {
-        search(&self.task, &mut self.states, items, order, &mut self.work, watch)
+        search(&self.indexed, &mut self.states, items, order, &mut self.budget, probe)
     }
 
     /// Forgets the states of earlier searches where they have become too many: one object's are nothing to the others.
     fn forget(&mut self) {
-        if self.states.are_many() {
-            self.states = StateTable::new(&self.task.initial);
+        if self.states.is_full() {
+            self.states = StateTable::new(&self.indexed.initial);
         }
     }
 
     /// Each object by itself: what holds for each holds for all of them together (Herlihy, Wing 1990, theorem 1). All get a
     /// few steps first, and what is undecided then gets more each time, so a hard one does not hide what is plain of another.
     fn linearizable(&mut self) -> HistoryVerdict {
-        let parts = self.task.events_of_objects();
-        let (mut orders, mut refusal, mut share) = (Vec::new(), None::<Inconsistency>, FEW_STEPS);
+        let parts = self.indexed.events_of_objects();
+        let (mut orders, mut refusal, mut share) = (Vec::new(), None::<Inconsistency>, FIRST_ROUND_STEPS);
         let mut open: Vec<&Vec<HistoryEvent>> = parts.iter().collect();
         loop {
             // The last one may take all that is left.
-            share = if open.len() > 1 { share } else { self.work.max_steps };
+            share = if open.len() > 1 { share } else { self.budget.max_steps };
             let mut harder = Vec::new();
             for part in open {
                 self.forget();
                 let (items, order) = self.prefix(part);
-                self.work.limit(self.work.steps.saturating_add(share));
+                self.budget.limit(self.budget.steps.saturating_add(share));
                 let found = self.search(&items, order, None);
-                self.work.limit(u64::MAX);
+                self.budget.limit(u64::MAX);
                 match found {
                     OrderSearchResult::Order(order) => orders.push(order),
                     OrderSearchResult::Undecided => harder.push(part),
@@ -215,10 +217,10 @@ impl Checker<'_> {
                 }
             }
             open = harder;
-            if open.is_empty() || refusal.is_some() || self.work.over || share >= self.work.max_steps {
+            if open.is_empty() || refusal.is_some() || self.budget.is_exhausted || share >= self.budget.max_steps {
                 break;
             }
-            share = share.saturating_mul(MORE);
+            share = share.saturating_mul(ROUND_GROWTH);
         }
         match refusal {
             Some(refusal) => {
@@ -232,22 +234,22 @@ impl Checker<'_> {
     }
 
     fn prefix(&self, events: &[HistoryEvent]) -> (Vec<SearchItem>, PartialOrder) {
-        real_time(&self.task, events, &|operation, answered| part_in_prefix(&self.task, operation, answered))
+        real_time(&self.indexed, events, &|operation, answered| item_in_prefix(&self.indexed, operation, answered))
     }
 
     /// An order in real time that explains the first answers, if there is one and it is soon found. It keeps to each client's order
     /// and puts every update before the answers that come from it, so it is an order for every weaker model.
-    fn strongest(&mut self, known: u32) -> Option<Vec<u32>> {
-        let before = self.work.share(8);
+    fn linearization(&mut self, known: u32) -> Option<Vec<u32>> {
+        let before = self.budget.share(8);
         let mut orders = Vec::new();
-        for events in self.task.events_of_objects() {
+        for events in self.indexed.events_of_objects() {
             let (items, order) =
-                real_time(&self.task, &events, &|operation, _| part(&self.task, operation, true, known));
+                real_time(&self.indexed, &events, &|operation, _| search_item(&self.indexed, operation, true, known));
             let OrderSearchResult::Order(order) = self.search(&items, order, None) else { break };
             orders.push(order);
         }
-        self.work.limit(before);
-        (orders.len() == self.task.objects as usize).then(|| self.merged(&orders))
+        self.budget.limit(before);
+        (orders.len() == self.indexed.objects as usize).then(|| self.merged(&orders))
     }
 
     /// The shortest prefix of an object's events that is refused. All orders of the first `furthest` answers were tried,
@@ -256,14 +258,14 @@ impl Checker<'_> {
     fn shortest(&mut self, part: &[HistoryEvent], furthest: u32) -> Inconsistency {
         let ends: Vec<usize> = (0..part.len()).filter(|place| part[*place].1).collect();
         let (mut low, mut high) = (furthest as usize, ends.len() - 1);
-        let (mut next, mut told, mut shortest) = (low, None, true);
-        while low < high || told.is_none() {
-            let mut watch = AnswerProbe { operation: part[ends[next]].0, ..AnswerProbe::default() };
+        let (mut next, mut refusing_probe, mut shortest) = (low, None, true);
+        while low < high || refusing_probe.is_none() {
+            let mut probe = AnswerProbe { operation: part[ends[next]].0, ..AnswerProbe::default() };
             let (items, order) = self.prefix(&part[..=ends[next]]);
-            match self.search(&items, order, Some(&mut watch)) {
+            match self.search(&items, order, Some(&mut probe)) {
                 OrderSearchResult::Nothing { .. } => {
                     high = next;
-                    told = Some(watch);
+                    refusing_probe = Some(probe);
                 }
                 OrderSearchResult::Order(_) => low = next + 1,
                 OrderSearchResult::Undecided => {
@@ -274,7 +276,7 @@ impl Checker<'_> {
             next = low + high.saturating_sub(low) / 2;
         }
         let operation = part[ends[high]].0;
-        let why = self.why(operation, told);
+        let why = self.why(operation, refusing_probe);
         self.refusal(operation, shortest, why)
     }
 
@@ -283,25 +285,28 @@ impl Checker<'_> {
         Inconsistency { operation, prefix: answer.map_or(self.history.events, |answer| answer + 1), shortest, why }
     }
 
-    fn why(&self, operation: u32, watch: Option<AnswerProbe>) -> String {
-        let said = self.said(operation);
-        let Some(watch) = watch else {
-            return format!("{said}: no order of the operations up to this answer explains all answers.");
+    fn why(&self, operation: u32, probe: Option<AnswerProbe>) -> String {
+        let described = self.describe(operation);
+        let Some(probe) = probe else {
+            return format!("{described}: no order of the operations up to this answer explains all answers.");
         };
-        if watch.fitted || watch.states.is_empty() {
-            return format!("{said}: wherever this fits, another answer, given earlier, does not.");
+        if probe.fitted || probe.states.is_empty() {
+            return format!("{described}: wherever this fits, another answer, given earlier, does not.");
         }
-        let states = watch
+        let states = probe
             .states
             .iter()
-            .take(FEW - 1)
-            .map(|state| self.task.describe(self.states.get(*state), &self.history.clients));
-        let more = if watch.states.len() == FEW { " or others" } else { "" };
+            .take(MAX_PROBED_STATES - 1)
+            .map(|state| self.indexed.describe(self.states.get(*state), &self.history.clients));
+        let more = if probe.states.len() == MAX_PROBED_STATES { " or others" } else { "" };
         let states = states.collect::<Vec<_>>().join(" or ");
-        format!("{said}: between its call and its answer the {} could only be {states}{more}.", self.task.model.name())
+        format!(
+            "{described}: between its call and its answer the {} could only be {states}{more}.",
+            self.indexed.model.name()
+        )
     }
 
-    fn said(&self, operation: u32) -> String {
+    fn describe(&self, operation: u32) -> String {
         let operation = &self.history.operations[operation as usize];
         let client = shown(&self.history.clients[operation.client as usize]);
         match operation.line {
@@ -314,7 +319,7 @@ impl Checker<'_> {
     /// One order of all objects' operations. In its own order, each operation takes effect at its call, or when the one
     /// before it does, whichever is later; put together by these moments they still keep to real time.
     fn merged(&self, orders: &[Vec<u32>]) -> Vec<u32> {
-        let mut at: Vec<Vec<u32>> = vec![Vec::new(); self.task.events.len()];
+        let mut at: Vec<Vec<u32>> = vec![Vec::new(); self.indexed.events.len()];
         for order in orders {
             let mut moment = 0;
             for operation in order {
@@ -326,10 +331,10 @@ impl Checker<'_> {
     }
 
     fn sequential(&mut self, known: u32) -> Answer {
-        if let Some(order) = self.strongest(known) {
+        if let Some(order) = self.linearization(known) {
             return Answer::Yes(vec![ClientView { client: None, order }]);
         }
-        let (items, order) = program_order(&self.task, self.history.clients.len(), known);
+        let (items, order) = program_order(&self.indexed, self.history.clients.len(), known);
         match self.search(&items, order, None) {
             OrderSearchResult::Order(order) => Answer::Yes(vec![ClientView { client: None, order }]),
             OrderSearchResult::Nothing { .. } => Answer::No,
@@ -338,15 +343,17 @@ impl Checker<'_> {
     }
 
     fn session(&mut self, guarantees: SessionGuarantees, known: u32) -> Answer {
-        if let Some(order) = self.strongest(known) {
+        if let Some(order) = self.linearization(known) {
             let seen = |client: u32| {
-                let mine = |operation: u32| self.task.operation(operation).is_some_and(|deed| deed.client == client);
-                let seen = |operation: &u32| part(&self.task, *operation, mine(*operation), known).is_some();
+                let mine = |operation: u32| {
+                    self.indexed.operation(operation).is_some_and(|invocation| invocation.client == client)
+                };
+                let seen = |operation: &u32| search_item(&self.indexed, *operation, mine(*operation), known).is_some();
                 ClientView { client: Some(client), order: order.iter().copied().filter(seen).collect() }
             };
             return Answer::Yes((0..self.history.clients.len() as u32).map(seen).collect());
         }
-        let count = self.task.deeds.len();
+        let count = self.indexed.operations.len();
         let mut sources = vec![Vec::new(); count];
         if !guarantees.has(SessionGuarantees::WRITES_FOLLOW_READS) {
             return self.views(guarantees, known, &sources);
@@ -363,13 +370,13 @@ impl Checker<'_> {
         // Every combination of ways in which the answers can have come about.
         let mut open: Vec<(usize, ReadsFromChoices, usize)> = Vec::new();
         for (operation, source) in sources.iter_mut().enumerate() {
-            if self.task.rank[operation].is_none_or(|rank| rank >= known) {
+            if self.indexed.rank[operation].is_none_or(|rank| rank >= known) {
                 continue;
             }
-            if !self.work.charge(1 + count as u64 / LOOKED_AT) {
+            if !self.budget.charge(1 + count as u64 / OPERATIONS_PER_STEP) {
                 return Answer::Unknown;
             }
-            match reads_from_choices(&self.task, operation as u32) {
+            match reads_from_choices(&self.indexed, operation as u32) {
                 None => return Answer::Unknown,
                 Some(ways) if ways.is_empty() => return Answer::No,
                 Some(mut ways) if ways.len() == 1 => *source = ways.remove(0),
@@ -383,11 +390,11 @@ impl Checker<'_> {
         loop {
             match self.views(guarantees, known, &sources) {
                 Answer::No => {}
-                Answer::Unknown if self.work.over => return Answer::Unknown,
+                Answer::Unknown if self.budget.is_exhausted => return Answer::Unknown,
                 Answer::Unknown => unknown = true,
                 yes => return yes,
             }
-            if !self.work.step() {
+            if !self.budget.step() {
                 return Answer::Unknown;
             }
             // The next combination, as an odometer counts.
@@ -406,10 +413,10 @@ impl Checker<'_> {
         let mut views = Vec::new();
         let mut unknown = false;
         for client in 0..clients as u32 {
-            if !self.work.charge(1 + self.task.deeds.len() as u64 / LOOKED_AT) {
+            if !self.budget.charge(1 + self.indexed.operations.len() as u64 / OPERATIONS_PER_STEP) {
                 return Answer::Unknown;
             }
-            let (items, order) = view(&self.task, client, clients, guarantees, known, sources);
+            let (items, order) = view(&self.indexed, client, clients, guarantees, known, sources);
             if !order.is_acyclic() {
                 return Answer::No;
             }
@@ -424,44 +431,51 @@ impl Checker<'_> {
 
     /// Asks of all operations for a few steps, then of each object's alone, and again with ever more steps: what is refused of
     /// one object is refused of all.
-    fn weak(&mut self, ask: &dyn Fn(&mut Self, u32) -> Answer, rule: &str) -> HistoryVerdict {
-        let objects = u64::from(self.task.objects);
-        let mut share = if objects > 1 { FEW_STEPS } else { u64::MAX };
+    fn without_real_time(&mut self, ask: &dyn Fn(&mut Self, u32) -> Answer, rule: &str) -> HistoryVerdict {
+        let objects = u64::from(self.indexed.objects);
+        let mut share = if objects > 1 { FIRST_ROUND_STEPS } else { u64::MAX };
         loop {
             self.forget();
-            self.work.limit(self.work.steps.saturating_add(share));
+            self.budget.limit(self.budget.steps.saturating_add(share));
             let found = ask(self, u32::MAX);
-            self.work.limit(u64::MAX);
+            self.budget.limit(u64::MAX);
             match found {
                 Answer::Yes(views) => return HistoryVerdict::Allowed(views),
-                Answer::No => return HistoryVerdict::Refused(self.fewest(ask, rule)),
-                Answer::Unknown if self.work.over || share >= self.work.max_steps => return HistoryVerdict::Undecided,
+                Answer::No => return HistoryVerdict::Refused(self.fewest_refused_answers(ask, rule)),
+                Answer::Unknown if self.budget.is_exhausted || share >= self.budget.max_steps => {
+                    return HistoryVerdict::Undecided;
+                }
                 Answer::Unknown => {}
             }
-            let all = self.task.deeds.clone();
-            for object in 0..self.task.objects {
-                self.work.limit(self.work.steps + share / objects);
-                if !self.work.charge(all.len() as u64 / LOOKED_AT) {
+            let all = self.indexed.operations.clone();
+            for object in 0..self.indexed.objects {
+                self.budget.limit(self.budget.steps + share / objects);
+                if !self.budget.charge(all.len() as u64 / OPERATIONS_PER_STEP) {
                     break;
                 }
                 self.forget();
-                let only = |deed: &Option<ClientOperation>| deed.clone().filter(|deed| deed.object == object);
-                self.task.deeds = all.iter().map(only).collect();
+                let only = |invocation: &Option<ClientOperation>| {
+                    invocation.clone().filter(|invocation| invocation.object == object)
+                };
+                self.indexed.operations = all.iter().map(only).collect();
                 if matches!(ask(self, u32::MAX), Answer::No) {
-                    self.work.limit(u64::MAX);
-                    return HistoryVerdict::Refused(Inconsistency { shortest: false, ..self.fewest(ask, rule) });
+                    self.budget.limit(u64::MAX);
+                    return HistoryVerdict::Refused(Inconsistency {
+                        shortest: false,
+                        ..self.fewest_refused_answers(ask, rule)
+                    });
                 }
             }
-            self.task.deeds = all;
-            share = share.saturating_mul(MORE);
+            self.indexed.operations = all;
+            share = share.saturating_mul(ROUND_GROWTH);
         }
     }
 
     /// Smallest refused prefix: a refused history is checked again with ever fewer answers, because fewer are easier to
     /// explain.
-    fn fewest(&mut self, ask: &dyn Fn(&mut Self, u32) -> Answer, rule: &str) -> Inconsistency {
+    fn fewest_refused_answers(&mut self, ask: &dyn Fn(&mut Self, u32) -> Answer, rule: &str) -> Inconsistency {
         // With `low` answers it is allowed, with `high` it is refused.
-        let (mut low, mut high, mut shortest) = (0, self.task.answered.len(), true);
+        let (mut low, mut high, mut shortest) = (0, self.indexed.answered.len(), true);
         while low + 1 < high {
             let middle = low + (high - low) / 2;
             match ask(self, middle as u32) {
@@ -473,29 +487,29 @@ impl Checker<'_> {
                 }
             }
         }
-        let operation = self.task.answered[high - 1];
+        let operation = self.indexed.answered[high - 1];
         let why = format!(
             "{}: with the answers before it, no way to see the operations {rule} explains it.",
-            self.said(operation)
+            self.describe(operation)
         );
         self.refusal(operation, shortest, why)
     }
 }
 
 /// The parts of operations in a prefix of a history. Those without an answer there are open, and may have happened or not.
-fn part_in_prefix(task: &IndexedHistory, operation: u32, answered: bool) -> Option<SearchItem> {
-    let could_change = task.operation(operation)?.act.could_change();
-    (answered || could_change).then_some(SearchItem { operation, required: answered, shown: answered })
+fn item_in_prefix(indexed: &IndexedHistory, operation: u32, answered: bool) -> Option<SearchItem> {
+    let could_change = indexed.operation(operation)?.on_object.could_change();
+    (answered || could_change).then_some(SearchItem { operation, required: answered, checks_answer: answered })
 }
 
 /// The operations of one object and which of them must come before which: those that were answered before others were
 /// called. Each answer is a silent node. `part` is told whether an operation is answered here.
 fn real_time(
-    task: &IndexedHistory,
+    indexed: &IndexedHistory,
     events: &[HistoryEvent],
     part: &dyn Fn(u32, bool) -> Option<SearchItem>,
 ) -> (Vec<SearchItem>, PartialOrder) {
-    let mut numbers = vec![None; task.deeds.len()];
+    let mut numbers = vec![None; indexed.operations.len()];
     let mut items = Vec::new();
     // First those whose answer comes first: an order is found sooner.
     for answered in [true, false] {

@@ -10,7 +10,7 @@ use crate::model::{Set, digest_of, shown};
 /// States are kept once each; together they have at most so many words.
 const MAX_WORDS: usize = 64 << 20;
 /// Longer descriptions are cut off.
-const LONG: usize = 48;
+const MAX_DESCRIPTION: usize = 48;
 
 /// Event: the operation, and whether it is its answer.
 pub type HistoryEvent = (u32, bool);
@@ -18,7 +18,7 @@ pub type HistoryEvent = (u32, bool);
 /// Operation of a client on an object. A history has `None` in its place if it did nothing and tells nothing.
 #[derive(Clone)]
 pub struct ClientOperation {
-    pub act: ObjectOperation,
+    pub on_object: ObjectOperation,
     pub client: u32,
     pub object: u32,
 }
@@ -26,7 +26,7 @@ pub struct ClientOperation {
 /// History in the form that a check needs. Numbers of operations are places in [`History::operations`].
 pub struct IndexedHistory {
     pub model: SequentialSpec,
-    pub deeds: Vec<Option<ClientOperation>>,
+    pub operations: Vec<Option<ClientOperation>>,
     pub objects: u32,
     pub values: Vec<Datum>,
     pub initial: Vec<u32>,
@@ -49,16 +49,16 @@ impl IndexedHistory {
         values.number(&Datum::Nil);
         values.number(&Datum::Text(String::new()));
         let initial = initial_state(model, initial, &mut values)?;
-        let mut acts = Vec::with_capacity(history.operations.len());
+        let mut on_objects = Vec::with_capacity(history.operations.len());
         for operation in &history.operations {
-            acts.push(object_operation(model, operation, &mut values)?);
+            on_objects.push(object_operation(model, operation, &mut values)?);
         }
         // A set is one object for each element, unless somebody asks for all of them.
-        let whole = acts.iter().flatten().any(|act| matches!(act, ObjectOperation::Elements(_)));
+        let whole = on_objects.iter().flatten().any(|on_object| matches!(on_object, ObjectOperation::Elements(_)));
         let mut objects = Values::default();
-        let each = history.operations.iter().zip(acts).map(|(operation, act)| {
-            let act = act?;
-            let element = match act {
+        let each = history.operations.iter().zip(on_objects).map(|(operation, on_object)| {
+            let on_object = on_object?;
+            let element = match on_object {
                 ObjectOperation::Add(value, _)
                 | ObjectOperation::Remove(value, _)
                 | ObjectOperation::Contains(value, _)
@@ -70,9 +70,9 @@ impl IndexedHistory {
             };
             let key = operation.key.clone().unwrap_or(Datum::Nil);
             let object = objects.number(&Datum::List(vec![key, Datum::Number(element.into())]));
-            Some(ClientOperation { act, client: operation.client, object })
+            Some(ClientOperation { on_object, client: operation.client, object })
         });
-        let deeds: Vec<Option<ClientOperation>> = each.collect();
+        let operations: Vec<Option<ClientOperation>> = each.collect();
         let mut events = vec![(0, false); history.events as usize];
         for (number, operation) in history.operations.iter().enumerate() {
             events[operation.call as usize] = (number as u32, false);
@@ -81,31 +81,32 @@ impl IndexedHistory {
             }
         }
         let answered: Vec<u32> = events.iter().filter(|(_, answer)| *answer).map(|(number, _)| *number).collect();
-        let mut rank = vec![None; deeds.len()];
+        let mut rank = vec![None; operations.len()];
         for (place, number) in answered.iter().enumerate() {
             rank[*number as usize] = Some(place as u32);
         }
         let objects = objects.all.len() as u32;
         let mut put = vec![Vec::new(); values.all.len()];
-        for (number, deed) in (0..).zip(&deeds) {
-            let act = deed.as_ref().map(|deed| &deed.act).filter(|act| act.changes());
-            if let Some(value) = act.and_then(ObjectOperation::puts) {
+        for (number, invocation) in (0..).zip(&operations) {
+            let on_object =
+                invocation.as_ref().map(|invocation| &invocation.on_object).filter(|on_object| on_object.changes());
+            if let Some(value) = on_object.and_then(ObjectOperation::puts) {
                 put[value as usize].push(number);
             }
         }
-        Ok(IndexedHistory { model, deeds, objects, values: values.all, initial, events, answered, rank, put })
+        Ok(IndexedHistory { model, operations, objects, values: values.all, initial, events, answered, rank, put })
     }
 
     pub fn operation(&self, operation: u32) -> Option<&ClientOperation> {
-        self.deeds[operation as usize].as_ref()
+        self.operations[operation as usize].as_ref()
     }
 
     /// The events of each object.
     pub fn events_of_objects(&self) -> Vec<Vec<HistoryEvent>> {
         let mut parts = vec![Vec::new(); self.objects as usize];
         for event in &self.events {
-            if let Some(deed) = self.operation(event.0) {
-                parts[deed.object as usize].push(*event);
+            if let Some(invocation) = self.operation(event.0) {
+                parts[invocation.object as usize].push(*event);
             }
         }
         parts
@@ -131,7 +132,7 @@ impl IndexedHistory {
                 None => "free".to_owned(),
             },
         };
-        if let Some((end, _)) = said.char_indices().nth(LONG) {
+        if let Some((end, _)) = said.char_indices().nth(MAX_DESCRIPTION) {
             said.truncate(end);
             said.push('…');
         }
@@ -258,7 +259,7 @@ fn object_operation(
         Some(other) if other == argument => Ok(None),
         Some(_) => Err(bad_answer("true or false")),
     };
-    let act = match (model, function) {
+    let on_object = match (model, function) {
         (SequentialSpec::Register | SequentialSpec::CasRegister, OperationKind::Read) => {
             nothing()?;
             ObjectOperation::Read(answer.map(|value| values.number(value)))
@@ -334,7 +335,7 @@ fn object_operation(
             _ => return Err(bad_argument("nothing, or a place from 0")),
         },
     };
-    Ok((!failed).then_some(act))
+    Ok((!failed).then_some(on_object))
 }
 
 /// States by number.
@@ -359,15 +360,21 @@ impl StateTable {
         &self.words[self.starts[state as usize] as usize..self.starts[state as usize + 1] as usize]
     }
 
-    pub fn are_many(&self) -> bool {
+    pub fn is_full(&self) -> bool {
         self.words.len() > MAX_WORDS
     }
 
     /// The state after an operation, if its answer fits.
-    pub fn step(&mut self, deed: &ClientOperation, shown: bool, values: &[Datum], state: u32) -> Option<u32> {
+    pub fn step(
+        &mut self,
+        invocation: &ClientOperation,
+        checks_answer: bool,
+        values: &[Datum],
+        state: u32,
+    ) -> Option<u32> {
         let mut next = std::mem::take(&mut self.next);
         let before = self.get(state);
-        let fits = deed.act.step(deed.client, shown, values, before, &mut next);
+        let fits = invocation.on_object.step(invocation.client, checks_answer, values, before, &mut next);
         let same = next == before;
         self.next = next;
         match (fits, same) {

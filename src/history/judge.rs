@@ -27,14 +27,14 @@ pub fn check_order(
     initial: Option<&Datum>,
     order: &[u32],
 ) -> Result<Result<(), OrderError>, HistoryError> {
-    let task = IndexedHistory::new(history, model, initial)?;
-    Ok(judged(history, &task, order))
+    let indexed = IndexedHistory::new(history, model, initial)?;
+    Ok(judged(history, &indexed, order))
 }
 
-fn judged(history: &History, task: &IndexedHistory, order: &[u32]) -> Result<(), OrderError> {
-    let mut states = StateTable::new(&task.initial);
-    let mut objects = vec![0; task.objects as usize];
-    let mut seen = vec![false; task.deeds.len()];
+fn judged(history: &History, indexed: &IndexedHistory, order: &[u32]) -> Result<(), OrderError> {
+    let mut states = StateTable::new(&indexed.initial);
+    let mut objects = vec![0; indexed.objects as usize];
+    let mut seen = vec![false; indexed.operations.len()];
     // The operation with the latest call so far.
     let mut latest: Option<u32> = None;
     for operation in order.iter().copied() {
@@ -51,19 +51,19 @@ fn judged(history: &History, task: &IndexedHistory, order: &[u32]) -> Result<(),
         if latest.is_none_or(|latest| latest < operation) {
             latest = Some(operation);
         }
-        let Some(deed) = task.operation(operation) else { continue };
-        let object = &mut objects[deed.object as usize];
-        let Some(next) = states.step(deed, of.answer.is_some(), &task.values, *object) else {
-            let state = task.describe(states.get(*object), &history.clients);
+        let Some(invocation) = indexed.operation(operation) else { continue };
+        let object = &mut objects[invocation.object as usize];
+        let Some(next) = states.step(invocation, of.answer.is_some(), &indexed.values, *object) else {
+            let state = indexed.describe(states.get(*object), &history.clients);
             return Err(OrderError::Answer { operation, state });
         };
         *object = next;
     }
     let missing = |operation: &u32| {
         let answered = history.operations[*operation as usize].answer.is_some();
-        answered && task.operation(*operation).is_some() && !seen[*operation as usize]
+        answered && indexed.operation(*operation).is_some() && !seen[*operation as usize]
     };
-    match (0..task.deeds.len() as u32).find(missing) {
+    match (0..indexed.operations.len() as u32).find(missing) {
         Some(operation) => Err(OrderError::Missing { operation }),
         None => Ok(()),
     }

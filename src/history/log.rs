@@ -1,7 +1,7 @@
 //! Jepsen's logs: `jepsen.log`, what it prints on a console, and `history.txt`. However a line begins, an operation is the same
 //! columns: `PROCESS  :type  :f  value`, and sometimes an error.
 
-use super::calls::{Call, Callers, Type, history};
+use super::calls::{Call, Callers, EntryType, history};
 use super::error::HistoryError;
 use super::operation::History;
 use super::parser::FormReader;
@@ -12,7 +12,7 @@ pub fn columns(line: &str) -> Option<&str> {
     let mut before = None::<&str>;
     let mut words = line.split_whitespace().peekable();
     while let Some(word) = words.next() {
-        let known = Type::named(word).is_some() && word.starts_with(':');
+        let known = EntryType::named(word).is_some() && word.starts_with(':');
         let function = words.peek().is_some_and(|next| next.starts_with(':'));
         if let Some(process) = before.filter(|_| word.starts_with(':')) {
             let numbered = process.parse::<i64>().is_ok();
@@ -43,7 +43,7 @@ pub fn read_log<'a>(lines: impl Iterator<Item = (Option<i128>, &'a str)>) -> Res
         let mut reader = FormReader::new(said, line);
         let mut next = |field| reader.form()?.ok_or(HistoryError::Missing { line, field });
         let (process, kind) = (next("process")?, next("type")?);
-        callers.heard(&process, &kind);
+        callers.note_entry(&process, &kind);
         found.push((process, kind, reader, time.or_else(|| time_before(said, words))));
     }
     let mut calls = Vec::with_capacity(found.len());
@@ -53,7 +53,7 @@ pub fn read_log<'a>(lines: impl Iterator<Item = (Option<i128>, &'a str)>) -> Res
             skipped += 1;
             continue;
         };
-        let kind = Type::of(&kind)?;
+        let kind = EntryType::of(&kind)?;
         let mut next = |field| reader.form()?.ok_or(HistoryError::Missing { line, field });
         let (function, value) = (next("f")?, next("value")?);
         let mut call = Call::new(line, client, kind, Some(&function), Some(&value))?;

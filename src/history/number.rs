@@ -10,7 +10,7 @@ pub enum Number {
 }
 
 /// More digits than this are not written out: `1e999` stays as it is.
-const LONGEST: i32 = 40;
+const MAX_EXPONENT: i32 = 40;
 
 /// The number that a word is, if it is one.
 pub fn number(word: &str) -> Option<Number> {
@@ -25,7 +25,7 @@ pub fn number(word: &str) -> Option<Number> {
     let digits = digits.strip_suffix(['N', 'M']).unwrap_or(digits);
     let (digits, power) = digits.split_once(['e', 'E']).unwrap_or((digits, "0"));
     let (whole, part) = digits.split_once('.').unwrap_or((digits, ""));
-    let power = power.parse::<i32>().ok().filter(|power| power.abs() <= LONGEST)?;
+    let power = power.parse::<i32>().ok().filter(|power| power.abs() <= MAX_EXPONENT)?;
     if whole.is_empty() || !(whole.bytes().chain(part.bytes())).all(|byte| byte.is_ascii_digit()) {
         return None;
     }

@@ -82,7 +82,7 @@ impl ReadySet {
     }
 
     /// Whether something comes after this item.
-    pub fn leads_on(&self, item: u32) -> bool {
+    pub fn has_successor(&self, item: u32) -> bool {
         !self.order.after[item as usize].is_empty()
     }
 

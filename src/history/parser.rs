@@ -9,7 +9,7 @@ use super::write::datum;
 use crate::model::digest_of;
 
 /// Forms within forms; a history needs four, an exception as data some more.
-const DEEPEST: u32 = 32;
+const MAX_DEPTH: u32 = 32;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Form {
@@ -104,11 +104,11 @@ impl<'a> FormReader<'a> {
 
     /// The next form; nothing at the end.
     pub fn form(&mut self) -> Result<Option<Form>, HistoryError> {
-        self.blank(0)?;
+        self.skip_blanks(0)?;
         if self.at >= self.text.len() { Ok(None) } else { self.one(0).map(Some) }
     }
 
-    fn bad<T>(&self, what: &'static str) -> Result<T, HistoryError> {
+    fn syntax_error<T>(&self, what: &'static str) -> Result<T, HistoryError> {
         Err(HistoryError::Syntax { line: self.line, what })
     }
 
@@ -122,7 +122,7 @@ impl<'a> FormReader<'a> {
 
     /// Passes over blanks, commas, comments and discarded forms. Colons separate names from values in JSON, and begin
     /// keywords in EDN, which stand for themselves.
-    fn blank(&mut self, depth: u32) -> Result<(), HistoryError> {
+    fn skip_blanks(&mut self, depth: u32) -> Result<(), HistoryError> {
         loop {
             match self.rest() {
                 [b'\n', ..] => self.line += 1,
@@ -144,25 +144,25 @@ impl<'a> FormReader<'a> {
 
     /// The form after what says something about it.
     fn next(&mut self, depth: u32) -> Result<Form, HistoryError> {
-        if depth > DEEPEST {
-            return self.bad("forms are nested too deeply");
+        if depth > MAX_DEPTH {
+            return self.syntax_error("forms are nested too deeply");
         }
-        self.blank(depth)?;
+        self.skip_blanks(depth)?;
         self.one(depth)
     }
 
     fn one(&mut self, depth: u32) -> Result<Form, HistoryError> {
-        if depth > DEEPEST {
-            return self.bad("forms are nested too deeply");
+        if depth > MAX_DEPTH {
+            return self.syntax_error("forms are nested too deeply");
         }
         let line = self.line;
         let kind = match self.rest() {
-            [] => return self.bad("the text ends in the middle of a form"),
+            [] => return self.syntax_error("the text ends in the middle of a form"),
             [quote @ (b'"' | b'\''), ..] => FormKind::Text(self.string(*quote)?),
-            [b'[', ..] => FormKind::List(self.many(b']', depth)?),
-            [b'(', ..] => FormKind::List(self.many(b')', depth)?),
+            [b'[', ..] => FormKind::List(self.forms_until(b']', depth)?),
+            [b'(', ..] => FormKind::List(self.forms_until(b')', depth)?),
             [b'{', ..] => {
-                let forms = self.many(b'}', depth)?;
+                let forms = self.forms_until(b'}', depth)?;
                 if forms.len() % 2 == 1 {
                     return Err(HistoryError::Syntax { line, what: "a map has a name without a value" });
                 }
@@ -175,7 +175,7 @@ impl<'a> FormReader<'a> {
             }
             [b'#', b'{', ..] => {
                 self.at += 1;
-                FormKind::Set(self.many(b'}', depth)?)
+                FormKind::Set(self.forms_until(b'}', depth)?)
             }
             // A pattern.
             [b'#', b'"', ..] => {
@@ -189,7 +189,7 @@ impl<'a> FormReader<'a> {
             [b'#', ..] => {
                 self.at += 1;
                 if self.word().is_empty() {
-                    return self.bad("a tag has no name");
+                    return self.syntax_error("a tag has no name");
                 }
                 return self.next(depth + 1);
             }
@@ -204,11 +204,11 @@ impl<'a> FormReader<'a> {
     }
 
     /// Forms up to the closing bracket.
-    fn many(&mut self, end: u8, depth: u32) -> Result<Vec<Form>, HistoryError> {
+    fn forms_until(&mut self, end: u8, depth: u32) -> Result<Vec<Form>, HistoryError> {
         self.at += 1;
         let mut forms = Vec::new();
         loop {
-            self.blank(depth)?;
+            self.skip_blanks(depth)?;
             if self.byte() == Some(end) {
                 self.at += 1;
                 return Ok(forms);
@@ -240,13 +240,13 @@ impl<'a> FormReader<'a> {
                 _ => {}
             }
         }
-        self.bad("an object does not end")
+        self.syntax_error("an object does not end")
     }
 
     fn atom(&mut self) -> Result<FormKind, HistoryError> {
         let word = self.word();
         Ok(match word {
-            "" => return self.bad("a bracket is closed that was not opened"),
+            "" => return self.syntax_error("a bracket is closed that was not opened"),
             "nil" | "null" | "None" | "NaN" => FormKind::Nil,
             "true" | "True" => FormKind::Truth(true),
             "false" | "False" => FormKind::Truth(false),
@@ -268,7 +268,7 @@ impl<'a> FormReader<'a> {
                 letter if letter == char::from(quote) => {
                     self.at += place + 1;
                     if self.byte() == Some(quote) {
-                        return self.bad("a string begins where another ends; spreadsheets double quotes so");
+                        return self.syntax_error("a string begins where another ends; spreadsheets double quotes so");
                     }
                     return Ok(said);
                 }
@@ -302,16 +302,16 @@ impl<'a> FormReader<'a> {
                         }
                         match code.and_then(char::from_u32) {
                             Some(letter) => letter,
-                            None => return self.bad("a string has an escape that is no letter"),
+                            None => return self.syntax_error("a string has an escape that is no letter"),
                         }
                     }
-                    _ => return self.bad("a string has an escape that is no letter"),
+                    _ => return self.syntax_error("a string has an escape that is no letter"),
                 },
                 _ => letter,
             };
             said.push(letter);
         }
-        self.bad("a string does not end")
+        self.syntax_error("a string does not end")
     }
 }
 

@@ -17,13 +17,13 @@ const MAX_TRIES: u32 = 20_000;
 pub type ReadsFromChoices = Vec<Vec<u32>>;
 
 /// `None` if there are too many.
-pub fn reads_from_choices(task: &IndexedHistory, operation: u32) -> Option<ReadsFromChoices> {
+pub fn reads_from_choices(indexed: &IndexedHistory, operation: u32) -> Option<ReadsFromChoices> {
     let none = Some(vec![Vec::new()]);
-    let Some(deed) = task.operation(operation) else { return none };
-    let finder = Finder { task, operation, deed };
-    match &deed.act {
+    let Some(invocation) = indexed.operation(operation) else { return none };
+    let finder = Finder { indexed, operation, invocation };
+    match &invocation.on_object {
         ObjectOperation::Read(Some(value)) | ObjectOperation::Cas { from: value, done: Some(true), .. } => {
-            let initial = task.initial.first() == Some(value);
+            let initial = indexed.initial.first() == Some(value);
             finder.product(&[*value], initial)
         }
         ObjectOperation::TakeFirst(Some(value))
@@ -40,9 +40,9 @@ pub fn reads_from_choices(task: &IndexedHistory, operation: u32) -> Option<Reads
             finder.product(values, false)
         }
         ObjectOperation::Get(Some(value)) => finder.pieces(*value),
-        ObjectOperation::Total(Some(total)) => finder.sum(total.wrapping_sub(number_of(&task.initial))),
+        ObjectOperation::Total(Some(total)) => finder.sum(total.wrapping_sub(number_of(&indexed.initial))),
         ObjectOperation::Acquire => {
-            let releases = finder.candidates(|act| *act == ObjectOperation::Release);
+            let releases = finder.candidates(|on_object| *on_object == ObjectOperation::Release);
             let ways = [Vec::new()].into_iter().chain(releases.into_iter().map(|release| vec![release]));
             Some(ways.collect())
         }
@@ -52,15 +52,15 @@ pub fn reads_from_choices(task: &IndexedHistory, operation: u32) -> Option<Reads
 }
 
 struct Finder<'a> {
-    task: &'a IndexedHistory,
+    indexed: &'a IndexedHistory,
     operation: u32,
-    deed: &'a ClientOperation,
+    invocation: &'a ClientOperation,
 }
 
 impl Finder<'_> {
     /// Updates of the same object, the likeliest first: those called latest before the answer, then what came after.
     fn candidates(&self, fits: impl Fn(&ObjectOperation) -> bool) -> Vec<u32> {
-        let all = self.task.deeds.len() as u32;
+        let all = self.indexed.operations.len() as u32;
         (0..self.operation)
             .rev()
             .chain(self.operation + 1..all)
@@ -70,14 +70,17 @@ impl Finder<'_> {
 
     /// Possible sources among the updates that put this value, in the order of `candidates`.
     fn putting(&self, value: ValueId) -> Vec<u32> {
-        let all = self.task.put[value as usize].as_slice();
+        let all = self.indexed.put[value as usize].as_slice();
         let (early, late) = all.split_at(all.partition_point(|number| *number < self.operation));
         early.iter().rev().chain(late).copied().filter(|number| self.is_source(*number, &|_| true)).collect()
     }
 
     fn is_source(&self, number: u32, fits: &dyn Fn(&ObjectOperation) -> bool) -> bool {
-        let deed = self.task.operation(number).filter(|deed| deed.object == self.deed.object && deed.act.changes());
-        number != self.operation && deed.is_some_and(|deed| fits(&deed.act))
+        let invocation = self
+            .indexed
+            .operation(number)
+            .filter(|invocation| invocation.object == self.invocation.object && invocation.on_object.changes());
+        number != self.operation && invocation.is_some_and(|invocation| fits(&invocation.on_object))
     }
 
     /// One update for each of these values, or for none if `initial`.
@@ -104,15 +107,16 @@ impl Finder<'_> {
 
     /// A text from what was put, or what was there at first, and then appended.
     fn pieces(&self, value: ValueId) -> Option<ReadsFromChoices> {
-        let whole = self.candidates(|act| *act == ObjectOperation::Put(value)).into_iter().map(|put| vec![put]);
+        let whole =
+            self.candidates(|on_object| *on_object == ObjectOperation::Put(value)).into_iter().map(|put| vec![put]);
         let mut ways: ReadsFromChoices = whole.collect();
-        if self.task.initial == [value] || (value == EMPTY && self.task.initial.is_empty()) {
+        if self.indexed.initial == [value] || (value == EMPTY && self.indexed.initial.is_empty()) {
             ways.push(Vec::new());
         }
         let Some(text) = self.text(value).filter(|text| !text.is_empty()) else { return Some(ways) };
         let mut tries = 0;
-        let first = self.task.initial.first().map_or(Some(""), |first| self.text(*first));
-        let appends = self.candidates(|act| matches!(act, ObjectOperation::Append(_)));
+        let first = self.indexed.initial.first().map_or(Some(""), |first| self.text(*first));
+        let appends = self.candidates(|on_object| matches!(on_object, ObjectOperation::Append(_)));
         let mut grow = |rest: &str, first: Vec<u32>| -> Option<()> {
             let mut open = vec![(rest.len(), first)];
             while let Some((left, way)) = open.pop() {
@@ -138,7 +142,7 @@ impl Finder<'_> {
         if let Some(rest) = first.and_then(|first| text.strip_prefix(first)) {
             grow(rest, Vec::new())?;
         }
-        for put in self.candidates(|act| matches!(act, ObjectOperation::Put(_))) {
+        for put in self.candidates(|on_object| matches!(on_object, ObjectOperation::Put(_))) {
             if let Some(rest) = self.piece(put).and_then(|piece| text.strip_prefix(piece)) {
                 grow(rest, vec![put])?;
             }
@@ -148,7 +152,7 @@ impl Finder<'_> {
 
     /// Additions that make up a total.
     fn sum(&self, total: i64) -> Option<ReadsFromChoices> {
-        let added = self.candidates(|act| matches!(act, ObjectOperation::Count(by) if *by != 0));
+        let added = self.candidates(|on_object| matches!(on_object, ObjectOperation::Count(by) if *by != 0));
         let mut ways = Vec::new();
         let mut open = vec![(0, total, Vec::new())];
         let mut tries = 0;
@@ -163,7 +167,8 @@ impl Finder<'_> {
                 }
                 continue;
             };
-            let Some(ClientOperation { act: ObjectOperation::Count(by), .. }) = self.task.operation(*update) else {
+            let Some(ClientOperation { on_object: ObjectOperation::Count(by), .. }) = self.indexed.operation(*update)
+            else {
                 continue;
             };
             let longer = way.iter().copied().chain([*update]).collect();
@@ -174,14 +179,14 @@ impl Finder<'_> {
     }
 
     fn text(&self, value: ValueId) -> Option<&str> {
-        match &self.task.values[value as usize] {
+        match &self.indexed.values[value as usize] {
             Datum::Text(text) => Some(text),
             _ => None,
         }
     }
 
     fn piece(&self, update: u32) -> Option<&str> {
-        match self.task.operation(update)?.act {
+        match self.indexed.operation(update)?.on_object {
             ObjectOperation::Put(value) | ObjectOperation::Append(value) => self.text(value),
             _ => None,
         }

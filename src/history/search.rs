@@ -17,11 +17,11 @@ pub struct SearchItem {
     /// Whether it must happen.
     pub required: bool,
     /// Whether its answer must fit.
-    pub shown: bool,
+    pub checks_answer: bool,
 }
 
 /// After so many steps it is asked whether to go on.
-const OFTEN: u64 = 8192;
+const STEPS_BETWEEN_POLLS: u64 = 8192;
 
 /// Budget of a check, and the steps that it has taken.
 pub struct SearchBudget<'a> {
@@ -33,12 +33,12 @@ pub struct SearchBudget<'a> {
     stopped: bool,
     /// Limit of the present part of the check, in steps from its beginning.
     until: u64,
-    pub over: bool,
+    pub is_exhausted: bool,
 }
 
 impl<'a> SearchBudget<'a> {
     pub fn new(max_steps: u64, max_memory: usize, go_on: &'a mut dyn FnMut() -> bool) -> SearchBudget<'a> {
-        SearchBudget { steps: 0, max_steps, max_memory, go_on, stopped: false, until: max_steps, over: false }
+        SearchBudget { steps: 0, max_steps, max_memory, go_on, stopped: false, until: max_steps, is_exhausted: false }
     }
 
     /// Counts a step. Whether there may be another one.
@@ -48,11 +48,11 @@ impl<'a> SearchBudget<'a> {
 
     /// Counts what is worth so many steps.
     pub fn charge(&mut self, steps: u64) -> bool {
-        let before = self.steps / OFTEN;
+        let before = self.steps / STEPS_BETWEEN_POLLS;
         self.steps += steps;
-        self.stopped |= self.steps / OFTEN > before && !(self.go_on)();
-        self.over |= self.stopped || self.steps >= self.until;
-        !self.over
+        self.stopped |= self.steps / STEPS_BETWEEN_POLLS > before && !(self.go_on)();
+        self.is_exhausted |= self.stopped || self.steps >= self.until;
+        !self.is_exhausted
     }
 
     /// Limits the next part of the check to one in `shares` of the steps that are left for now. Returns the limit
@@ -65,7 +65,7 @@ impl<'a> SearchBudget<'a> {
     /// before.
     pub fn limit(&mut self, until: u64) -> u64 {
         let before = std::mem::replace(&mut self.until, until.min(self.max_steps));
-        self.over = self.stopped || self.steps >= self.until;
+        self.is_exhausted = self.stopped || self.steps >= self.until;
         before
     }
 }
@@ -93,66 +93,66 @@ pub struct AnswerProbe {
 }
 
 /// Most states that an [`AnswerProbe`] remembers.
-pub const FEW: usize = 5;
+pub const MAX_PROBED_STATES: usize = 5;
 
 /// The name of a configuration: a sum over what has happened and over the state of each object. So it is kept up to date
 /// by a few additions, and how a configuration came about does not matter.
 #[derive(Clone, Copy, Default)]
-struct Name([u64; 2]);
+struct ConfigurationKey([u64; 2]);
 
-impl Name {
-    fn with(self, part: [u64; 2]) -> Name {
-        Name([self.0[0].wrapping_add(part[0]), self.0[1].wrapping_add(part[1])])
+impl ConfigurationKey {
+    fn with(self, hash: [u64; 2]) -> ConfigurationKey {
+        ConfigurationKey([self.0[0].wrapping_add(hash[0]), self.0[1].wrapping_add(hash[1])])
     }
 
-    fn without(self, part: [u64; 2]) -> Name {
-        Name([self.0[0].wrapping_sub(part[0]), self.0[1].wrapping_sub(part[1])])
+    fn without(self, hash: [u64; 2]) -> ConfigurationKey {
+        ConfigurationKey([self.0[0].wrapping_sub(hash[0]), self.0[1].wrapping_sub(hash[1])])
     }
 }
 
 /// The part of an item that has happened.
-fn done(item: u32) -> [u64; 2] {
-    part(u64::from(item))
+fn item_hash(item: u32) -> [u64; 2] {
+    hash(u64::from(item))
 }
 
 /// The part of an object that has a state.
-fn holds(object: u32, state: u32) -> [u64; 2] {
-    part(1 << 63 | u64::from(object) << 32 | u64::from(state))
+fn state_hash(object: u32, state: u32) -> [u64; 2] {
+    hash(1 << 63 | u64::from(object) << 32 | u64::from(state))
 }
 
-fn part(what: u64) -> [u64; 2] {
+fn hash(what: u64) -> [u64; 2] {
     [digest_of(&(1u8, what)), digest_of(&(2u8, what))]
 }
 
 /// The name after an item has happened.
-fn renamed(name: Name, item: u32, object: u32, before: u32, after: u32) -> Name {
-    name.with(done(item)).without(holds(object, before)).with(holds(object, after))
+fn key_after(key: ConfigurationKey, item: u32, object: u32, before: u32, after: u32) -> ConfigurationKey {
+    key.with(item_hash(item)).without(state_hash(object, before)).with(state_hash(object, after))
 }
 
 /// Open operations that do the same and that nothing waits for: it is enough to let them happen in the order of their calls.
-struct Twins(Vec<Option<u32>>);
+struct EquivalentCalls(Vec<Option<u32>>);
 
 /// So far back a twin is looked for.
-const NEAR: u32 = 64;
+const EQUIVALENCE_WINDOW: u32 = 64;
 
-impl Twins {
-    fn new(task: &IndexedHistory, items: &[SearchItem], ready: &ReadySet) -> Twins {
-        let open = |number: u32| !items[number as usize].required && !ready.leads_on(number);
-        let of = |number: u32| task.operation(items[number as usize].operation);
+impl EquivalentCalls {
+    fn new(indexed: &IndexedHistory, items: &[SearchItem], ready: &ReadySet) -> EquivalentCalls {
+        let open = |number: u32| !items[number as usize].required && !ready.has_successor(number);
+        let of = |number: u32| indexed.operation(items[number as usize].operation);
         let same = |one: u32, other: u32| match (of(one), of(other)) {
             // Who calls matters to a lock alone, and there it is the client that is named.
             (Some(one), Some(other)) => {
                 one.object == other.object
-                    && one.act == other.act
-                    && (one.client == other.client || !one.act.is_personal())
+                    && one.on_object == other.on_object
+                    && (one.client == other.client || !one.on_object.depends_on_client())
             }
             _ => false,
         };
         let before = |number: u32| {
-            let mut near = (number.saturating_sub(NEAR)..number).rev();
+            let mut near = (number.saturating_sub(EQUIVALENCE_WINDOW)..number).rev();
             open(number).then(|| near.find(|other| open(*other) && same(*other, number))).flatten()
         };
-        Twins((0..items.len() as u32).map(before).collect())
+        EquivalentCalls((0..items.len() as u32).map(before).collect())
     }
 
     /// Whether a twin that was called earlier could happen as well.
@@ -169,20 +169,20 @@ struct Taken {
 }
 
 pub fn search(
-    task: &IndexedHistory,
+    indexed: &IndexedHistory,
     states: &mut StateTable,
     items: &[SearchItem],
     order: PartialOrder,
-    work: &mut SearchBudget<'_>,
-    mut watch: Option<&mut AnswerProbe>,
+    budget: &mut SearchBudget<'_>,
+    mut probe: Option<&mut AnswerProbe>,
 ) -> OrderSearchResult {
     let mut ready = ReadySet::new(order);
-    let mut objects = vec![0; task.objects as usize];
-    let mut memo = ConfigurationSet::new(work.max_memory);
-    let mut name = Name::default();
+    let mut objects = vec![0; indexed.objects as usize];
+    let mut visited = ConfigurationSet::new(budget.max_memory);
+    let mut key = ConfigurationKey::default();
     let mut left = items.iter().filter(|item| item.required).count();
     let mut path: Vec<Taken> = Vec::new();
-    let twins = Twins::new(task, items, &ready);
+    let equivalent = EquivalentCalls::new(indexed, items, &ready);
     let mut from = 0;
     loop {
         if left == 0 {
@@ -193,15 +193,15 @@ pub fn search(
             // What is at hand and harmless comes first and leaves nothing else to try.
             for place in 0..ready.len() {
                 let item = items[ready.at(place) as usize];
-                let Some(deed) = task.operation(item.operation) else { continue };
-                if !item.shown || deed.act.changes() {
+                let Some(invocation) = indexed.operation(item.operation) else { continue };
+                if !item.checks_answer || invocation.on_object.changes() {
                     continue;
                 }
-                let state = objects[deed.object as usize];
-                if !work.step() {
+                let state = objects[invocation.object as usize];
+                if !budget.step() {
                     return OrderSearchResult::Undecided;
                 }
-                if states.step(deed, true, &task.values, state).is_some() {
+                if states.step(invocation, true, &indexed.values, state).is_some() {
                     chosen = Some((place, usize::MAX, state));
                     break;
                 }
@@ -209,24 +209,24 @@ pub fn search(
         }
         let mut place = from;
         while chosen.is_none() && place < ready.len() {
-            if !work.step() || states.are_many() {
+            if !budget.step() || states.is_full() {
                 return OrderSearchResult::Undecided;
             }
             let number = ready.at(place);
             let item = items[number as usize];
-            if let Some(deed) = task.operation(item.operation).filter(|_| !twins.waits(number, &ready)) {
-                let state = objects[deed.object as usize];
-                let next = states.step(deed, item.shown, &task.values, state);
-                if let Some(watch) = watch.as_deref_mut().filter(|watch| watch.operation == item.operation) {
-                    watch.fitted |= next.is_some();
-                    if next.is_none() && watch.states.len() < FEW && !watch.states.contains(&state) {
-                        watch.states.push(state);
+            if let Some(invocation) = indexed.operation(item.operation).filter(|_| !equivalent.waits(number, &ready)) {
+                let state = objects[invocation.object as usize];
+                let next = states.step(invocation, item.checks_answer, &indexed.values, state);
+                if let Some(probe) = probe.as_deref_mut().filter(|probe| probe.operation == item.operation) {
+                    probe.fitted |= next.is_some();
+                    if next.is_none() && probe.states.len() < MAX_PROBED_STATES && !probe.states.contains(&state) {
+                        probe.states.push(state);
                     }
                 }
                 // What may be left out and changes nothing here is left for later.
-                let idle = next == Some(state) && !item.required && !ready.leads_on(number);
+                let idle = next == Some(state) && !item.required && !ready.has_successor(number);
                 if let Some(next) = next.filter(|_| !idle)
-                    && memo.insert(renamed(name, number, deed.object, state, next).0)
+                    && visited.insert(key_after(key, number, invocation.object, state, next).0)
                 {
                     chosen = Some((place, place + 1, next));
                 }
@@ -237,10 +237,10 @@ pub fn search(
             Some((place, resume, next)) => {
                 let item = ready.at(place);
                 let SearchItem { operation, required, .. } = items[item as usize];
-                let Some(deed) = task.operation(operation) else { continue };
-                let object = &mut objects[deed.object as usize];
+                let Some(invocation) = indexed.operation(operation) else { continue };
+                let object = &mut objects[invocation.object as usize];
                 let before = std::mem::replace(object, next);
-                name = renamed(name, item, deed.object, before, next);
+                key = key_after(key, item, invocation.object, before, next);
                 left -= usize::from(required);
                 ready.take(place);
                 path.push(Taken { item, resume, before });
@@ -251,9 +251,12 @@ pub fn search(
                     return OrderSearchResult::Nothing { furthest: ready.furthest() };
                 };
                 let SearchItem { operation, required, .. } = items[item as usize];
-                let Some(deed) = task.operation(operation) else { continue };
-                let after = std::mem::replace(&mut objects[deed.object as usize], before);
-                name = name.without(done(item)).without(holds(deed.object, after)).with(holds(deed.object, before));
+                let Some(invocation) = indexed.operation(operation) else { continue };
+                let after = std::mem::replace(&mut objects[invocation.object as usize], before);
+                key = key
+                    .without(item_hash(item))
+                    .without(state_hash(invocation.object, after))
+                    .with(state_hash(invocation.object, before));
                 left += usize::from(required);
                 ready.put_back(item);
                 from = resume;
@@ -269,11 +272,11 @@ mod tests {
     /// Names of configurations differ if the same states are held by other objects. A random history rarely tells these
     /// apart.
     #[test]
-    fn a_name_tells_who_is_in_which_state() {
-        let one = renamed(renamed(Name::default(), 0, 0, 0, 1), 1, 1, 0, 2);
-        let other = renamed(renamed(Name::default(), 0, 0, 0, 2), 1, 1, 0, 1);
+    fn a_key_tells_who_is_in_which_state() {
+        let one = key_after(key_after(ConfigurationKey::default(), 0, 0, 0, 1), 1, 1, 0, 2);
+        let other = key_after(key_after(ConfigurationKey::default(), 0, 0, 0, 2), 1, 1, 0, 1);
         assert_ne!(one.0, other.0);
-        let again = renamed(renamed(Name::default(), 1, 1, 0, 2), 0, 0, 0, 1);
+        let again = key_after(key_after(ConfigurationKey::default(), 1, 1, 0, 2), 0, 0, 0, 1);
         assert_eq!(one.0, again.0, "whatever came first");
     }
 }

@@ -62,24 +62,25 @@ impl BitOr for SessionGuarantees {
     }
 }
 
-/// The part of an operation in an order that is not about real time. `known`: only that many answers are looked at; of the
+/// The part of an operation in an order that is not about real time. `known_answers`: only that many answers are looked at; of the
 /// others it is only known whether they changed anything.
-pub fn part(task: &IndexedHistory, operation: u32, mine: bool, known: u32) -> Option<SearchItem> {
-    let act = &task.operation(operation)?.act;
-    let rank = task.rank[operation as usize];
-    let shown = mine && rank.is_some_and(|rank| rank < known) && act.tells();
-    (shown || act.changes()).then_some(SearchItem { operation, required: rank.is_some(), shown })
+pub fn search_item(indexed: &IndexedHistory, operation: u32, mine: bool, known_answers: u32) -> Option<SearchItem> {
+    let on_object = &indexed.operation(operation)?.on_object;
+    let rank = indexed.rank[operation as usize];
+    let checks_answer = mine && rank.is_some_and(|rank| rank < known_answers) && on_object.observes();
+    (checks_answer || on_object.changes()).then_some(SearchItem { operation, required: rank.is_some(), checks_answer })
 }
 
 /// All operations, each client's in its own order: sequential consistency.
-pub fn program_order(task: &IndexedHistory, clients: usize, known: u32) -> (Vec<SearchItem>, PartialOrder) {
-    let all = 0..task.deeds.len() as u32;
-    let items: Vec<SearchItem> = all.filter_map(|operation| part(task, operation, true, known)).collect();
+pub fn program_order(indexed: &IndexedHistory, clients: usize, known_answers: u32) -> (Vec<SearchItem>, PartialOrder) {
+    let all = 0..indexed.operations.len() as u32;
+    let items: Vec<SearchItem> =
+        all.filter_map(|operation| search_item(indexed, operation, true, known_answers)).collect();
     let mut order = PartialOrder::new(items.len());
     let mut last: Vec<Option<u32>> = vec![None; clients];
     for (number, item) in items.iter().enumerate() {
-        let Some(deed) = task.operation(item.operation) else { continue };
-        if let Some(before) = last[deed.client as usize].replace(number as u32) {
+        let Some(invocation) = indexed.operation(item.operation) else { continue };
+        if let Some(before) = last[invocation.client as usize].replace(number as u32) {
             order.edge(before, number as u32);
         }
     }
@@ -89,19 +90,19 @@ pub fn program_order(task: &IndexedHistory, clients: usize, known: u32) -> (Vec<
 /// Operations that one client sees, and their order. `sources` are, for each operation, the updates that its answer
 /// comes from.
 pub fn view(
-    task: &IndexedHistory,
+    indexed: &IndexedHistory,
     client: u32,
     clients: usize,
     guarantees: SessionGuarantees,
-    known: u32,
+    known_answers: u32,
     sources: &[Vec<u32>],
 ) -> (Vec<SearchItem>, PartialOrder) {
     let mut items = Vec::new();
     // The item of each operation.
-    let mut numbers = vec![None; task.deeds.len()];
-    for operation in 0..task.deeds.len() as u32 {
-        let Some(deed) = task.operation(operation) else { continue };
-        if let Some(item) = part(task, operation, deed.client == client, known) {
+    let mut numbers = vec![None; indexed.operations.len()];
+    for operation in 0..indexed.operations.len() as u32 {
+        let Some(invocation) = indexed.operation(operation) else { continue };
+        if let Some(item) = search_item(indexed, operation, invocation.client == client, known_answers) {
             numbers[operation as usize] = Some(items.len() as u32);
             items.push(item);
         }
@@ -111,9 +112,9 @@ pub fn view(
     let mut updates: Vec<Option<u32>> = vec![None; clients];
     let mut answers: Option<u32> = None;
     let mut heard: Vec<Option<u32>> = vec![None; clients];
-    for operation in 0..task.deeds.len() as u32 {
-        let Some(deed) = task.operation(operation) else { continue };
-        let (mine, who) = (deed.client == client, deed.client as usize);
+    for operation in 0..indexed.operations.len() as u32 {
+        let Some(invocation) = indexed.operation(operation) else { continue };
+        let (mine, who) = (invocation.client == client, invocation.client as usize);
         let number = numbers[operation as usize];
         let from = &sources[operation as usize];
         if !from.is_empty() {
@@ -122,18 +123,18 @@ pub fn view(
         }
         if let Some(number) = number {
             let item = items[number as usize];
-            let (tells, changes) = (item.shown, deed.act.changes());
+            let (observes, changes) = (item.checks_answer, invocation.on_object.changes());
             let mut before = |node: Option<u32>, when: bool| {
                 if let Some(node) = node.filter(|_| when) {
                     order.edge(node, number);
                 }
             };
             before(updates[who], changes && guarantees.has(SessionGuarantees::MONOTONIC_WRITES));
-            before(updates[who], tells && guarantees.has(SessionGuarantees::READ_YOUR_WRITES));
-            before(answers, mine && tells && guarantees.has(SessionGuarantees::MONOTONIC_READS));
+            before(updates[who], observes && guarantees.has(SessionGuarantees::READ_YOUR_WRITES));
+            before(answers, mine && observes && guarantees.has(SessionGuarantees::MONOTONIC_READS));
             before(answers, mine && changes);
             before(heard[who], changes);
-            if tells {
+            if observes {
                 for source in from.iter().filter_map(|source| numbers[*source as usize]) {
                     order.edge(source, number);
                 }

@@ -218,12 +218,12 @@ impl ObjectOperation {
     }
 
     /// Whether it matters who does it.
-    pub fn is_personal(&self) -> bool {
+    pub fn depends_on_client(&self) -> bool {
         matches!(self, ObjectOperation::Acquire | ObjectOperation::Release)
     }
 
     /// Whether its answer says something about its object.
-    pub fn tells(&self) -> bool {
+    pub fn observes(&self) -> bool {
         match self {
             ObjectOperation::Write(_)
             | ObjectOperation::Put(_)
@@ -256,11 +256,11 @@ impl ObjectOperation {
         }
     }
 
-    /// Applies the operation: writes the state after it, and returns whether the answer fits. With `shown` off the
+    /// Applies the operation: writes the state after it, and returns whether the answer fits. With `checks_answer` off the
     /// answer is ignored.
-    pub fn step(&self, client: u32, shown: bool, values: &[Datum], state: &[u32], next: &mut Vec<u32>) -> bool {
-        fn fits<T: PartialEq>(shown: bool, told: &Option<T>, is: T) -> bool {
-            !shown || told.as_ref().is_none_or(|told| *told == is)
+    pub fn step(&self, client: u32, checks_answer: bool, values: &[Datum], state: &[u32], next: &mut Vec<u32>) -> bool {
+        fn fits<T: PartialEq>(checks_answer: bool, told: &Option<T>, is: T) -> bool {
+            !checks_answer || told.as_ref().is_none_or(|told| *told == is)
         }
         next.clear();
         match self {
@@ -270,15 +270,15 @@ impl ObjectOperation {
         }
         match self {
             ObjectOperation::Write(_) | ObjectOperation::Put(_) => true,
-            ObjectOperation::Read(value) => fits(shown, value, state[0]),
+            ObjectOperation::Read(value) => fits(checks_answer, value, state[0]),
             ObjectOperation::Cas { from, to, done } => {
                 let can = state[0] == *from;
                 if can {
                     next[0] = *to;
                 }
-                fits(shown, done, can)
+                fits(checks_answer, done, can)
             }
-            ObjectOperation::Get(value) => !shown || value.is_none_or(|value| is_joined(value, state, values)),
+            ObjectOperation::Get(value) => !checks_answer || value.is_none_or(|value| is_joined(value, state, values)),
             ObjectOperation::Append(value) => {
                 next.extend(piece(value));
                 true
@@ -291,56 +291,56 @@ impl ObjectOperation {
                 if !state.is_empty() {
                     next.remove(0);
                 }
-                fits(shown, value, state.first().copied().unwrap_or(NIL))
+                fits(checks_answer, value, state.first().copied().unwrap_or(NIL))
             }
             ObjectOperation::TakeLast(value) => {
                 let taken = next.pop();
-                fits(shown, value, taken.unwrap_or(NIL))
+                fits(checks_answer, value, taken.unwrap_or(NIL))
             }
             ObjectOperation::Add(value, new) => {
                 let place = state.binary_search(value);
                 if let Err(place) = place {
                     next.insert(place, *value);
                 }
-                fits(shown, new, place.is_err())
+                fits(checks_answer, new, place.is_err())
             }
             ObjectOperation::Remove(value, was) => {
                 let place = state.binary_search(value);
                 if let Ok(place) = place {
                     next.remove(place);
                 }
-                fits(shown, was, place.is_ok())
+                fits(checks_answer, was, place.is_ok())
             }
-            ObjectOperation::Contains(value, is) => fits(shown, is, state.binary_search(value).is_ok()),
+            ObjectOperation::Contains(value, is) => fits(checks_answer, is, state.binary_search(value).is_ok()),
             ObjectOperation::Elements(all) | ObjectOperation::Entries(all) => {
-                !shown || all.as_ref().is_none_or(|all| *all == state)
+                !checks_answer || all.as_ref().is_none_or(|all| *all == state)
             }
             ObjectOperation::Count(by) => {
                 number_to(number_of(state).wrapping_add(*by), next);
                 true
             }
-            ObjectOperation::Total(number) => fits(shown, number, number_of(state)),
+            ObjectOperation::Total(number) => fits(checks_answer, number, number_of(state)),
             ObjectOperation::Acquire => {
                 let free = state[0] == 0;
                 if free {
                     next[0] = client + 1;
                 }
-                !shown || free
+                !checks_answer || free
             }
             ObjectOperation::Release => {
                 let holds = state[0] == client + 1;
                 if holds {
                     next[0] = 0;
                 }
-                !shown || holds
+                !checks_answer || holds
             }
             ObjectOperation::Log(value, place) => {
                 next.push(*value);
-                fits(shown, place, state.len() as i64)
+                fits(checks_answer, place, state.len() as i64)
             }
             ObjectOperation::Entry(place, value) => {
                 let entry = usize::try_from(*place).ok().and_then(|place| state.get(place));
-                fits(shown, value, entry.copied().unwrap_or(NIL))
+                fits(checks_answer, value, entry.copied().unwrap_or(NIL))
             }
         }
     }

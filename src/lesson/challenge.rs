@@ -15,10 +15,10 @@ pub const CHALLENGES: &str = "challenges";
 
 /// The file is no longer than this, in bytes, and has no more challenges.
 const LONGEST_FILE: usize = 100_000;
-const MOST: usize = 200;
+const MOST_CHALLENGES: usize = 200;
 
 /// Beginning of the fragment that names a challenge.
-const SIGN: &str = "#challenge=";
+const LINK_PREFIX: &str = "#challenge=";
 /// Behind the id: without the rule that prevents it.
 const WITHOUT: &str = "without";
 
@@ -76,13 +76,13 @@ impl Challenge {
 impl Attempt {
     /// Whether a fragment names a challenge, rather than a run.
     pub fn is_link(fragment: &str) -> bool {
-        fragment.starts_with(SIGN)
+        fragment.starts_with(LINK_PREFIX)
     }
 
     /// The fragment that opens the challenge with what was done in it: `#challenge=lost-write/without/…`. `None`: it is too much
     /// for one.
     pub fn to_link(&self) -> Option<String> {
-        let mut link = format!("{SIGN}{}", self.challenge);
+        let mut link = format!("{LINK_PREFIX}{}", self.challenge);
         if self.without {
             link = format!("{link}/{WITHOUT}");
         }
@@ -94,7 +94,7 @@ impl Attempt {
 
     /// Reads such a fragment.
     pub fn from_link(fragment: &str) -> Result<Attempt, PackedError> {
-        let named = fragment.strip_prefix(SIGN).ok_or(PackedError::Damaged)?;
+        let named = fragment.strip_prefix(LINK_PREFIX).ok_or(PackedError::Damaged)?;
         let (challenge, rest) = named.split_once('/').unwrap_or((named, ""));
         let (without, work) = match rest.strip_prefix(WITHOUT) {
             Some("") => (true, ""),
@@ -127,8 +127,8 @@ pub fn read_challenges(text: &str) -> Result<Vec<Challenge>, LessonError> {
     }
     let all: Vec<Challenge> =
         serde_json::from_str(text).map_err(|error| LessonError::Json { problem: error.to_string() })?;
-    if all.len() > MOST {
-        return Err(LessonError::ManyChallenges { given: all.len(), limit: MOST });
+    if all.len() > MOST_CHALLENGES {
+        return Err(LessonError::ManyChallenges { given: all.len(), limit: MOST_CHALLENGES });
     }
     for (challenge, one) in (1..).zip(&all) {
         one.check().map_err(|fault| LessonError::Challenge { challenge, fault })?;

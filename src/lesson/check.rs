@@ -15,7 +15,7 @@ const MOST_BLANKS: usize = 12;
 const MOST_NOTES: usize = 16;
 
 /// A task looks no further than this.
-const FURTHEST: u32 = 2_000;
+const MAX_LOOKAHEAD_EVENTS: u32 = 2_000;
 
 /// In characters.
 const LONGEST_TEXT: usize = 300;
@@ -58,7 +58,7 @@ impl Beat {
             }
             Exercise::Fill(run, blanks) => {
                 run.check()?;
-                told([&blanks.situation, &blanks.ask, &blanks.hint, &blanks.told])?;
+                check_sentences([&blanks.situation, &blanks.ask, &blanks.hint, &blanks.told])?;
                 at_most("blanks", blanks.blanks.len(), MOST_BLANKS)?;
                 blanks.blanks.iter().try_for_each(|blank| {
                     text("the label of a blank", &blank.label, LONGEST_LABEL)?;
@@ -71,11 +71,11 @@ impl Beat {
 
 impl Task {
     fn check(&self) -> Result<(), LessonFault> {
-        told([&self.situation, &self.ask, &self.hint, &self.told])?;
+        check_sentences([&self.situation, &self.ask, &self.hint, &self.told])?;
         if self.allow.is_empty() && !matches!(self.until, Goal::Cut { .. }) {
             return Err(LessonFault::NoActs);
         }
-        at_most("within", self.within.unwrap_or(0) as usize, FURTHEST as usize)
+        at_most("within", self.within.unwrap_or(0) as usize, MAX_LOOKAHEAD_EVENTS as usize)
     }
 }
 
@@ -94,7 +94,7 @@ impl Setup {
     }
 }
 
-fn told([situation, ask, hint, told]: [&str; 4]) -> Result<(), LessonFault> {
+fn check_sentences([situation, ask, hint, told]: [&str; 4]) -> Result<(), LessonFault> {
     text("situation", situation, LONGEST_TEXT)?;
     text("ask", ask, LONGEST_TEXT)?;
     text("hint", hint, LONGEST_TEXT)?;

@@ -10,7 +10,7 @@ use super::packed::{PackedError, pack, unpack};
 use crate::question::Questions;
 
 /// Beginning of the fragment.
-const SIGN: &str = "#learn=";
+const LINK_PREFIX: &str = "#learn=";
 
 /// Longest name of a learner, in characters.
 pub const LONGEST_NAME: usize = 60;
@@ -36,7 +36,7 @@ pub struct Submission {
 /// Submission as its link holds it.
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Signed {
+struct SubmissionBody {
     lesson: String,
     work: Vec<Option<Work>>,
     #[serde(default, skip_serializing_if = "String::is_empty")]
@@ -47,12 +47,12 @@ impl Submission {
     /// The fragment of the link. `None`: what was done is too much for one.
     pub fn to_link(&self) -> Option<String> {
         let Handed { lesson, work } = self.work.clone();
-        pack(SIGN, &Signed { lesson, work, name: self.name.clone() })
+        pack(LINK_PREFIX, &SubmissionBody { lesson, work, name: self.name.clone() })
     }
 
     /// Reads a fragment or a whole link.
     pub fn from_link(text: &str) -> Result<Submission, PackedError> {
-        let Signed { lesson, work, name } = unpack(SIGN, text)?;
+        let SubmissionBody { lesson, work, name } = unpack(LINK_PREFIX, text)?;
         Ok(Submission { work: Handed { lesson, work }, name: name_in(&name) })
     }
 }
@@ -60,12 +60,12 @@ impl Submission {
 impl Handed {
     /// Whether this is a link to work that was handed in, rather than to a run.
     pub fn is_link(text: &str) -> bool {
-        text.contains(SIGN)
+        text.contains(LINK_PREFIX)
     }
 
     /// The fragment of the link. `None`: what was done is too much for one.
     pub fn to_link(&self) -> Option<String> {
-        pack(SIGN, self)
+        pack(LINK_PREFIX, self)
     }
 
     /// Reads a fragment or a whole link.

@@ -23,7 +23,7 @@ use super::packed::{PackedError, pack, unpack};
 use crate::question::Next;
 
 /// Beginning of the fragment that holds a lecture.
-const SIGN: &str = "#own-lecture=";
+const LINK_PREFIX: &str = "#own-lecture=";
 /// Longest file, in bytes.
 const LONGEST_FILE: usize = 1 << 20;
 const MOST_STEPS: usize = 60;
@@ -145,16 +145,16 @@ impl Lecture {
     }
 
     pub fn is_link(text: &str) -> bool {
-        text.contains(SIGN)
+        text.contains(LINK_PREFIX)
     }
 
     /// The fragment of its link. `None`: it is too long for one.
     pub fn to_link(&self) -> Option<String> {
-        pack(SIGN, self)
+        pack(LINK_PREFIX, self)
     }
 
     pub fn from_link(text: &str) -> Result<Lecture, LectureError> {
-        unpack::<Lecture>(SIGN, text)?.checked()
+        unpack::<Lecture>(LINK_PREFIX, text)?.checked()
     }
 
     /// A lesson for a room: its parts in their order.

@@ -11,7 +11,7 @@ use thiserror::Error;
 /// In characters, before anything is decoded, and in bytes after inflating.
 const LONGEST_LINK: usize = 16 << 10;
 const LONGEST_TEXT: usize = 128 << 10;
-const HARDEST: u8 = 10;
+const BEST_COMPRESSION: u8 = 10;
 
 /// Error in a link that somebody has sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
@@ -23,15 +23,15 @@ pub enum PackedError {
 }
 
 /// The fragment of the link. `None`: there is too much for one.
-pub fn pack(sign: &str, value: &impl Serialize) -> Option<String> {
+pub fn pack(prefix: &str, value: &impl Serialize) -> Option<String> {
     let text = serde_json::to_vec(value).ok()?;
-    let link = format!("{sign}{}", URL_SAFE_NO_PAD.encode(compress_to_vec(&text, HARDEST)));
+    let link = format!("{prefix}{}", URL_SAFE_NO_PAD.encode(compress_to_vec(&text, BEST_COMPRESSION)));
     (text.len() <= LONGEST_TEXT && link.len() <= LONGEST_LINK).then_some(link)
 }
 
 /// Reads a fragment or a whole link.
-pub fn unpack<T: DeserializeOwned>(sign: &str, text: &str) -> Result<T, PackedError> {
-    let (_, body) = text.trim().split_once(sign).ok_or(PackedError::Damaged)?;
+pub fn unpack<T: DeserializeOwned>(prefix: &str, text: &str) -> Result<T, PackedError> {
+    let (_, body) = text.trim().split_once(prefix).ok_or(PackedError::Damaged)?;
     unpack_body(body)
 }
 

@@ -4,7 +4,7 @@ use super::mark::Work;
 use crate::model::Map;
 
 /// Longer texts are not read, in bytes.
-const LONGEST: usize = 400_000;
+const LONGEST_TEXT: usize = 400_000;
 
 /// By lesson, what was done in each beat.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -13,7 +13,7 @@ pub struct Progress(Map<String, Vec<Option<Work>>>);
 impl Progress {
     /// Reads the progress that was kept, perhaps by an older program. What cannot be read counts as nothing.
     pub fn read(text: &str) -> Progress {
-        if text.len() > LONGEST {
+        if text.len() > LONGEST_TEXT {
             return Progress::default();
         }
         Progress(serde_json::from_str(text).unwrap_or_default())

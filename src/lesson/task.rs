@@ -10,7 +10,7 @@ use crate::sim::{Action, Plan};
 use crate::trace::Recording;
 
 /// So many events after its start are looked at, unless the task says otherwise.
-const AHEAD: u32 = 400;
+const LOOKAHEAD_EVENTS: u32 = 400;
 
 /// A task.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -156,7 +156,7 @@ impl Verb {
 impl Task {
     /// The last event that is looked at, where the task begins after `start`.
     pub fn last(&self, start: u32) -> u32 {
-        start.saturating_add(self.within.unwrap_or(AHEAD))
+        start.saturating_add(self.within.unwrap_or(LOOKAHEAD_EVENTS))
     }
 
     /// Whether no act is left after so many.

@@ -150,8 +150,8 @@ impl Judge {
             None => None,
         };
         let end = at.unwrap_or_else(|| self.end());
-        let lamp = self.run.world_at(end).property_status(place as u8);
-        match (is, lamp) {
+        let status = self.run.world_at(end).property_status(place as u8);
+        match (is, status) {
             (Is::Violated, PropertyStatus::Broken { event, .. }) if event < end => {
                 Some(Shown::at(event.max(self.stop)))
             }

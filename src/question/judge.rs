@@ -5,7 +5,7 @@ use crate::sim::World;
 use crate::trace::Recording;
 
 /// So many events after the stop are looked at. What has not happened by then counts as “never”.
-const AHEAD: u32 = 2_000;
+const LOOKAHEAD_EVENTS: u32 = 2_000;
 
 /// A copy of a run that goes on as far as somebody asks.
 pub(super) struct Judge {
@@ -41,7 +41,7 @@ impl Shown {
 
 impl Judge {
     pub fn new(run: &Recording, stop: u32) -> Judge {
-        Judge { run: run.clone(), stop, last: stop.saturating_add(AHEAD) }
+        Judge { run: run.clone(), stop, last: stop.saturating_add(LOOKAHEAD_EVENTS) }
     }
 
     /// Whether the run gets to this event. Records it that far.
@@ -58,8 +58,8 @@ impl Judge {
 
 /// Value of a variable as the inspector shows it; of a crashed process, as it was stored.
 pub(super) fn value_of(world: &World, process: ProcessId, name: &str) -> Option<Value> {
-    let (host, behaviour) = (world.host(process)?, world.algorithm());
-    let mut variables = host.state.as_ref().map(|state| behaviour.variables(&**state)).unwrap_or_default();
-    variables.extend(behaviour.stable_variables(host.stable.as_deref()));
+    let (host, algorithm) = (world.host(process)?, world.algorithm());
+    let mut variables = host.state.as_ref().map(|state| algorithm.variables(&**state)).unwrap_or_default();
+    variables.extend(algorithm.stable_variables(host.stable.as_deref()));
     Some(variables.into_iter().find(|variable| variable.name == name)?.value)
 }

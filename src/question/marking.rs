@@ -135,8 +135,11 @@ impl Question {
         lit.push(decides);
         lit.sort_unstable();
         lit.dedup();
-        let sentence =
-            if is_as_written { self.consequence.clone() } else { judge.tell(self, shown_at, &right, &values) };
+        let sentence = if is_as_written {
+            self.consequence.clone()
+        } else {
+            judge.consequence_in_run(self, shown_at, &right, &values)
+        };
         let why_not = place.and_then(|place| self.answers.get(place)?.why.clone());
         Judged {
             is_right: is_marked.then_some(is_right),
@@ -183,7 +186,13 @@ impl Judge {
     }
 
     /// Consequence in the words of the run, where the question's own no longer fits.
-    fn tell(&mut self, question: &Question, event: Option<u32>, right: &[u16], values: &[Given]) -> String {
+    fn consequence_in_run(
+        &mut self,
+        question: &Question,
+        event: Option<u32>,
+        right: &[u16],
+        values: &[Given],
+    ) -> String {
         let event = match values {
             [] => event,
             [Given::Event(event)] => Some(*event),

@@ -129,7 +129,7 @@ impl Judge {
             }
             Right::Event(event) => one(self.find(event).map(|event| (Given::Event(event), Shown::at(event)))),
             Right::Since(holding) => {
-                let since = (0..=self.stop).find(|event| self.is_so(holding, *event));
+                let since = (0..=self.stop).find(|event| self.is_holding(holding, *event));
                 one(since.map(|event| (Given::Event(event), Shown::at(event))))
             }
             Right::Sent(pattern) => {
@@ -186,7 +186,7 @@ impl Judge {
         value_of(&self.run.world_at(event), process, name)
     }
 
-    fn is_so(&self, Holding { name, text, process, processes }: &Holding, event: u32) -> bool {
+    fn is_holding(&self, Holding { name, text, process, processes }: &Holding, event: u32) -> bool {
         let all = ProcessId::all(self.run.plan().processes).filter(|one| process.is_none_or(|only| only == *one));
         let world = self.run.world_at(event);
         let values: Vec<Value> = all.filter_map(|process| value_of(&world, process, name)).collect();

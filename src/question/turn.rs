@@ -73,10 +73,10 @@ impl Change {
     pub fn made_in(&self, run: &Recording) -> Option<Recording> {
         let mut run = if self.is_new_run() {
             let plan = Rc::new(self.plan(run)?);
-            let behaviour = catalog::find(run.algorithm().card().id)?.behaviour;
+            let algorithm_for = catalog::find(run.algorithm().card().id)?.behaviour;
             // What was done in this run has no place in another scenario.
             let decisions = if self.scenario.is_some() { Vec::new() } else { run.decisions().to_vec() };
-            Recording::new(behaviour(&plan), plan, decisions)
+            Recording::new(algorithm_for(&plan), plan, decisions)
         } else {
             run.clone()
         };
@@ -97,7 +97,7 @@ impl Judge {
     pub(super) fn alike(&self, process: ProcessId, change: &Change) -> bool {
         let Some(other) = change.made_in(&self.run) else { return false };
         let mut other = Judge::new(&other, 0);
-        let here = lived(&self.run, process, self.stop);
+        let here = local_history(&self.run, process, self.stop);
         let mut until = self.stop;
         let is_its =
             |run: &Recording, event: u32| run.row(event).and_then(crate::causality::process_of) == Some(process);
@@ -107,12 +107,12 @@ impl Judge {
             until += 1;
             elsewhere += usize::from(is_its(&other.run, until));
         }
-        lived(&other.run, process, until).get(..here.len()) == Some(&here[..])
+        local_history(&other.run, process, until).get(..here.len()) == Some(&here[..])
     }
 }
 
 /// Local history of a process: a digest of its state after each event of its lane.
-fn lived(run: &Recording, process: ProcessId, until: u32) -> Vec<(&'static str, ProcessId, u64)> {
+fn local_history(run: &Recording, process: ProcessId, until: u32) -> Vec<(&'static str, ProcessId, u64)> {
     let mine = run.rows(1, until.min(run.last())).filter(|(_, row)| crate::causality::process_of(row) == Some(process));
     let mine: Vec<_> = mine.map(|(event, row)| (event, row.kind.word(), row.peer)).collect();
     let state = |event: u32| {

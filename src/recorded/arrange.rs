@@ -15,7 +15,7 @@ use super::run::{MAX_EVENTS, MAX_PROCESSES, RecordedEvent, RecordedMessage, Reco
 use crate::model::{MILLISECOND, ProcessId, SECOND, Time};
 
 /// Longest run in real time, about a year: the rest of the program adds to times.
-const LONGEST: i64 = 32_000_000 * SECOND as i64;
+const MAX_DURATION: i64 = 32_000_000 * SECOND as i64;
 
 /// Reason why a record is not opened.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
@@ -109,7 +109,7 @@ impl Draft {
     fn is_timed(&self) -> bool {
         let times = || self.run.events.iter().filter_map(|event| event.time);
         let (Some(first), Some(last)) = (times().min(), times().max()) else { return false };
-        times().count() == self.run.events.len() && last.saturating_sub(first) <= LONGEST
+        times().count() == self.run.events.len() && last.saturating_sub(first) <= MAX_DURATION
     }
 
     /// Events in the order of the run. Sets their places.
@@ -125,28 +125,29 @@ impl Draft {
             sent.filter(|sent| !is_done[*sent as usize]).count()
         };
         // Whether the first event of a lane that is not in order can follow.
-        let look = |draft: &mut Draft, ready: &mut BinaryHeap<_>, done: &[usize], is_done: &[bool], lane: usize| {
-            let Some(&event) = lanes[lane].get(done[lane]) else { return };
-            if waits(draft, is_done, event) > 0 {
-                return;
-            }
-            let place = |event: u32| draft.run.events[event as usize].place;
-            let before = done[lane].checked_sub(1).map_or(0, |before| place(lanes[lane][before]));
-            let known = &draft.run.events[event as usize];
-            let sent = known.receives.iter().filter_map(|message| draft.run.messages[*message as usize].sent);
-            let sent = sent.map(place).max().unwrap_or(0);
-            let at = (before + 1 + known.gap).max(sent + 1);
-            let key = if timed { known.time.unwrap_or(0) } else { i64::from(at) };
-            draft.run.events[event as usize].place = at;
-            ready.push(Reverse((key, lane, event)));
-        };
+        let enqueue_next =
+            |draft: &mut Draft, ready: &mut BinaryHeap<_>, done: &[usize], is_done: &[bool], lane: usize| {
+                let Some(&event) = lanes[lane].get(done[lane]) else { return };
+                if waits(draft, is_done, event) > 0 {
+                    return;
+                }
+                let place = |event: u32| draft.run.events[event as usize].place;
+                let before = done[lane].checked_sub(1).map_or(0, |before| place(lanes[lane][before]));
+                let known = &draft.run.events[event as usize];
+                let sent = known.receives.iter().filter_map(|message| draft.run.messages[*message as usize].sent);
+                let sent = sent.map(place).max().unwrap_or(0);
+                let at = (before + 1 + known.gap).max(sent + 1);
+                let key = if timed { known.time.unwrap_or(0) } else { i64::from(at) };
+                draft.run.events[event as usize].place = at;
+                ready.push(Reverse((key, lane, event)));
+            };
         for lane in 0..lanes.len() {
-            look(self, &mut ready, &done, &is_done, lane);
+            enqueue_next(self, &mut ready, &done, &is_done, lane);
         }
         while order.len() < self.run.events.len() {
             let Some(Reverse((_, lane, event))) = ready.pop() else {
                 let lane = self.break_circle(lanes, &done, &is_done, strict);
-                look(self, &mut ready, &done, &is_done, lane);
+                enqueue_next(self, &mut ready, &done, &is_done, lane);
                 continue;
             };
             order.push(event);
@@ -161,7 +162,7 @@ impl Draft {
             }
             receivers.sort_unstable();
             receivers.dedup();
-            look(self, &mut ready, &done, &is_done, lane);
+            enqueue_next(self, &mut ready, &done, &is_done, lane);
             for receiver in receivers.into_iter().filter(|receiver| *receiver != lane) {
                 // Only an event that has waited for this sending can follow now.
                 let next = lanes[receiver].get(done[receiver]);
@@ -170,7 +171,7 @@ impl Draft {
                     receives.iter().any(|message| sends.contains(message))
                 });
                 if waited {
-                    look(self, &mut ready, &done, &is_done, receiver);
+                    enqueue_next(self, &mut ready, &done, &is_done, receiver);
                 }
             }
         }

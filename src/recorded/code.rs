@@ -11,11 +11,11 @@ use super::text::MAX_TEXT;
 use crate::model::digest_of;
 
 const MARK: &str = "orrery ";
-const HARDEST: u8 = 10;
+const BEST_COMPRESSION: u8 = 10;
 
 /// Adds the code of `text` as a last line, after this sign of a comment.
 pub fn packed(mut lines: String, comment: &str, text: &str) -> String {
-    let code = URL_SAFE_NO_PAD.encode(compress_to_vec(text.as_bytes(), HARDEST));
+    let code = URL_SAFE_NO_PAD.encode(compress_to_vec(text.as_bytes(), BEST_COMPRESSION));
     lines.push_str(&format!("{comment} {MARK}{:08x} {code}\n", checksum(&lines)));
     lines
 }

@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use super::source::{tidy, words};
+use super::source::{one_line, words};
 use super::span_forms::{
     Fields, RequestSpan, SpanKind, attributes, failure, hexadecimal, items, of_service, pairs, text, whole,
 };
@@ -27,11 +27,11 @@ fn of_python(span: &Value) -> RequestSpan {
         let context = of.get("context").unwrap_or(of);
         (hexadecimal(&text(context, "trace_id")), hexadecimal(&text(context, "span_id")))
     };
-    let event = |event: &Value| (date(event, "timestamp"), tidy(&text(event, "name")), attributes(event));
+    let event = |event: &Value| (date(event, "timestamp"), one_line(&text(event, "name")), attributes(event));
     let own = id(span);
     let parent = hexadecimal(&text(span, "parent_id"));
     RequestSpan {
-        name: tidy(&text(span, "name")),
+        name: one_line(&text(span, "name")),
         kind: SpanKind::of(&text(span, "kind")),
         parent: Some((own.0.clone(), parent)).filter(|(_, parent)| !parent.is_empty()),
         id: own,
@@ -50,9 +50,9 @@ fn of_go(span: &Value) -> RequestSpan {
         let context = of.get(name).unwrap_or(of);
         (hexadecimal(&text(context, "TraceID")), hexadecimal(&text(context, "SpanID")))
     };
-    let event = |event: &Value| (date(event, "Time"), tidy(&text(event, "Name")), pairs(event, "Attributes"));
+    let event = |event: &Value| (date(event, "Time"), one_line(&text(event, "Name")), pairs(event, "Attributes"));
     RequestSpan {
-        name: tidy(&text(span, "Name")),
+        name: one_line(&text(span, "Name")),
         kind: SpanKind::of(&span.get("SpanKind").map(words).unwrap_or_default()),
         id: id(span, "SpanContext"),
         parent: Some(id(span, "Parent")).filter(|(_, parent)| !parent.is_empty()),
@@ -78,12 +78,12 @@ fn of_javascript(span: &Value) -> RequestSpan {
     let event = |event: &Value| {
         let parts: Vec<i64> = items(event, "time").filter_map(Value::as_i64).collect();
         let time = if let [seconds, nanos] = parts[..] { seconds * 1_000_000 + nanos / 1_000 } else { 0 };
-        (time, tidy(&text(event, "name")), attributes(event))
+        (time, one_line(&text(event, "name")), attributes(event))
     };
     let start = whole(span, "timestamp");
     let fields: Fields = attributes(span);
     RequestSpan {
-        name: tidy(&text(span, "name")),
+        name: one_line(&text(span, "name")),
         kind: match span.get("kind").and_then(Value::as_i64) {
             Some(1 | 4) => SpanKind::Server,
             Some(2 | 3) => SpanKind::Client,

@@ -2,7 +2,7 @@
 
 use super::arrange::RecordedError;
 use super::run::RecordedRun;
-use super::sequence::{Dialect, misfits, other_diagram};
+use super::sequence::{Dialect, count_unread_lines, other_diagram};
 use super::text::{MAX_TEXT, read_text};
 use crate::history;
 
@@ -43,7 +43,8 @@ pub fn is_web_sequence(text: &str) -> bool {
     if mistakes == 0 && !is_called {
         return false;
     }
-    misfits(text, Dialect::Web).is_some_and(|strange| strange < mistakes || (strange == 0 && is_called))
+    count_unread_lines(text, Dialect::Web)
+        .is_some_and(|unread_lines| unread_lines < mistakes || (unread_lines == 0 && is_called))
 }
 
 /// As much of a text as can be a drawing, in whole lines.

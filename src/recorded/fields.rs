@@ -57,7 +57,8 @@ pub(super) fn names_event(name: &str) -> bool {
 pub fn field_names(text: &str, most: usize) -> (FieldNames, Vec<String>) {
     let mut known: Vec<String> = Vec::new();
     let mut seen = BTreeSet::new();
-    let objects = Objects::new(beginning(text)).take(LOOKED_AT).filter(|(_, object)| object.get("orrery").is_none());
+    let objects =
+        Objects::new(beginning(text)).take(SAMPLED_OBJECTS).filter(|(_, object)| object.get("orrery").is_none());
     for (name, _) in objects.flat_map(|(_, object)| object.0) {
         if known.len() < most && seen.insert(name.to_string()) {
             known.push(name.into_owned());
@@ -80,14 +81,15 @@ pub fn field_names(text: &str, most: usize) -> (FieldNames, Vec<String>) {
 }
 
 /// So many objects are looked at to see what their fields mean, in so many bytes.
-const LOOKED_AT: usize = 20;
-const BEGINNING: usize = 1 << 20;
+const SAMPLED_OBJECTS: usize = 20;
+const SAMPLED_BYTES: usize = 1 << 20;
 
 /// Beginning of a text, in whole lines. What has no object there has none.
 pub(super) fn beginning(text: &str) -> &str {
-    if text.len() <= BEGINNING {
+    if text.len() <= SAMPLED_BYTES {
         return text;
     }
-    let end = text.as_bytes()[..BEGINNING].iter().rposition(|byte| *byte == b'\n').map_or(text.len(), |end| end + 1);
+    let end =
+        text.as_bytes()[..SAMPLED_BYTES].iter().rposition(|byte| *byte == b'\n').map_or(text.len(), |end| end + 1);
     &text[..end]
 }

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::arrange::{Draft, RecordedError};
 use super::fressian::BROKEN;
 use super::run::{EventDetails, RecordedEvent, RecordedMessage, RecordedRun};
-use super::source::{Source, tidy};
+use super::source::{Source, one_line};
 use crate::history::{Form, FormKind, FormReader};
 
 /// Whether a text has entries of sent and received messages.
@@ -69,7 +69,7 @@ pub fn read_journal(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError
         let event = draft.event(RecordedEvent { process, line, time, details, ..RecordedEvent::default() });
         if is_sending {
             let (from, to) = (Some(process), Some(draft.process(&target)));
-            let text = tidy(&body).into();
+            let text = one_line(&body).into();
             let message = RecordedMessage { text, sent: Some(event), from, to, line, ..RecordedMessage::default() };
             sent.insert(id, draft.message(message));
         } else {
@@ -110,7 +110,7 @@ fn fields(body: &Form) -> Vec<(String, String)> {
         _ => value.datum().to_string(),
     };
     let others = fields.iter().filter(|(name, _)| !name.is("type"));
-    others.map(|(name, of)| (tidy(&shown(name)), tidy(&value(of)))).collect()
+    others.map(|(name, of)| (one_line(&shown(name)), one_line(&value(of)))).collect()
 }
 
 fn shown(form: &Form) -> String {

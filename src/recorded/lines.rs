@@ -30,7 +30,7 @@ pub fn has_fields(text: &str, names: &FieldNames) -> bool {
     // What clients asked and were told is no log.
     let is_history = first.get("f").is_some() && first.get("type").is_some();
     let count = 1 + objects.by_ref().take(1_000).count();
-    is_event && !is_history && objects.strange.0 as usize <= count
+    is_event && !is_history && objects.unread_lines.0 as usize <= count
 }
 
 /// Whether a line is the first one of such a file, by its field `orrery`.
@@ -80,7 +80,7 @@ pub fn read_lines(sources: &[Source<'_>], names: &FieldNames) -> Result<Recorded
         for line in objects.broken {
             draft.remark(line, None, "this line breaks off, so it was left out.".to_owned());
         }
-        if let (count @ 1.., first) = objects.strange {
+        if let (count @ 1.., first) = objects.unread_lines {
             let text = if count == 1 {
                 "this line is no object in JSON, and was"
             } else {

@@ -13,7 +13,7 @@ use super::arrange::{Draft, RecordedError};
 use super::clocks::join_by_clocks;
 use super::members::Members;
 use super::run::{EventDetails, RecordedEvent, RecordedRun, StatedClock};
-use super::source::{Source, tidy};
+use super::source::{Source, one_line};
 use crate::model::ProcessId;
 
 /// Where a log has what happened, seen from the line with the clock.
@@ -71,15 +71,15 @@ struct Execution {
     name: String,
     events: Vec<Logged>,
     /// Lines that belong to no event: how many, and the first.
-    strange: (u32, u32),
+    unread_lines: (u32, u32),
 }
 
 /// So many lines are looked at to guess a layout.
-const GUESSED: usize = 1_000;
+const SAMPLED_LINES: usize = 1_000;
 
 /// Whether a text has lines with vector clocks, each beside a process that it counts.
 pub fn is_log(text: &str) -> bool {
-    text.lines().take(GUESSED).any(|line| {
+    text.lines().take(SAMPLED_LINES).any(|line| {
         is_pattern(line)
             || clock_in(line).is_some_and(|(clock, entries)| {
                 let head = &line[..clock.start];
@@ -128,7 +128,7 @@ fn add(draft: &mut Draft, mut execution: Execution, processes: &[ProcessId]) {
         let details = Some(Box::new(EventDetails { clock, state: None, fields }));
         draft.event(RecordedEvent { process, words: event.into(), line, details, ..RecordedEvent::default() });
     }
-    if let (count @ 1.., first) = execution.strange {
+    if let (count @ 1.., first) = execution.unread_lines {
         let lines = if count == 1 { "line belongs" } else { "lines belong" };
         draft.remark(first, None, format!("{count} {lines} to no event, from this one on; they were left out."));
     }
@@ -201,11 +201,11 @@ fn executions(text: &str, names: &mut Names) -> Result<Vec<Execution>, RecordedE
 fn delimiting(line: &str, delimiter: Option<&Regex>) -> Option<String> {
     if let Some(delimiter) = delimiter {
         let found = delimiter.captures(line)?;
-        return Some(found.name("trace").map_or(String::new(), |name| tidy(name.as_str())));
+        return Some(found.name("trace").map_or(String::new(), |name| one_line(name.as_str())));
     }
     let line = line.trim();
     let inside = line.strip_prefix("===")?.strip_suffix("===")?;
-    Some(tidy(inside.trim_matches('=')))
+    Some(one_line(inside.trim_matches('=')))
 }
 
 fn regex(pattern: &str) -> Result<Regex, RecordedError> {
@@ -246,8 +246,8 @@ fn by_pattern(pattern: &Regex, lines: &[&str], first: usize, names: &mut Names) 
         counted = at;
         let Some((_, clock)) = clock_in(group("clock")) else { continue };
         let named = pattern.capture_names().flatten().filter(|name| !["host", "clock", "event"].contains(name));
-        let fields = named.map(|name| (name.to_owned(), tidy(group(name)))).collect();
-        let (host, event) = (names.number(&tidy(group("host"))), tidy(group("event")));
+        let fields = named.map(|name| (name.to_owned(), one_line(group(name)))).collect();
+        let (host, event) = (names.number(&one_line(group("host"))), one_line(group("event")));
         let clock = names.clock(&clock, execution.events.last());
         execution.events.push(Logged { line, host, clock, event, fields });
     }
@@ -256,7 +256,7 @@ fn by_pattern(pattern: &Regex, lines: &[&str], first: usize, names: &mut Names) 
 
 /// The layout that fits more of the first lines.
 fn guessed(lines: &[&str]) -> Layout {
-    let lines = lines.iter().copied().filter(|line| !line.trim().is_empty()).take(GUESSED);
+    let lines = lines.iter().copied().filter(|line| !line.trim().is_empty()).take(SAMPLED_LINES);
     let lines: Vec<_> = lines.map(|line| (line, clock_in(line).map(|(clock, _)| clock))).collect();
     let (mut same, mut before, mut after, mut all) = (0, 0, 0, 0);
     let is_text = |line: Option<&(&str, Option<Range<usize>>)>| line.is_some_and(|(_, clock)| clock.is_none());
@@ -302,16 +302,16 @@ fn by_layout(layout: Layout, lines: &[&str], first: usize, names: &mut Names) ->
         };
         let host = host(head, &clock);
         let fields = if layout == Layout::Same && !tail.is_empty() && head != host {
-            vec![("before the clock".to_owned(), tidy(head))]
+            vec![("before the clock".to_owned(), one_line(head))]
         } else {
             Vec::new()
         };
         let (host, clock) = (names.number(&host), names.clock(&clock, execution.events.last()));
-        execution.events.push(Logged { line: *number, host, clock, event: tidy(event), fields });
+        execution.events.push(Logged { line: *number, host, clock, event: one_line(event), fields });
     }
-    let strange: Vec<u32> =
+    let unread_lines: Vec<u32> =
         lines.iter().zip(&used).filter(|(_, used)| !**used).map(|((number, _), _)| *number).collect();
-    execution.strange = (strange.len() as u32, strange.first().copied().unwrap_or(0));
+    execution.unread_lines = (unread_lines.len() as u32, unread_lines.first().copied().unwrap_or(0));
     execution
 }
 

@@ -12,7 +12,7 @@ pub struct Objects<'a> {
     rest: &'a str,
     line: u32,
     /// Lines that are no objects: how many, and the first.
-    pub strange: (u32, u32),
+    pub unread_lines: (u32, u32),
     /// Lines that break off.
     pub broken: Vec<u32>,
 }
@@ -22,10 +22,10 @@ const INNER: [&str; 2] = ["fields", "jsonPayload"];
 
 impl<'a> Objects<'a> {
     pub fn new(text: &'a str) -> Objects<'a> {
-        Objects { rest: text, line: 1, strange: (0, 0), broken: Vec::new() }
+        Objects { rest: text, line: 1, unread_lines: (0, 0), broken: Vec::new() }
     }
 
-    fn go(&mut self, length: usize) {
+    fn advance(&mut self, length: usize) {
         let (before, rest) = self.rest.split_at(length);
         self.line += before.bytes().filter(|byte| *byte == b'\n').count() as u32;
         self.rest = rest;
@@ -43,16 +43,17 @@ impl<'a> Iterator for Objects<'a> {
     fn next(&mut self) -> Option<Self::Item> {
         loop {
             let blank = self.rest.len() - self.rest.trim_start_matches([' ', '\t', '\r', '\n', ',']).len();
-            self.go(blank);
+            self.advance(blank);
             let first = self.rest.chars().next()?;
             let is_list = first == '[' && self.rest[1..].trim_start().starts_with(['{', ']']);
             if is_list || first == ']' {
-                self.go(1);
+                self.advance(1);
                 continue;
             }
             if first != '{' {
-                self.strange = (self.strange.0 + 1, if self.strange.0 == 0 { self.line } else { self.strange.1 });
-                self.go(self.line_length());
+                self.unread_lines =
+                    (self.unread_lines.0 + 1, if self.unread_lines.0 == 0 { self.line } else { self.unread_lines.1 });
+                self.advance(self.line_length());
                 continue;
             }
             let line = self.line;
@@ -60,12 +61,12 @@ impl<'a> Iterator for Objects<'a> {
             match stream.next() {
                 Some(Ok(object)) => {
                     let length = stream.byte_offset();
-                    self.go(length);
+                    self.advance(length);
                     return Some((line, flat(object)));
                 }
                 _ => {
                     self.broken.push(line);
-                    self.go(self.line_length());
+                    self.advance(self.line_length());
                 }
             }
         }

@@ -18,13 +18,13 @@ pub struct Source<'a> {
 /// Value as a text on one line, not longer than anybody reads.
 pub(super) fn words(value: &Value) -> String {
     match value {
-        Value::String(text) => tidy(text),
-        other => tidy(&other.to_string()),
+        Value::String(text) => one_line(text),
+        other => one_line(&other.to_string()),
     }
 }
 
 /// Text on one line, not longer than anybody reads.
-pub(super) fn tidy(text: &str) -> String {
+pub(super) fn one_line(text: &str) -> String {
     let text = text.trim();
     if text.len() <= MAX_WORDS && text.bytes().all(|byte| matches!(byte, b' '..=b'~')) {
         return text.to_owned();

@@ -9,8 +9,8 @@ use serde_json::Value;
 use super::arrange::RecordedError;
 use super::consoles::of_console;
 use super::javascript::printed_objects;
-use super::source::{Source, tidy, words};
-use super::zipkin::{is_zipkin, of_zipkin, part_shared};
+use super::source::{Source, one_line, words};
+use super::zipkin::{is_zipkin, of_zipkin, split_shared_ids};
 
 /// Part of a request that one service works on.
 #[derive(Default)]
@@ -93,7 +93,7 @@ pub fn request_spans(sources: &[Source<'_>]) -> Result<Vec<RequestSpan>, Recorde
             values(source.text, |value| read(&value, &mut spans))?;
         }
     }
-    part_shared(&mut spans);
+    split_shared_ids(&mut spans);
     // What was exported twice happened once.
     let mut seen = BTreeSet::new();
     spans.retain(|span| seen.insert((span.id.clone(), span.service.clone(), span.start)) || span.id.1.is_empty());
@@ -178,9 +178,9 @@ pub fn failure(status: Option<&Value>) -> Option<String> {
 fn of_protocol(span: &Value, resource: &Fields) -> RequestSpan {
     let id = |of: &Value, name: &str| (hexadecimal(&text(of, "traceId")), hexadecimal(&text(of, name)));
     let time = |of: &Value, name: &str| whole(of, name) / 1_000;
-    let event = |event: &Value| (time(event, "timeUnixNano"), tidy(&text(event, "name")), attributes(event));
+    let event = |event: &Value| (time(event, "timeUnixNano"), one_line(&text(event, "name")), attributes(event));
     RequestSpan {
-        name: tidy(&text(span, "name")),
+        name: one_line(&text(span, "name")),
         kind: SpanKind::of(&span.get("kind").map(words).unwrap_or_default()),
         id: id(span, "spanId"),
         parent: Some(id(span, "parentSpanId")).filter(|(_, parent)| !parent.is_empty()),
@@ -210,8 +210,8 @@ fn of_jaeger(span: &Value, trace: &Value) -> RequestSpan {
     let instance = process.map(|process| pairs(process, "tags")).unwrap_or_default();
     let start = time(span, "startTime");
     RequestSpan {
-        service: process.map(|process| tidy(&text(process, "serviceName"))).unwrap_or_default(),
-        name: tidy(&text(span, "operationName")),
+        service: process.map(|process| one_line(&text(process, "serviceName"))).unwrap_or_default(),
+        name: one_line(&text(span, "operationName")),
         kind: SpanKind::of(&find(&tags, "span.kind")),
         id: id(span),
         parent: items(span, "references").find(is_parent).map(id),

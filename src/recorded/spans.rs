@@ -14,11 +14,11 @@ use crate::history::counted;
 use crate::model::ProcessId;
 
 /// Letters by which an instance of a service goes.
-const INSTANCE: usize = 8;
+const INSTANCE_LETTERS: usize = 8;
 
 /// Process of a span, with the numbers of its first and last event.
 #[derive(Clone, Copy, Default)]
-struct Place {
+struct SpanEnds {
     process: ProcessId,
     start: u32,
     end: u32,
@@ -35,10 +35,10 @@ enum Part {
 }
 
 /// Event before its lane is in order.
-struct Raw {
+struct SpanEvent {
     time: i64,
     /// Its place among what happens at once: a span starts after its parent and ends before it.
-    turn: (u32, u32),
+    rank: (u32, u32),
     words: String,
     fields: Fields,
     span: usize,
@@ -53,7 +53,7 @@ pub fn read_spans(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError> 
         known.insert(span.id.clone(), number);
     }
     let parents: Vec<Option<usize>> = spans.iter().map(|span| known.get(span.parent.as_ref()?).copied()).collect();
-    let turns = turns(&spans, &parents);
+    let ranks = ranks(&spans, &parents);
     let retries = retries(&spans, &parents);
     let mut draft = Draft::default();
     if untimed > 0 {
@@ -63,35 +63,35 @@ pub fn read_spans(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError> 
     let names = process_names(&spans);
     // Whoever was first at work stands on top.
     let mut first: Vec<usize> = (0..spans.len()).collect();
-    first.sort_by_key(|number| (spans[*number].start, turns[*number]));
+    first.sort_by_key(|number| (spans[*number].start, ranks[*number]));
     first.iter().for_each(|number| _ = draft.process(&names[*number]));
     if draft.run.processes.len() > MAX_PROCESSES {
         return Err(RecordedError::ManyProcesses { given: draft.run.processes.len() });
     }
-    let mut places: Vec<Place> =
-        names.iter().map(|name| Place { process: draft.process(name), ..Place::default() }).collect();
-    let mut lanes: Vec<Vec<Raw>> = (0..draft.run.processes.len()).map(|_| Vec::new()).collect();
+    let mut places: Vec<SpanEnds> =
+        names.iter().map(|name| SpanEnds { process: draft.process(name), ..SpanEnds::default() }).collect();
+    let mut lanes: Vec<Vec<SpanEvent>> = (0..draft.run.processes.len()).map(|_| Vec::new()).collect();
     for (number, span) in spans.iter_mut().enumerate() {
         let lane = &mut lanes[places[number].process.index()];
-        let (first, last) = turns[number];
-        let raw = |time, turn, words, fields| Raw { time, turn, words, fields, span: number, part: Part::Within };
+        let (first, last) = ranks[number];
+        let raw = |time, rank, words, fields| SpanEvent { time, rank, words, fields, span: number, part: Part::Within };
         let fields = std::mem::take(&mut span.fields);
-        lane.push(Raw { part: Part::Start, ..raw(span.start, (first, 0), span.name.clone(), fields) });
+        lane.push(SpanEvent { part: Part::Start, ..raw(span.start, (first, 0), span.name.clone(), fields) });
         for (nth, (time, words, fields)) in (1..).zip(std::mem::take(&mut span.events)) {
             lane.push(raw(time, (first, nth), words, fields));
         }
         for Retry { server, time, .. } in retries.get(&number).into_iter().flatten() {
             let again = raw(*time, (first, u32::MAX), format!("{} again", span.name), Fields::new());
-            lane.push(Raw { part: Part::Again(*server), ..again });
+            lane.push(SpanEvent { part: Part::Again(*server), ..again });
         }
         let (words, fields) = ending(span);
-        lane.push(Raw { part: Part::End, ..raw(span.end.max(span.start), (last, 0), words, fields) });
+        lane.push(SpanEvent { part: Part::End, ..raw(span.end.max(span.start), (last, 0), words, fields) });
     }
     // The event at which a client asks a server, if that is not its first.
     let mut again: BTreeMap<usize, u32> = BTreeMap::new();
     for (process, mut lane) in (0..).map(ProcessId).zip(lanes) {
-        lane.sort_by_key(|raw| (raw.time, raw.turn));
-        for Raw { time, words, fields, span, part, .. } in lane {
+        lane.sort_by_key(|raw| (raw.time, raw.rank));
+        for SpanEvent { time, words, fields, span, part, .. } in lane {
             let details = (!fields.is_empty()).then(|| Box::new(EventDetails { fields, ..EventDetails::default() }));
             let (words, time) = (words.into(), Some(time));
             let event = draft.event(RecordedEvent { process, words, time, details, ..RecordedEvent::default() });
@@ -205,7 +205,7 @@ fn process_names(spans: &[RequestSpan]) -> Vec<String> {
     let name = |span: &RequestSpan| {
         let service = if span.service.is_empty() { "unknown service" } else { &span.service };
         let several = &instances[span.service.as_str()];
-        let short = |name: &str| name.chars().take(INSTANCE).collect::<String>();
+        let short = |name: &str| name.chars().take(INSTANCE_LETTERS).collect::<String>();
         match several.iter().filter(|other| short(other) == short(&span.instance)).count() {
             _ if several.len() == 1 || span.instance.is_empty() => service.to_owned(),
             1 => format!("{service} {}", short(&span.instance)),
@@ -216,7 +216,7 @@ fn process_names(spans: &[RequestSpan]) -> Vec<String> {
 }
 
 /// Turns at which each span starts and ends, if all of them start and end at the same time.
-fn turns(spans: &[RequestSpan], parents: &[Option<usize>]) -> Vec<(u32, u32)> {
+fn ranks(spans: &[RequestSpan], parents: &[Option<usize>]) -> Vec<(u32, u32)> {
     let mut children: Vec<Vec<usize>> = vec![Vec::new(); spans.len()];
     let mut open: Vec<(usize, bool)> = Vec::new();
     for (number, parent) in parents.iter().enumerate() {
@@ -229,19 +229,19 @@ fn turns(spans: &[RequestSpan], parents: &[Option<usize>]) -> Vec<(u32, u32)> {
     let order = |number: &usize| std::cmp::Reverse((spans[*number].start, *number));
     open.sort_by_key(|(number, _)| order(number));
     // Parents that form a circle have no beginning, and keep these.
-    let mut turns = vec![(u32::MAX - 1, u32::MAX); spans.len()];
-    let mut turn = 0;
+    let mut ranks = vec![(u32::MAX - 1, u32::MAX); spans.len()];
+    let mut rank = 0;
     while let Some((number, is_begun)) = open.pop() {
-        turn += 1;
+        rank += 1;
         if is_begun {
-            turns[number].1 = turn;
+            ranks[number].1 = rank;
             continue;
         }
-        turns[number].0 = turn;
+        ranks[number].0 = rank;
         open.push((number, true));
         let mut next = std::mem::take(&mut children[number]);
         next.sort_by_key(order);
         open.extend(next.into_iter().map(|child| (child, false)));
     }
-    turns
+    ranks
 }

@@ -49,7 +49,7 @@ enum End {
 }
 
 /// Arrow that is read, before its ends are found.
-struct Joined {
+struct PendingArrow {
     line: u32,
     from: End,
     to: Vec<End>,
@@ -69,7 +69,7 @@ struct Reader {
     /// How many events a process has, and which spans of it are open.
     counts: Map<ProcessId, u32>,
     open: Map<ProcessId, Vec<usize>>,
-    arrows: Vec<Joined>,
+    arrows: Vec<PendingArrow>,
     /// Cuts with their lines, until all events are known.
     cuts: Vec<(u32, String, Vec<String>)>,
     notes: Vec<(u32, String, Vec<String>)>,
@@ -241,16 +241,16 @@ impl Reader {
             false if scan.arrow().is_some() => return Err("One arrow a line.".to_owned()),
             false => return Err(NEITHER.to_owned()),
         };
-        self.is_slip(&from)?;
-        to.iter().try_for_each(|end| self.is_slip(end))?;
+        self.check_event_number(&from)?;
+        to.iter().try_for_each(|end| self.check_event_number(end))?;
         let from = self.place(from, false);
         let to = to.into_iter().map(|end| self.place(end, arrow == Arrow::Lost)).collect();
-        self.arrows.push(Joined { line: self.line, from, to, text, arrow });
+        self.arrows.push(PendingArrow { line: self.line, from, to, text, arrow });
         Ok(())
     }
 
     /// Whether an unknown name is one of an event with another number.
-    fn is_slip(&self, (name, ..): &Written) -> Result<(), String> {
+    fn check_event_number(&self, (name, ..): &WrittenEnd) -> Result<(), String> {
         let Some(name) = name.as_ref().filter(|name| !self.is_known(name)) else { return Ok(()) };
         let letters = |name: &str| name.trim_end_matches(|letter: char| letter.is_ascii_digit()).to_owned();
         let stem = letters(name);
@@ -279,7 +279,7 @@ impl Reader {
     }
 
     /// The event that an end of an arrow stands for: one that there is, or a new one at the end of a lane.
-    fn place(&mut self, (name, unseen, time): Written, lost: bool) -> End {
+    fn place(&mut self, (name, unseen, time): WrittenEnd, lost: bool) -> End {
         let Some(name) = name else { return End::Unseen(None) };
         if let Some(&event) = self.events.get(&name) {
             if time.is_some() {
@@ -300,7 +300,7 @@ impl Reader {
 
     /// Makes messages of the arrows.
     fn join(&mut self) {
-        for Joined { line, from, to, text, arrow } in std::mem::take(&mut self.arrows) {
+        for PendingArrow { line, from, to, text, arrow } in std::mem::take(&mut self.arrows) {
             self.line = line;
             if let Err(text) = self.send(from, to, &text, arrow) {
                 self.draft.run.remarks.push(Remark { line, text, event: None, is_mistake: true });
@@ -391,9 +391,9 @@ impl Reader {
 }
 
 /// End of an arrow as it is written: its name, whether nobody has seen it, its time.
-type Written = (Option<String>, bool, Option<i64>);
+type WrittenEnd = (Option<String>, bool, Option<i64>);
 
-fn end(scan: &mut Scanner<'_>) -> Result<Written, String> {
+fn end(scan: &mut Scanner<'_>) -> Result<WrittenEnd, String> {
     scan.skip_blanks();
     let unseen = scan.take("?");
     let name = scan.name();

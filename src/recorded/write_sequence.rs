@@ -12,7 +12,7 @@ use crate::model::ProcessId;
 
 /// The run as a sequence diagram.
 pub fn write_sequence(run: &RecordedRun, language: Language) -> String {
-    let mut out = Diagram { run, language, lines: Vec::new(), told: vec![0; run.processes.len()] };
+    let mut out = Diagram { run, language, lines: Vec::new(), noted_places: vec![0; run.processes.len()] };
     let mermaid = language == Language::Mermaid;
     if mermaid {
         out.lines.push("sequenceDiagram".to_owned());
@@ -20,10 +20,10 @@ pub fn write_sequence(run: &RecordedRun, language: Language) -> String {
         out.lines.push("@startuml".to_owned());
     }
     if !run.title.is_empty() {
-        out.lines.push(format!("title {}", out.safe(&run.title)));
+        out.lines.push(format!("title {}", out.escaped(&run.title)));
     }
     for (number, process) in (1..).zip(&run.processes) {
-        let name = out.safe(&process.name);
+        let name = out.escaped(&process.name);
         out.lines.push(if mermaid {
             format!("participant p{number} as {name}")
         } else {
@@ -43,7 +43,7 @@ struct Diagram<'a> {
     language: Language,
     lines: Vec<String>,
     /// For each process, of how many places between its events it is told what begins and ends there.
-    told: Vec<usize>,
+    noted_places: Vec<usize>,
 }
 
 impl Diagram<'_> {
@@ -76,7 +76,7 @@ impl Diagram<'_> {
                     if !can_send || !can_receive {
                         break;
                     }
-                    self.tell_to(process, next[process.index()]);
+                    self.note_up_to(process, next[process.index()]);
                     self.event(event, &mut written, &noted);
                     next[process.index()] += 1;
                     left -= 1;
@@ -98,16 +98,16 @@ impl Diagram<'_> {
             }
         }
         for process in ProcessId::all(count) {
-            self.tell_to(process, next[process.index()]);
+            self.note_up_to(process, next[process.index()]);
         }
     }
 
     /// Tells what begins and ends between the events of a process, up to this place.
-    fn tell_to(&mut self, process: ProcessId, place: usize) {
-        for place in self.told[process.index()]..=place {
+    fn note_up_to(&mut self, process: ProcessId, place: usize) {
+        for place in self.noted_places[process.index()]..=place {
             self.between(process, place);
         }
-        self.told[process.index()] = self.told[process.index()].max(place + 1);
+        self.noted_places[process.index()] = self.noted_places[process.index()].max(place + 1);
     }
 
     /// What begins, ends or is cut after so many events of a process.
@@ -151,7 +151,7 @@ impl Diagram<'_> {
                 }
                 (Some(to), received) => {
                     if let Some(place) = received.and_then(|event| run.lane(to).binary_search(event).ok()) {
-                        self.tell_to(to, place);
+                        self.note_up_to(to, place);
                     }
                     self.arrow(me, to, &row.text, row.lost || received.is_none());
                     written[*message as usize] = true;
@@ -167,7 +167,7 @@ impl Diagram<'_> {
     }
 
     fn arrow(&mut self, from: ProcessId, to: ProcessId, text: &str, lost: bool) {
-        let (from, to, text) = (from.0 + 1, to.0 + 1, self.safe(text));
+        let (from, to, text) = (from.0 + 1, to.0 + 1, self.escaped(text));
         let line = match self.language {
             // A message must have a text there.
             Language::Mermaid => format!(
@@ -185,11 +185,11 @@ impl Diagram<'_> {
 
     fn note(&mut self, process: ProcessId, text: &str) {
         let over = if self.language == Language::Mermaid { "Note" } else { "note" };
-        self.lines.push(format!("{over} over p{}: {}", process.0 + 1, self.safe(text)));
+        self.lines.push(format!("{over} over p{}: {}", process.0 + 1, self.escaped(text)));
     }
 
     /// Text in which signs that mean something in the language stand by their numbers.
-    fn safe(&self, text: &str) -> String {
+    fn escaped(&self, text: &str) -> String {
         let mut out = String::with_capacity(text.len());
         let mut letters = text.chars().peekable();
         while let Some(letter) = letters.next() {

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
-use super::source::{tidy, words};
+use super::source::{one_line, words};
 use super::span_forms::{Fields, RequestSpan, SpanId, SpanKind, hexadecimal, items, text, whole};
 
 /// What is added to the id of a caller whose server has the same one.
@@ -28,8 +28,8 @@ pub fn of_zipkin(span: &Value, spans: &mut Vec<RequestSpan>) {
     }
     let error = fields.iter().find(|(name, value)| name == "error" && value != "false");
     let whole = |service: &str| RequestSpan {
-        service: tidy(service),
-        name: tidy(&text(span, "name")),
+        service: one_line(service),
+        name: one_line(&text(span, "name")),
         id: (trace.clone(), hexadecimal(&text(span, "id"))),
         parent: Some(hexadecimal(&text(span, "parentId"))).filter(|id| !id.is_empty()).map(|id| (trace.clone(), id)),
         start,
@@ -39,7 +39,7 @@ pub fn of_zipkin(span: &Value, spans: &mut Vec<RequestSpan>) {
         ..RequestSpan::default()
     };
     let service = |of: &Value, name: &str| of.get(name).map(|endpoint| text(endpoint, "serviceName"));
-    let note = |note: &Value| (micros(note, "timestamp"), tidy(&text(note, "value")), Fields::new());
+    let note = |note: &Value| (micros(note, "timestamp"), one_line(&text(note, "value")), Fields::new());
     // The first format has the calls and answers of both sides among the notes, each with its service.
     let halves = [("cs", "cr", SpanKind::Client), ("sr", "ss", SpanKind::Server)];
     let mut is_first = false;
@@ -66,7 +66,7 @@ pub fn of_zipkin(span: &Value, spans: &mut Vec<RequestSpan>) {
 }
 
 /// Tells callers and servers apart that have one id. What follows from it is the server's.
-pub fn part_shared(spans: &mut [RequestSpan]) {
+pub fn split_shared_ids(spans: &mut [RequestSpan]) {
     let mut kinds: BTreeMap<SpanId, BTreeSet<bool>> = BTreeMap::new();
     let is_call = |span: &RequestSpan| span.kind != SpanKind::Other;
     for span in spans.iter().filter(|span| is_call(span)) {

@@ -7,7 +7,7 @@ use super::Dialect;
 pub struct Arrow {
     pub left: String,
     pub right: String,
-    pub points: Points,
+    pub direction: Direction,
     pub is_lost: bool,
     pub is_dotted: bool,
     /// How long the message takes, in the diagram's own measure.
@@ -21,7 +21,7 @@ pub struct Arrow {
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Points {
+pub enum Direction {
     #[default]
     Right,
     Left,
@@ -32,47 +32,47 @@ pub enum Points {
 #[derive(Clone, Copy, Debug)]
 struct Sign {
     length: usize,
-    points: Points,
+    direction: Direction,
     is_lost: bool,
     is_dotted: bool,
 }
 
 /// Signs of Mermaid, each after those that begin with it.
-const MERMAID: [(&str, Points); 34] = [
-    ("<<-->>", Points::Both),
-    ("<<->>", Points::Both),
-    ("<-->", Points::Both),
-    ("<->", Points::Both),
-    ("-->>", Points::Right),
-    ("->>", Points::Right),
-    ("-->", Points::Right),
-    ("->", Points::Right),
-    ("--)", Points::Right),
-    ("-)", Points::Right),
-    ("--|\\", Points::Right),
-    ("-|\\", Points::Right),
-    ("--|/", Points::Right),
-    ("-|/", Points::Right),
-    ("--\\\\", Points::Right),
-    ("-\\\\", Points::Right),
-    ("--//", Points::Right),
-    ("-//", Points::Right),
-    ("/|--", Points::Left),
-    ("/|-", Points::Left),
-    ("\\|--", Points::Left),
-    ("\\|-", Points::Left),
-    ("//--", Points::Left),
-    ("//-", Points::Left),
-    ("\\\\--", Points::Left),
-    ("\\\\-", Points::Left),
-    ("<<--", Points::Left),
-    ("<<-", Points::Left),
-    ("<--", Points::Left),
-    ("<-", Points::Left),
-    ("--\\", Points::Right),
-    ("-\\", Points::Right),
-    ("--/", Points::Right),
-    ("-/", Points::Right),
+const MERMAID: [(&str, Direction); 34] = [
+    ("<<-->>", Direction::Both),
+    ("<<->>", Direction::Both),
+    ("<-->", Direction::Both),
+    ("<->", Direction::Both),
+    ("-->>", Direction::Right),
+    ("->>", Direction::Right),
+    ("-->", Direction::Right),
+    ("->", Direction::Right),
+    ("--)", Direction::Right),
+    ("-)", Direction::Right),
+    ("--|\\", Direction::Right),
+    ("-|\\", Direction::Right),
+    ("--|/", Direction::Right),
+    ("-|/", Direction::Right),
+    ("--\\\\", Direction::Right),
+    ("-\\\\", Direction::Right),
+    ("--//", Direction::Right),
+    ("-//", Direction::Right),
+    ("/|--", Direction::Left),
+    ("/|-", Direction::Left),
+    ("\\|--", Direction::Left),
+    ("\\|-", Direction::Left),
+    ("//--", Direction::Left),
+    ("//-", Direction::Left),
+    ("\\\\--", Direction::Left),
+    ("\\\\-", Direction::Left),
+    ("<<--", Direction::Left),
+    ("<<-", Direction::Left),
+    ("<--", Direction::Left),
+    ("<-", Direction::Left),
+    ("--\\", Direction::Right),
+    ("-\\", Direction::Right),
+    ("--/", Direction::Right),
+    ("-/", Direction::Right),
 ];
 
 /// Whether an arrow begins here, so that what stands before it is a name.
@@ -84,7 +84,7 @@ pub fn begins(text: &str, dialect: Dialect) -> bool {
 
 /// Reads an arrow; `None` if the line has none.
 pub fn read(line: &str, dialect: Dialect) -> Option<Arrow> {
-    let (ends, text) = apart(line);
+    let (ends, text) = split_at_colon(line);
     let mut arrow = Arrow { text: text.trim().to_owned(), ..Arrow::default() };
     let mut ends = ends.trim();
     if dialect != Dialect::Mermaid {
@@ -102,7 +102,7 @@ pub fn read(line: &str, dialect: Dialect) -> Option<Arrow> {
     let before = |at: usize| ends[..at].ends_with(char::is_whitespace);
     let pointed = places().find_map(|at| Some((at, sign(&ends[at..], before(at), dialect)?)));
     let (at, found) = pointed.or_else(|| places().find_map(|at| Some((at, cross(&ends[at..], dialect)?))))?;
-    (arrow.points, arrow.is_lost, arrow.is_dotted) = (found.points, found.is_lost, found.is_dotted);
+    (arrow.direction, arrow.is_lost, arrow.is_dotted) = (found.direction, found.is_lost, found.is_dotted);
     let (left, right) = (ends[..at].trim(), ends[at + found.length..].trim());
     let (left, late) = match left.strip_suffix(')').and_then(|rest| rest.rsplit_once('(')) {
         Some((name, delay)) if delay.trim().is_empty() => (name, 0),
@@ -157,7 +157,7 @@ impl Arrow {
 }
 
 /// The ends of an arrow, and the text behind the first colon that belongs to no name.
-pub fn apart(line: &str) -> (&str, &str) {
+pub fn split_at_colon(line: &str) -> (&str, &str) {
     let mut at = 0;
     while let Some(found) = line[at..].find([':', '"', '[']).map(|found| at + found) {
         let rest = &line[found..];
@@ -184,14 +184,14 @@ fn outside_quotes(text: &str) -> impl Iterator<Item = usize> {
 
 /// The arrow that begins here. `is_apart`: a blank stands before it.
 fn sign(text: &str, is_apart: bool, dialect: Dialect) -> Option<Sign> {
-    for (arrow, points) in [('→', Points::Right), ('←', Points::Left), ('↔', Points::Both)] {
+    for (arrow, direction) in [('→', Direction::Right), ('←', Direction::Left), ('↔', Direction::Both)] {
         if text.starts_with(arrow) {
-            return Some(Sign { length: arrow.len_utf8(), points, is_lost: false, is_dotted: false });
+            return Some(Sign { length: arrow.len_utf8(), direction, is_lost: false, is_dotted: false });
         }
     }
     if dialect == Dialect::Mermaid {
-        let (sign, points) = *MERMAID.iter().find(|(sign, _)| text.starts_with(sign))?;
-        return Some(Sign { length: sign.len(), points, is_lost: false, is_dotted: sign.contains("--") });
+        let (sign, direction) = *MERMAID.iter().find(|(sign, _)| text.starts_with(sign))?;
+        return Some(Sign { length: sign.len(), direction, is_lost: false, is_dotted: sign.contains("--") });
     }
     let mut rest = text;
     let mut take = |signs: &[&str]| {
@@ -231,16 +231,16 @@ fn sign(text: &str, is_apart: bool, dialect: Dialect) -> Option<Sign> {
     let is_marked = rest.starts_with(['x', 'o']) && rest[1..].chars().next().is_none_or(|next| " \t]".contains(next));
     let is_lost = is_marked && rest.starts_with('x');
     rest = &rest[usize::from(is_marked)..];
-    let points = match (to_left, to_right) {
-        (true, true) => Points::Both,
-        (true, false) => Points::Left,
-        (false, true) => Points::Right,
-        (false, false) if is_lost => Points::Right,
-        (false, false) if is_crossed => Points::Left,
+    let direction = match (to_left, to_right) {
+        (true, true) => Direction::Both,
+        (true, false) => Direction::Left,
+        (false, true) => Direction::Right,
+        (false, false) if is_lost => Direction::Right,
+        (false, false) if is_crossed => Direction::Left,
         (false, false) => return None,
     };
     let length = text.len() - rest.len();
-    Some(Sign { length, points, is_lost: is_lost || is_crossed, is_dotted: count > 1 })
+    Some(Sign { length, direction, is_lost: is_lost || is_crossed, is_dotted: count > 1 })
 }
 
 /// An arrow whose only head is a cross, as in `A-xB`. Names may look like it, so that every other arrow is looked for first.
@@ -250,5 +250,5 @@ fn cross(text: &str, dialect: Dialect) -> Option<Sign> {
         text.get(..*length)
             .is_some_and(|begin| begin.starts_with('-') && begin.trim_start_matches('-').eq_ignore_ascii_case("x"))
     })?;
-    Some(Sign { length, points: Points::Right, is_lost: true, is_dotted: length > 2 })
+    Some(Sign { length, direction: Direction::Right, is_lost: true, is_dotted: length > 2 })
 }

@@ -176,17 +176,17 @@ fn bare<'a>(text: &'a str, line: u32, found: &mut Vec<FoundDiagram<'a>>) {
 
 /// First word of a diagram of Mermaid, behind its settings and comments.
 fn first_word(text: &str) -> Option<&str> {
-    let (mut is_matter, mut is_directive) = (false, false);
+    let (mut in_front_matter, mut is_directive) = (false, false);
     let line = text.lines().map(str::trim).find(|line| {
         if is_directive || line.starts_with("%%{") {
             is_directive = !line.contains("}%%");
             return false;
         }
         if *line == "---" {
-            is_matter = !is_matter;
+            in_front_matter = !in_front_matter;
             return false;
         }
-        !is_matter && !line.is_empty() && !line.starts_with("%%")
+        !in_front_matter && !line.is_empty() && !line.starts_with("%%")
     });
     line.and_then(|line| line.split_whitespace().next())
 }

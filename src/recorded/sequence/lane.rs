@@ -1,7 +1,7 @@
 //! Lane of a sequence diagram as a line declares it: the name that arrows use, and the one that is shown.
 
 use super::Dialect;
-use super::words::spoken;
+use super::words::plain_text;
 
 /// Declared lane.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -25,12 +25,12 @@ pub fn lane(text: &str, dialect: Dialect) -> Lane {
     }
     let mut order = None;
     if dialect != Dialect::Mermaid {
-        (text, order) = without_looks(&text);
+        (text, order) = without_styles(&text);
     }
-    let name = |name: &str| spoken(unquoted(name));
+    let name = |name: &str| plain_text(unquoted(name));
     let Some((first, second)) = named_twice(&text) else {
         let short = name(&text);
-        return Lane { long: alias.map_or_else(|| short.clone(), |alias| spoken(&alias)), short, order };
+        return Lane { long: alias.map_or_else(|| short.clone(), |alias| plain_text(&alias)), short, order };
     };
     // Mermaid has the short name first. In PlantUML it is the one without quotes, or else the second.
     let is_short_first = dialect == Dialect::Mermaid || (second.starts_with('"') && !first.starts_with('"'));
@@ -72,7 +72,7 @@ fn alias_in(configuration: &str) -> Option<String> {
 }
 
 /// Declaration without its stereotype, link, colours and order, which it gives beside.
-fn without_looks(text: &str) -> (String, Option<i32>) {
+fn without_styles(text: &str) -> (String, Option<i32>) {
     let mut rest = text.to_owned();
     for (begin, end) in [("<<", ">>"), ("[[", "]]"), ("[style", "]")] {
         while let Some(from) = rest.find(begin)

@@ -1,9 +1,9 @@
 //! Messages of a sequence diagram: who sends to whom, what answers what, and in which order they arrive.
 
 use super::Dialect;
-use super::arrow::{self, Arrow, Points};
+use super::arrow::{self, Arrow, Direction};
 use super::reader::Reader;
-use super::words::spoken;
+use super::words::plain_text;
 use crate::model::ProcessId;
 use crate::recorded::run::{RecordedEvent, RecordedMessage};
 
@@ -27,7 +27,7 @@ impl Reader {
     pub fn arrow(&mut self, line: &str) -> bool {
         let Some(arrow) = arrow::read(line, self.dialect) else { return false };
         if !arrow.is_parallel {
-            self.happen();
+            self.flush_arrows();
         }
         let left = self.end(&arrow.left);
         // One message to several lanes.
@@ -37,13 +37,13 @@ impl Reader {
         if left.is_none() && right.iter().all(Option::is_none) {
             return false;
         }
-        let dying = self.dying.take();
+        let destroyed_lane = self.destroyed_lane.take();
         for right in right {
-            let (from, to) = if arrow.points == Points::Left { (right, left) } else { (left, right) };
+            let (from, to) = if arrow.direction == Direction::Left { (right, left) } else { (left, right) };
             let mut arrow = arrow.clone();
             // The cross at a lane that ends is no loss.
             let name = to.map(|to| self.draft.run.processes[to.index()].name.as_str());
-            arrow.is_lost &= dying.is_none() || name != dying.as_deref();
+            arrow.is_lost &= destroyed_lane.is_none() || name != destroyed_lane.as_deref();
             self.last = Some((from, to));
             if arrow.begins_call || (self.calls_always && !arrow.is_dotted) {
                 self.calls.push((from, to));
@@ -52,7 +52,7 @@ impl Reader {
                 self.calls.pop();
             }
             let line = self.line;
-            if arrow.points == Points::Both {
+            if arrow.direction == Direction::Both {
                 self.waiting.push(Waiting { arrow: arrow.clone(), from, to, line });
                 self.waiting.push(Waiting { arrow, from: to, to: from, line });
             } else {
@@ -64,15 +64,15 @@ impl Reader {
 
     /// Answers the last call that is open, or else the last message.
     pub fn answer(&mut self, text: &str) {
-        self.happen();
-        let Some((from, to)) = self.calls.pop().or(self.last) else { return self.strange.push(self.line) };
+        self.flush_arrows();
+        let Some((from, to)) = self.calls.pop().or(self.last) else { return self.unread_lines.push(self.line) };
         let arrow = Arrow { text: text.to_owned(), ..Arrow::default() };
         self.waiting.push(Waiting { arrow, from: to, to: from, line: self.line });
-        self.happen();
+        self.flush_arrows();
     }
 
     /// Makes events and messages of the arrows that leave at one height. Each arrives as much later as it takes.
-    pub fn happen(&mut self) {
+    pub fn flush_arrows(&mut self) {
         let waiting = std::mem::take(&mut self.waiting);
         let mut ends: Vec<(u32, usize, bool)> = Vec::new();
         for (number, message) in waiting.iter().enumerate() {
@@ -87,14 +87,14 @@ impl Reader {
             // A message to oneself is an event, whose words it has.
             let is_own = from == to;
             if let Some(process) = process.filter(|_| !(is_own && is_receipt)) {
-                let words = if is_own { spoken(&arrow.text) } else { String::new() };
+                let words = if is_own { plain_text(&arrow.text) } else { String::new() };
                 events[number][usize::from(is_receipt)] = Some(self.event(process, &words, *line));
             }
         }
         for (Waiting { arrow, from, to, line }, [sent, received]) in waiting.into_iter().zip(events) {
             if from != to {
                 self.draft.message(RecordedMessage {
-                    text: spoken(&arrow.text).into(),
+                    text: plain_text(&arrow.text).into(),
                     sent,
                     from,
                     to,

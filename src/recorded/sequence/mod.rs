@@ -83,7 +83,8 @@ pub fn read_sequence(text: &str, first: u32, dialect: Dialect) -> Result<Recorde
 }
 
 /// Number of lines that are no part of a diagram of this language; `None` if these are more than a quarter, or no message is in it.
-pub fn misfits(text: &str, dialect: Dialect) -> Option<usize> {
+pub fn count_unread_lines(text: &str, dialect: Dialect) -> Option<usize> {
     let read = Reader::read(&script(text, 1, dialect), dialect, &[]);
-    (!read.draft.run.messages.is_empty() && 4 * read.strange.len() <= read.count).then_some(read.strange.len())
+    (!read.draft.run.messages.is_empty() && 4 * read.unread_lines.len() <= read.count)
+        .then_some(read.unread_lines.len())
 }

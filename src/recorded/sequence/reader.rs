@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 
 use super::Dialect;
-use super::arrow::{self, apart};
+use super::arrow::{self, split_at_colon};
 use super::lane::{self, lane, named_twice};
 use super::messages::{Call, Waiting};
 use super::statements::{Script, Statement, after};
-use super::words::spoken;
+use super::words::plain_text;
 use crate::model::ProcessId;
 use crate::recorded::arrange::{Draft, RecordedError};
 use crate::recorded::run::{Note, RecordedRun};
@@ -41,7 +41,7 @@ pub struct Reader {
     /// What was left out, with how often.
     pub skipped: BTreeMap<&'static str, u32>,
     /// Numbers of the lines that were not understood.
-    pub strange: Vec<u32>,
+    pub unread_lines: Vec<u32>,
     /// Number of statements.
     pub count: usize,
     pub line: u32,
@@ -53,7 +53,7 @@ pub struct Reader {
     /// Whether each message is a call.
     pub calls_always: bool,
     /// Lane that ends with the next message to it.
-    pub dying: Option<String>,
+    pub destroyed_lane: Option<String>,
 }
 
 /// Words before which an arrow makes them names of lanes.
@@ -122,13 +122,13 @@ impl Reader {
     pub fn read(script: &Script, dialect: Dialect, lanes: &[String]) -> Reader {
         let mut reader = Reader {
             dialect,
-            draft: Draft::of(RecordedRun { title: spoken(&script.title), ..RecordedRun::default() }),
+            draft: Draft::of(RecordedRun { title: plain_text(&script.title), ..RecordedRun::default() }),
             names: BTreeMap::new(),
             owners: BTreeMap::new(),
             orders: BTreeMap::new(),
             blocks: Vec::new(),
             skipped: BTreeMap::new(),
-            strange: Vec::new(),
+            unread_lines: Vec::new(),
             count: script.statements.len(),
             line: 0,
             open: None,
@@ -136,24 +136,24 @@ impl Reader {
             calls: Vec::new(),
             last: None,
             calls_always: false,
-            dying: None,
+            destroyed_lane: None,
         };
         lanes.iter().for_each(|name| _ = reader.draft.process(name));
         for Statement { line, text } in &script.statements {
             reader.line = *line;
             reader.statement(text);
         }
-        reader.happen();
+        reader.flush_arrows();
         reader
     }
 
     /// Whether most of it was not understood.
-    pub fn is_strange(&self) -> bool {
-        2 * self.strange.len() > self.count
+    pub fn is_mostly_unread(&self) -> bool {
+        2 * self.unread_lines.len() > self.count
     }
 
     pub fn finished(mut self) -> Result<RecordedRun, RecordedError> {
-        if let Some(first) = self.strange.first().filter(|_| self.is_strange()) {
+        if let Some(first) = self.unread_lines.first().filter(|_| self.is_mostly_unread()) {
             let text = format!("most of its lines, from line {first} on, are no part of a sequence diagram");
             return Err(RecordedError::Form(text));
         }
@@ -161,8 +161,8 @@ impl Reader {
             let parts: Vec<String> = self.skipped.iter().map(|(what, count)| format!("{count} × {what}")).collect();
             self.draft.remark(0, None, format!("Left out, because it means no message: {}.", parts.join(", ")));
         }
-        if let Some(first) = self.strange.first() {
-            let lines = match self.strange.len() {
+        if let Some(first) = self.unread_lines.first() {
+            let lines = match self.unread_lines.len() {
                 1 => "this line is no part of a sequence diagram, and was left out.".to_owned(),
                 count => {
                     format!("{count} lines, from this one on, are no part of a sequence diagram; they were left out.")
@@ -179,7 +179,7 @@ impl Reader {
 
     fn statement(&mut self, text: &str) {
         if self.open.is_some() {
-            return self.go_on(text);
+            return self.continue_text(text);
         }
         let word = text.split(|letter: char| !letter.is_alphanumeric() && letter != '_').next().unwrap_or_default();
         let rest = &text[word.len()..];
@@ -204,12 +204,12 @@ impl Reader {
             // A note beside the one before it.
             _ if text.starts_with('/') && !text.starts_with("//") => self.statement(text[1..].trim()),
             _ if self.arrow(text) => {}
-            _ => self.strange.push(self.line),
+            _ => self.unread_lines.push(self.line),
         }
     }
 
     /// A line of a text that has begun on an earlier one.
-    fn go_on(&mut self, text: &str) {
+    fn continue_text(&mut self, text: &str) {
         let is_end = after(text, "end").is_some_and(|rest| {
             let what = rest.trim_start().to_lowercase();
             what.is_empty()
@@ -224,7 +224,7 @@ impl Reader {
             (_, false) => {}
             (open, true) => match open.take() {
                 Some(Open::Note(over, words)) => self.annotate(&over, &words),
-                Some(Open::Title(words)) => self.draft.run.title = spoken(&words),
+                Some(Open::Title(words)) => self.draft.run.title = plain_text(&words),
                 _ => {}
             },
         }
@@ -275,14 +275,14 @@ impl Reader {
                 let kind = rest.split_whitespace().next().filter(|kind| LANES.contains(&&*kind.to_lowercase()));
                 self.participant(kind.map_or(rest, |kind| &rest[kind.len()..]));
             }
-            "destroy" | "destroyafter" | "destroysilent" => self.dying = Some(self.shown(rest)),
+            "destroy" | "destroyafter" | "destroysilent" => self.destroyed_lane = Some(self.shown(rest)),
             "activate" => {
-                self.happen();
+                self.flush_arrows();
                 self.calls.extend(self.last);
                 self.skip("activation");
             }
             "deactivate" | "deactivateafter" => {
-                self.happen();
+                self.flush_arrows();
                 self.calls.pop();
                 self.skip("activation");
             }
@@ -290,7 +290,7 @@ impl Reader {
             "return" if self.dialect == Dialect::PlantUml => self.answer(rest),
             "autonumber" => self.skip("numbering"),
             "title" if rest.is_empty() && !is_mermaid => self.open = Some(Open::Title(String::new())),
-            "title" => self.draft.run.title = spoken(rest.trim_start_matches([':', ' '])),
+            "title" => self.draft.run.title = plain_text(rest.trim_start_matches([':', ' '])),
             "legend" => self.open = Some(Open::Margin),
             "header" | "footer" if rest.is_empty() => self.open = Some(Open::Margin),
             "header" | "footer" => {}
@@ -315,7 +315,7 @@ impl Reader {
 
     /// The name by which a lane is shown.
     fn shown(&self, name: &str) -> String {
-        let name = spoken(lane::unquoted(name));
+        let name = plain_text(lane::unquoted(name));
         self.names.get(&name).cloned().unwrap_or(name)
     }
 
@@ -339,7 +339,7 @@ impl Reader {
 
     /// `over A: text`, `left of A: text`, `over A,B` and lines that follow.
     fn note(&mut self, text: &str) {
-        let (place, words) = apart(text);
+        let (place, words) = split_at_colon(text);
         let place = place.split('#').next().unwrap_or_default();
         let over = ["over ", "left of ", "right of ", "of "].iter().find_map(|begin| after(place.trim(), begin));
         let over = over.unwrap_or_default().split(',').map(str::trim).filter(|name| !name.is_empty());
@@ -352,8 +352,8 @@ impl Reader {
     }
 
     fn annotate(&mut self, over: &[String], text: &str) {
-        self.happen();
-        let text = spoken(text);
+        self.flush_arrows();
+        let text = plain_text(text);
         if let [one] = over
             && let Some(process) = self.end(one)
         {

@@ -33,7 +33,7 @@ pub fn after<'a>(line: &'a str, word: &str) -> Option<&'a str> {
 
 fn mermaid<'a>(lines: impl Iterator<Item = (u32, &'a str)>) -> Script {
     let mut script = Script::default();
-    let (mut is_matter, mut is_begun) = (false, false);
+    let (mut in_front_matter, mut is_begun) = (false, false);
     // Sign that ends what was begun on an earlier line and means no message.
     let mut ending: Option<&str> = None;
     // Statement with a configuration that goes on.
@@ -52,10 +52,10 @@ fn mermaid<'a>(lines: impl Iterator<Item = (u32, &'a str)>) -> Script {
         }
         if !is_begun {
             if text == "---" {
-                is_matter = !is_matter;
-            } else if let Some(title) = text.strip_prefix("title:").filter(|_| is_matter) {
+                in_front_matter = !in_front_matter;
+            } else if let Some(title) = text.strip_prefix("title:").filter(|_| in_front_matter) {
                 script.title = title.trim().trim_matches(['"', '\'']).to_owned();
-            } else if let Some(rest) = text.strip_prefix("sequenceDiagram").filter(|_| !is_matter) {
+            } else if let Some(rest) = text.strip_prefix("sequenceDiagram").filter(|_| !in_front_matter) {
                 (is_begun, text) = (true, rest);
             }
             if !is_begun {

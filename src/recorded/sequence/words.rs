@@ -1,6 +1,6 @@
 //! Words of a sequence diagram as a reader sees them: without the signs that only say how they look.
 
-use crate::recorded::source::tidy;
+use crate::recorded::source::one_line;
 
 /// Signs that have a name in HTML and that diagrams use.
 const NAMED: [(&str, char); 18] = [
@@ -25,11 +25,11 @@ const NAMED: [(&str, char); 18] = [
 ];
 
 /// Elements that say how a text looks.
-const LOOKS: [&str; 14] =
+const STYLE_ELEMENTS: [&str; 14] =
     ["b", "i", "u", "s", "w", "em", "strong", "sub", "sup", "color", "size", "font", "back", "code"];
 
 /// Text on one line, as it is shown.
-pub fn spoken(text: &str) -> String {
+pub fn plain_text(text: &str) -> String {
     let text = text.replace("\\n", " ");
     let mut out = String::with_capacity(text.len());
     let mut rest = text.as_str();
@@ -46,7 +46,7 @@ pub fn spoken(text: &str) -> String {
     }
     out.push_str(rest);
     // Several lines become one.
-    tidy(&out).split_whitespace().collect::<Vec<_>>().join(" ")
+    one_line(&out).split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
 /// Element such as `<br/>` or `<color:red>`: what stands for it, and its length.
@@ -58,7 +58,7 @@ fn element(text: &str) -> Option<(Option<char>, usize)> {
     let name = name.to_lowercase();
     match name.as_str() {
         "br" => Some((Some(' '), end + 2)),
-        name if LOOKS.contains(&name) => Some((None, end + 2)),
+        name if STYLE_ELEMENTS.contains(&name) => Some((None, end + 2)),
         _ => None,
     }
 }

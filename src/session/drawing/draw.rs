@@ -14,9 +14,9 @@ use crate::session::response::{Response, Wish};
 use crate::session::shown::Shown;
 
 /// Drawing that a person finds at first.
-const FIRST: &str = "title: Vector clocks\nA: a1 a2 a3\nB: b1 b2 b3\nC: c1 c2\na2 -> b1\nb2 -> c2\nb3 -> a3\n";
+const FIRST_DRAWING: &str = "title: Vector clocks\nA: a1 a2 a3\nB: b1 b2 b3\nC: c1 c2\na2 -> b1\nb2 -> c2\nb3 -> a3\n";
 /// So many changes can be undone.
-const DEEPEST: usize = 100;
+const UNDO_DEPTH: usize = 100;
 
 /// Messages to the drawing.
 #[derive(Clone, Debug, PartialEq)]
@@ -68,8 +68,8 @@ pub struct DrawingPanel {
     pub run: Rc<RecordedRun>,
     /// Reason why the text cannot be read at all.
     pub refused: Option<String>,
-    past: Vec<String>,
-    future: Vec<String>,
+    undo_texts: Vec<String>,
+    redo_texts: Vec<String>,
     /// Chosen place: a process, and how many of its events come before.
     pub place: (ProcessId, u32),
     /// Event at which a message begins.
@@ -88,8 +88,8 @@ impl Default for DrawingPanel {
             text: String::new(),
             run: Rc::default(),
             refused: None,
-            past: Vec::new(),
-            future: Vec::new(),
+            undo_texts: Vec::new(),
+            redo_texts: Vec::new(),
             place: (ProcessId(0), 0),
             begun: None,
             clock: Some(LogicalClock::Vector),
@@ -120,11 +120,11 @@ impl DrawingPanel {
         if text == self.text {
             return;
         }
-        self.past.push(self.text.clone());
-        if self.past.len() > DEEPEST {
-            self.past.remove(0);
+        self.undo_texts.push(self.text.clone());
+        if self.undo_texts.len() > UNDO_DEPTH {
+            self.undo_texts.remove(0);
         }
-        self.future.clear();
+        self.redo_texts.clear();
         self.read(text);
     }
 
@@ -145,11 +145,11 @@ impl DrawingPanel {
     }
 
     pub fn can_undo(&self) -> bool {
-        !self.past.is_empty()
+        !self.undo_texts.is_empty()
     }
 
     pub fn can_redo(&self) -> bool {
-        !self.future.is_empty()
+        !self.redo_texts.is_empty()
     }
 
     /// Options of the picture on the screen.
@@ -231,7 +231,7 @@ impl DrawingPanel {
                     self.replace(text);
                 }
                 if self.text.is_empty() {
-                    self.read(FIRST.to_owned());
+                    self.read(FIRST_DRAWING.to_owned());
                 }
                 return Response::of([Wish::Panel(Panel::Draw)]);
             }
@@ -243,14 +243,14 @@ impl DrawingPanel {
             DrawMessage::Type(text) => self.replace(text),
             DrawMessage::Do(edit) => return self.edit(&edit),
             DrawMessage::Undo => {
-                if let Some(text) = self.past.pop() {
-                    self.future.push(self.text.clone());
+                if let Some(text) = self.undo_texts.pop() {
+                    self.redo_texts.push(self.text.clone());
                     self.read(text);
                 }
             }
             DrawMessage::Redo => {
-                if let Some(text) = self.future.pop() {
-                    self.past.push(self.text.clone());
+                if let Some(text) = self.redo_texts.pop() {
+                    self.undo_texts.push(self.text.clone());
                     self.read(text);
                 }
             }

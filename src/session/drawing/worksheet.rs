@@ -12,7 +12,7 @@ use crate::session::Panel;
 use crate::session::session::Session;
 
 /// Beginning of the fragment.
-const SIGN: &str = "#worksheet=";
+const LINK_PREFIX: &str = "#worksheet=";
 
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -26,12 +26,12 @@ struct Worksheet {
 impl DrawingPanel {
     /// Is this meant as the link of a drawing?
     pub fn is_link(text: &str) -> bool {
-        text.contains(SIGN)
+        text.contains(LINK_PREFIX)
     }
 
     /// The drawing that a link holds, apart from the one that the person works on.
     pub(in crate::session) fn from_link(link: &str) -> Option<DrawingPanel> {
-        let Worksheet { text, clock, counting, blanks } = unpack(SIGN, link).ok()?;
+        let Worksheet { text, clock, counting, blanks } = unpack(LINK_PREFIX, link).ok()?;
         let mut panel = DrawingPanel::default();
         panel.run = read_text(&text).ok()?.into();
         (panel.text, panel.clock, panel.counting, panel.blanks) = (text, clock, counting, blanks);
@@ -47,7 +47,7 @@ impl DrawingPanel {
     pub(in crate::session) fn link(&self) -> Option<String> {
         let sheet =
             Worksheet { text: self.text.clone(), clock: self.clock, counting: self.counting, blanks: self.blanks };
-        pack(SIGN, &sheet)
+        pack(LINK_PREFIX, &sheet)
     }
 }
 
@@ -57,7 +57,7 @@ impl Session {
         if !DrawingPanel::is_link(link) {
             return false;
         }
-        let Ok(sheet) = unpack::<Worksheet>(SIGN, link) else {
+        let Ok(sheet) = unpack::<Worksheet>(LINK_PREFIX, link) else {
             self.refuse("Not opened: the link to this worksheet is damaged; ask for it again.".to_owned());
             return true;
         };
