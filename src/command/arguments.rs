@@ -345,13 +345,13 @@ pub struct CheckArguments {
     /// Begins after this event; otherwise at the start.
     #[arg(long, value_name = "N", value_parser = number::<u32>(EVENT))]
     pub from: Option<u32>,
-    /// Stops after so many steps; otherwise after 1000.
+    /// Stops after D steps; otherwise after 1000.
     #[arg(long = "max-depth", value_name = "D", value_parser = number::<u32>("a number of steps"))]
     pub depth: Option<u32>,
-    /// Stops after so many states of one property; otherwise after 20 million, or 1 GB of memory.
+    /// Stops after M states of one property; otherwise after 20 million, or 1 GB of memory.
     #[arg(long = "max-states", value_name = "M", value_parser = number::<u32>("a number of states in 32 bits"))]
     pub states: Option<u32>,
-    /// Stops after so long; otherwise after 60 s. How far it is stands on standard error.
+    /// Stops after the time T; otherwise after 60 s. How far it is stands on standard error.
     #[arg(long, value_name = "T", value_parser = values::seconds)]
     pub seconds: Option<u64>,
     /// Where to write the counterexample.
@@ -409,7 +409,7 @@ pub struct HistoryArguments {
     /// The colours of the picture.
     #[arg(long, value_parser = one_of(Theme::ALL.map(|theme| (theme.name(), theme))), default_value = "light")]
     pub theme: Theme,
-    /// Gives up after so long; otherwise after 50 million steps.
+    /// Gives up after the time T; otherwise after 50 million steps.
     #[arg(long, value_name = "T", value_parser = values::seconds)]
     pub seconds: Option<u64>,
     /// One JSON object.

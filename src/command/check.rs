@@ -115,7 +115,7 @@ enum ScheduleStep {
 
 /// States that are expanded between two looks at the time.
 const SLICE: u32 = 2_000;
-/// Without other words a search ends here.
+/// Limits of a search, unless options set others.
 const DEFAULT_STATES: u32 = 20_000_000;
 const MAX_BYTES: usize = 1 << 30;
 const DEFAULT_DEPTH: u32 = 1_000;
@@ -353,7 +353,7 @@ fn report(
     }
 }
 
-/// With how much of what, and what that leaves no room for.
+/// Budget of a search in words, with the events that it leaves out.
 fn within(budget: &str, silences: &[&str]) -> String {
     let at_most = if budget.is_empty() { String::new() } else { format!(" with at most {budget}") };
     let silent = if silences.is_empty() { String::new() } else { format!(", where {}", silences.join(" and ")) };
@@ -417,7 +417,7 @@ fn found_so_far(staged_check: &StagedCheck, infos: &[PropertyInfo<&str>], goals:
     goals.iter().enumerate().filter_map(one).collect::<Vec<_>>().join(", ")
 }
 
-/// For whoever waits.
+/// Line of progress.
 fn how_far(staged_check: &StagedCheck) -> String {
     let ((states, _, depth, bytes), (round, rounds)) = (staged_check.totals(), staged_check.round());
     format!("{states} states, depth {depth}, {} MB, search {round} of at most {rounds}", bytes >> 20)

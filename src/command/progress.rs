@@ -6,7 +6,7 @@ use std::time::{Duration, Instant};
 
 /// Time between two reports on a terminal.
 const TERMINAL: Duration = Duration::from_secs(1);
-/// In a log.
+/// Time between two reports in a log.
 const ELSEWHERE: Duration = Duration::from_secs(10);
 
 pub struct Progress {

@@ -173,7 +173,7 @@ fn event(walked: &WalkedEvent<'_>) -> Event {
     }
 }
 
-/// One more of these.
+/// Adds 1 to the count of this name.
 fn add(counts: &mut BTreeMap<String, u32>, name: &str) {
     match counts.get_mut(name) {
         Some(count) => *count += 1,

@@ -13,7 +13,7 @@ use super::error::CommandError;
 use super::files::{STANDARD_INPUT, text_of};
 use super::outcome::say;
 
-/// Larger files are no scripts.
+/// Greatest size of a file with a script.
 const MAX_SCRIPT_BYTES: usize = 8 << 20;
 
 /// Adds entries to the script of a plan, each at its time.

@@ -103,7 +103,7 @@ fn with_names(entry: &CatalogEntry, error: PlanError) -> CommandError {
     if known.is_empty() { error.into() } else { CommandError::UnknownSetting { error, known: known.join(", ") } }
 }
 
-/// Runs the document again, as long and as large as that may be.
+/// Runs the document again within the limits of time and memory, and reports its progress.
 pub fn replay(document: &Document, subject: &str) -> Result<ReplayedDocument, CommandError> {
     const SLICE: u32 = 5_000;
     let replay_in_slices = || {

@@ -10,7 +10,7 @@ use crate::catalog;
 /// A command that can be found.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CommandNames {
-    /// By which the caller knows it.
+    /// Number by which the caller knows the command.
     pub number: u16,
     pub name: &'static str,
     /// Names that it had before, and other words for it.
@@ -82,7 +82,7 @@ const OTHER_NAME: u32 = 3;
 const CONTEXT: u32 = 2;
 const ABOUT: u32 = 1;
 
-/// The points for a name that the query has in full: so much, for each word of the query, times the worth of a word in it.
+/// Points for a name that the query has in full. They are multiplied by its weight and by the number of typed words.
 const IN_FULL: u32 = 10;
 
 /// Names of the process that leads, in algorithms that call it otherwise. Readers ask for the leader.

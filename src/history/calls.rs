@@ -43,7 +43,7 @@ impl EntryType {
 pub struct Callers(Set<String>);
 
 impl Callers {
-    /// Takes down what all entries say before anybody is asked for.
+    /// Notes whether an entry shows its process to be a client. All entries come before [`Callers::client`] is called.
     pub fn note_entry(&mut self, process: &Form, kind: &Form) {
         let told = kind.text().and_then(EntryType::named).is_none_or(|kind| kind == EntryType::Info);
         if let (false, Some(name)) = (told, process.text()) {

@@ -156,7 +156,7 @@ pub fn broken_guarantees(
 /// The steps of a first search of one of several objects, and how many times as many the next one may take.
 const FIRST_ROUND_STEPS: u64 = 20_000;
 const ROUND_GROWTH: u64 = 8;
-/// To look at so many operations costs about as much as a step of a search.
+/// Number of operations that can be scanned for the cost of one step of a search.
 const OPERATIONS_PER_STEP: u64 = 8;
 
 enum Answer {

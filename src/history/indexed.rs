@@ -7,9 +7,9 @@ use super::spec::{EMPTY, NIL, ObjectOperation, OperationKind, SequentialSpec, Va
 use super::tables::Interner;
 use crate::model::{Set, digest_of, shown};
 
-/// States are kept once each; together they have at most so many words.
+/// Greatest size of all distinct states together, in 32-bit words.
 const MAX_WORDS: usize = 64 << 20;
-/// Longer descriptions are cut off.
+/// Greatest length of the description of a state, in characters.
 const MAX_DESCRIPTION: usize = 48;
 
 /// Event: the operation, and whether it is its answer.

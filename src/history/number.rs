@@ -9,7 +9,7 @@ pub enum Number {
     Decimal(String),
 }
 
-/// More digits than this are not written out: `1e999` stays as it is.
+/// Greatest exponent that is written out in digits: `1e999` stays as it is.
 const MAX_EXPONENT: i32 = 40;
 
 /// The number that a word is, if it is one.

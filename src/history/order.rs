@@ -28,7 +28,7 @@ impl PartialOrder {
         node
     }
 
-    /// Whether everything can have its turn.
+    /// Whether the order has no cycle.
     pub fn is_acyclic(&self) -> bool {
         let mut missing = self.missing.clone();
         let mut free: Vec<u32> = (0..missing.len() as u32).filter(|node| missing[*node as usize] == 0).collect();

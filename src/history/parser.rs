@@ -8,7 +8,7 @@ use super::points::in_order;
 use super::write::datum;
 use crate::model::digest_of;
 
-/// Forms within forms; a history needs four, an exception as data some more.
+/// Greatest depth of nested forms. A history needs four, an exception as data some more.
 const MAX_DEPTH: u32 = 32;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -142,7 +142,7 @@ impl<'a> FormReader<'a> {
         }
     }
 
-    /// The form after what says something about it.
+    /// Next form, behind a tag or metadata.
     fn next(&mut self, depth: u32) -> Result<Form, HistoryError> {
         if depth > MAX_DEPTH {
             return self.syntax_error("forms are nested too deeply");

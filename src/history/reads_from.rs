@@ -9,14 +9,14 @@ use super::datum::Datum;
 use super::indexed::{ClientOperation, IndexedHistory};
 use super::spec::{EMPTY, NIL, ObjectOperation, ValueId, number_of};
 
-/// More possibilities of one answer, or more attempts to find them, are not looked at.
+/// Greatest number of possible origins of one answer, and of attempts to find them.
 const MAX_WAYS: usize = 256;
 const MAX_TRIES: u32 = 20_000;
 
 /// For one operation: each way in which its answer can have come about, as the updates it comes from.
 pub type ReadsFromChoices = Vec<Vec<u32>>;
 
-/// `None` if there are too many.
+/// Possible origins of an operation's answer; `None` if there are too many.
 pub fn reads_from_choices(indexed: &IndexedHistory, operation: u32) -> Option<ReadsFromChoices> {
     let none = Some(vec![Vec::new()]);
     let Some(invocation) = indexed.operation(operation) else { return none };

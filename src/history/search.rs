@@ -20,7 +20,7 @@ pub struct SearchItem {
     pub checks_answer: bool,
 }
 
-/// After so many steps it is asked whether to go on.
+/// Number of steps between two calls of `go_on`.
 const STEPS_BETWEEN_POLLS: u64 = 8192;
 
 /// Budget of a check, and the steps that it has taken.
@@ -46,7 +46,7 @@ impl<'a> SearchBudget<'a> {
         self.charge(1)
     }
 
-    /// Counts what is worth so many steps.
+    /// Counts work that costs `steps` steps. Returns whether there may be more.
     pub fn charge(&mut self, steps: u64) -> bool {
         let before = self.steps / STEPS_BETWEEN_POLLS;
         self.steps += steps;
@@ -75,7 +75,7 @@ impl<'a> SearchBudget<'a> {
 pub enum OrderSearchResult {
     /// Operations in an order that explains them.
     Order(Vec<u32>),
-    /// No order does. `furthest`: as many silent nodes were passed at once.
+    /// No order does. `furthest`: greatest number of silent nodes that any attempt has passed.
     Nothing {
         furthest: u32,
     },
@@ -95,7 +95,7 @@ pub struct AnswerProbe {
 /// Most states that an [`AnswerProbe`] remembers.
 pub const MAX_PROBED_STATES: usize = 5;
 
-/// The name of a configuration: a sum over what has happened and over the state of each object. So it is kept up to date
+/// The key of a configuration: a sum over what has happened and over the state of each object. So it is kept up to date
 /// by a few additions, and how a configuration came about does not matter.
 #[derive(Clone, Copy, Default)]
 struct ConfigurationKey([u64; 2]);
@@ -110,12 +110,12 @@ impl ConfigurationKey {
     }
 }
 
-/// The part of an item that has happened.
+/// Hash of an item that has happened.
 fn item_hash(item: u32) -> [u64; 2] {
     hash(u64::from(item))
 }
 
-/// The part of an object that has a state.
+/// Hash of an object in a state.
 fn state_hash(object: u32, state: u32) -> [u64; 2] {
     hash(1 << 63 | u64::from(object) << 32 | u64::from(state))
 }
@@ -124,7 +124,7 @@ fn hash(what: u64) -> [u64; 2] {
     [digest_of(&(1u8, what)), digest_of(&(2u8, what))]
 }
 
-/// The name after an item has happened.
+/// Key of the configuration after an item has happened.
 fn key_after(key: ConfigurationKey, item: u32, object: u32, before: u32, after: u32) -> ConfigurationKey {
     key.with(item_hash(item)).without(state_hash(object, before)).with(state_hash(object, after))
 }
@@ -132,7 +132,7 @@ fn key_after(key: ConfigurationKey, item: u32, object: u32, before: u32, after: 
 /// Open operations that do the same and that nothing waits for: it is enough to let them happen in the order of their calls.
 struct EquivalentCalls(Vec<Option<u32>>);
 
-/// So far back a twin is looked for.
+/// Number of earlier items among which an equivalent call is looked for.
 const EQUIVALENCE_WINDOW: u32 = 64;
 
 impl EquivalentCalls {
@@ -155,7 +155,7 @@ impl EquivalentCalls {
         EquivalentCalls((0..items.len() as u32).map(before).collect())
     }
 
-    /// Whether a twin that was called earlier could happen as well.
+    /// Whether an equivalent operation that was called earlier could happen as well.
     fn waits(&self, item: u32, ready: &ReadySet) -> bool {
         self.0[item as usize].is_some_and(|before| ready.has(before))
     }
@@ -190,7 +190,7 @@ pub fn search(
         }
         let mut chosen = None;
         if from == 0 {
-            // What is at hand and harmless comes first and leaves nothing else to try.
+            // A ready operation that fits and changes nothing is taken at once, without alternatives.
             for place in 0..ready.len() {
                 let item = items[ready.at(place) as usize];
                 let Some(invocation) = indexed.operation(item.operation) else { continue };
@@ -269,7 +269,7 @@ pub fn search(
 mod tests {
     use super::*;
 
-    /// Names of configurations differ if the same states are held by other objects. A random history rarely tells these
+    /// Keys of configurations differ if the same states are held by other objects. A random history rarely tells these
     /// apart.
     #[test]
     fn a_key_tells_who_is_in_which_state() {

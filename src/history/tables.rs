@@ -1,9 +1,9 @@
 //! Hash tables for the search: visited configurations, and numbers for equal states. They are written out so that
 //! native and browser builds agree.
 
-/// A set of 128-bit names of configurations.
+/// A set of 128-bit keys of configurations.
 ///
-/// Two different ones have the same name with a probability of 2^-128, so among ten million the chance of one mistake is
+/// Two different ones have the same key with a probability of 2^-128, so among ten million the chance of one mistake is
 /// less than 2^-80.
 pub struct ConfigurationSet {
     buckets: Vec<[u64; 2]>,
@@ -16,7 +16,7 @@ impl ConfigurationSet {
         ConfigurationSet { buckets: vec![[0; 2]; 64], len: 0, limit }
     }
 
-    /// Whether it was new. A full memo forgets what it is told from then on.
+    /// Inserts a key, and returns whether it was new. A full set stores no further keys.
     pub fn insert(&mut self, key: [u64; 2]) -> bool {
         let key = if key == [0; 2] { [1; 2] } else { key };
         let place = self.place(key);

@@ -1,6 +1,6 @@
 //! Counts in words, for errors and reports.
 
-/// So many of something, in words.
+/// Count with its noun: “1 entry”, “2 entries”.
 pub fn counted(count: usize, one: &str, many: &str) -> String {
     format!("{count} {}", if count == 1 { one } else { many })
 }

@@ -13,13 +13,13 @@ use crate::trace::Decision;
 /// Name of the file that has all of them, as a lesson has its id.
 pub const CHALLENGES: &str = "challenges";
 
-/// The file is no longer than this, in bytes, and has no more challenges.
+/// Greatest size of the file in bytes, and greatest number of challenges in it.
 const LONGEST_FILE: usize = 100_000;
 const MOST_CHALLENGES: usize = 200;
 
 /// Beginning of the fragment that names a challenge.
 const LINK_PREFIX: &str = "#challenge=";
-/// Behind the id: without the rule that prevents it.
+/// Part of a link, behind the id, that switches off the rule which makes the challenge impossible.
 const WITHOUT: &str = "without";
 
 /// A challenge.

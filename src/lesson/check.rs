@@ -8,16 +8,16 @@ use super::setup::Setup;
 use super::task::{Goal, Task};
 use crate::question;
 
-/// So many beats, sentences of what is learnt, blanks and notes at most.
+/// Greatest numbers of beats, learning goals, blanks and notes.
 const MOST_BEATS: usize = 20;
 const MOST_LEARNT: usize = 6;
 const MOST_BLANKS: usize = 12;
 const MOST_NOTES: usize = 16;
 
-/// A task looks no further than this.
+/// Greatest value of a task's `within`.
 const MAX_LOOKAHEAD_EVENTS: u32 = 2_000;
 
-/// In characters.
+/// Greatest length of a sentence and of a label, in characters.
 const LONGEST_TEXT: usize = 300;
 const LONGEST_LABEL: usize = 80;
 

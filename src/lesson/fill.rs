@@ -19,7 +19,7 @@ pub struct Blanks {
     pub told: String,
 }
 
-/// One of them.
+/// Blank to fill in.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Blank {

@@ -8,7 +8,7 @@ use super::task::{Goal, Standing, Task};
 use crate::question::{Given, Question, Questions};
 use crate::trace::{Decision, Recording};
 
-/// More acts than these are no way to do a task.
+/// Greatest number of acts in the solution of a task.
 pub(super) const MOST_ACTS: usize = 64;
 
 /// Work in one step. Links and the browser's storage hold it; whether it is right, the run decides.

@@ -1,4 +1,4 @@
-//! Packed link: a value as deflated JSON in base64url, behind a sign that says what it is.
+//! Packed link: a value as deflated JSON in base64url, behind a prefix that says what it is.
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -8,7 +8,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use thiserror::Error;
 
-/// In characters, before anything is decoded, and in bytes after inflating.
+/// Greatest length of a link in characters, checked before decoding, and of its inflated text in bytes.
 const LONGEST_LINK: usize = 16 << 10;
 const LONGEST_TEXT: usize = 128 << 10;
 const BEST_COMPRESSION: u8 = 10;
@@ -35,7 +35,7 @@ pub fn unpack<T: DeserializeOwned>(prefix: &str, text: &str) -> Result<T, Packed
     unpack_body(body)
 }
 
-/// Reads what stands behind the sign.
+/// Reads what stands behind the prefix.
 pub fn unpack_body<T: DeserializeOwned>(body: &str) -> Result<T, PackedError> {
     if body.len() > LONGEST_LINK {
         return Err(PackedError::Long);

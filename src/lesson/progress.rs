@@ -3,7 +3,7 @@
 use super::mark::Work;
 use crate::model::Map;
 
-/// Longer texts are not read, in bytes.
+/// Greatest length of the stored progress, in bytes.
 const LONGEST_TEXT: usize = 400_000;
 
 /// By lesson, what was done in each beat.

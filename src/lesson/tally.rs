@@ -7,7 +7,7 @@ use crate::model::{ProcessId, Value};
 use crate::sim::PendingEvent;
 use crate::trace::{NEVER, Recording};
 
-/// A variable and a field of messages, both numbers of the same things.
+/// Quantity that processes hold in a variable and messages carry in a field.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Tally {

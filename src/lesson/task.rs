@@ -9,7 +9,7 @@ use crate::question::{Condition, Cut, Event, Shown};
 use crate::sim::{Action, Plan};
 use crate::trace::Recording;
 
-/// So many events after its start are looked at, unless the task says otherwise.
+/// Number of events after a task's start that are searched for its goal, unless it has a `within`.
 const LOOKAHEAD_EVENTS: u32 = 400;
 
 /// A task.
@@ -23,16 +23,16 @@ pub struct Task {
     /// The person begins right after this event. Conditions count from it.
     pub start: Event,
     pub until: Goal,
-    /// Of a task that is done by acts: so many events after the start are looked at.
+    /// Number of events after the start within which acts must lead to the goal.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub within: Option<u32>,
     /// Kinds of acts that count. A cut needs none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub allow: Vec<Verb>,
-    /// So many faults at most; repairs, delays and requests are none.
+    /// Greatest number of faults; repairs, delays and requests are none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub faults: Option<u16>,
-    /// So many acts at most, of whatever kind.
+    /// Greatest number of acts, of whatever kind.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub acts: Option<u16>,
     /// Shown on demand.
@@ -72,9 +72,9 @@ pub enum Verb {
     Recover,
     Pause,
     Resume,
-    /// Link.
+    /// Cuts one link.
     Cut,
-    /// All links between two groups.
+    /// Cuts all links between two groups.
     Isolate,
     Heal,
 }
@@ -159,7 +159,7 @@ impl Task {
         start.saturating_add(self.within.unwrap_or(LOOKAHEAD_EVENTS))
     }
 
-    /// Whether no act is left after so many.
+    /// Whether this number of acts uses up all that are allowed.
     pub fn is_spent(&self, acts: usize) -> bool {
         self.acts.is_some_and(|most| acts >= usize::from(most))
     }

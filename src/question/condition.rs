@@ -40,7 +40,7 @@ pub enum Condition {
         process: ProcessId,
         change: Change,
     },
-    /// After some event at least so many processes have this role at the same time.
+    /// After some event, the number of processes with this role is at least `processes`.
     AtOnce {
         /// Its name, as it stands at a process: `leader`.
         role: String,
@@ -51,7 +51,7 @@ pub enum Condition {
         variable: String,
         recorded: String,
     },
-    /// In the run with this change that is true.
+    /// The condition `is` holds in the run with this change.
     Elsewhere {
         change: Change,
         is: Box<Condition>,
@@ -181,7 +181,7 @@ impl Judge {
         broken
     }
 
-    /// The first event from the stop on after which so many processes have this role.
+    /// First event from the stop on after which the number of processes with this role is at least `processes`.
     fn at_once(&mut self, role: &str, processes: usize) -> Option<Shown> {
         let (stop, end) = (self.stop, self.end());
         // Only what changes a role can make them more.

@@ -18,7 +18,7 @@ pub struct Cut {
     /// In the state of the cut, this variable is 0 in every process.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub nowhere: Option<String>,
-    /// Inconsistent ones are right instead.
+    /// Whether the right cuts are the inconsistent ones instead.
     #[serde(default, skip_serializing_if = "is_false")]
     pub torn: bool,
 }

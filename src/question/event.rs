@@ -175,7 +175,7 @@ impl Judge {
         }
     }
 
-    /// The first events like this, at most so many, in their order.
+    /// First `most` events that match the pattern, in their order.
     pub(super) fn all(&mut self, pattern: &Pattern, most: usize) -> Vec<u32> {
         let mut from = if pattern.past { 0 } else { self.stop + 1 };
         if let Some(after) = &pattern.after {

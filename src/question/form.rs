@@ -10,13 +10,13 @@ use super::measure::Right;
 use super::turn::Turn;
 use crate::model::ProcessId;
 
-/// So many answers are offered at most: each has a key, and they stand below one another.
+/// Greatest number of answers on offer: each has a key, and they stand below one another.
 pub const MOST_ANSWERS: usize = 6;
 
-/// So many notes, and so many acts of a turn.
+/// Greatest number of notes, and of acts of a turn.
 const MOST_NOTES: usize = 64;
 
-/// In characters.
+/// Greatest length of a sentence and of an answer, in characters.
 const LONGEST_TEXT: usize = 300;
 const LONGEST_ANSWER: usize = 80;
 
@@ -34,10 +34,10 @@ pub struct Question {
     pub situation: String,
     /// The question itself, one sentence.
     pub ask: String,
-    /// On the lane of this process the answers stand.
+    /// Process on whose lane the answers stand.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub about: Option<ProcessId>,
-    /// It opens with only what this process knows, because the whole picture would give the answer away.
+    /// Process through whose lens the question opens, because the whole picture would give the answer away.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub eyes: Option<ProcessId>,
     /// The run stops after this event.
@@ -107,7 +107,7 @@ impl Next {
         Some(Next { algorithm: Some(algorithm), scenario, index: number.saturating_sub(1) })
     }
 
-    /// The same text.
+    /// Text that [`Next::named`] reads.
     pub fn name(&self) -> String {
         let algorithm = self.algorithm.as_deref().unwrap_or_default();
         format!("{algorithm}/{}/{}", self.scenario, self.index + 1)

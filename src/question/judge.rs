@@ -4,7 +4,7 @@ use crate::model::{ProcessId, Value};
 use crate::sim::World;
 use crate::trace::Recording;
 
-/// So many events after the stop are looked at. What has not happened by then counts as “never”.
+/// Number of events after the stop that are searched. What has not happened by then counts as “never”.
 const LOOKAHEAD_EVENTS: u32 = 2_000;
 
 /// A copy of a run that goes on as far as somebody asks.
@@ -19,8 +19,9 @@ pub(super) struct Judge {
 /// The events by which the run shows something.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Shown {
-    /// That which decides; `None` if it takes the whole run.
+    /// Event that decides; `None` if it takes the whole run.
     pub event: Option<u32>,
+    /// Events to highlight.
     pub lit: Vec<u32>,
 }
 

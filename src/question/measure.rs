@@ -29,7 +29,7 @@ pub struct Variable {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Measure {
-    /// This one, to compare with.
+    /// Constant, to compare with.
     Number(i64),
     Value(Variable),
     /// Number of such events.
@@ -55,7 +55,7 @@ pub enum Measure {
     },
 }
 
-/// Something that is so in as many processes.
+/// Condition on a variable that holds in a number of processes at once.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Holding {
@@ -67,7 +67,7 @@ pub struct Holding {
     /// Only this process counts.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub process: Option<ProcessId>,
-    /// In at least so many processes; 0 is read as 1.
+    /// Least number of processes in which it holds; 0 is read as 1.
     #[serde(default)]
     pub processes: u16,
 }
@@ -77,18 +77,18 @@ pub struct Holding {
 #[serde(rename_all = "kebab-case")]
 pub enum Right {
     Number(Measure),
-    /// Everybody who does this.
+    /// Processes that have such an event.
     Processes(Pattern),
     /// Process that does this first, and those that do it at the same time.
     First(Pattern),
-    /// Everybody who has seen the same, up to the stop, in the run with this change.
+    /// Processes whose history up to the stop is the same in the changed run.
     Unaware(Change),
-    /// In which order they do this for the first time.
+    /// Order of the processes by their first such event.
     Order(Pattern),
     Event(Event),
     /// The first event of the run, up to the stop, after which this is so.
     Since(Holding),
-    /// The message that arrives at this event, or that whose receipt sent it, so many steps `back`.
+    /// Message that arrives at this event. Each step `back` leads to the message whose receipt sent it.
     Message {
         at: Event,
         #[serde(default)]
@@ -96,7 +96,7 @@ pub enum Right {
     },
     /// The message that is sent at this event; of several the first like it.
     Sent(Pattern),
-    /// Not one cut, but every one like this.
+    /// Any cut that meets this condition.
     Cut(Cut),
 }
 

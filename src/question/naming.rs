@@ -30,7 +30,7 @@ pub fn sayings(run: &Recording) -> Set<&'static str> {
     sayings_in(run, 0..=run.last())
 }
 
-/// The same for some of its events.
+/// Names of the indications of these events.
 pub fn sayings_in(run: &Recording, events: impl Iterator<Item = u32>) -> Set<&'static str> {
     let speaks = events.filter(|event| run.row(*event).is_some_and(|row| row.mark.is_some()));
     speaks.flat_map(|event| said(run, event)).map(|(name, _)| name).collect()

@@ -7,7 +7,7 @@ use crate::model::Map;
 /// A file of questions is no longer than this, in bytes.
 const LONGEST_FILE: usize = 200_000;
 
-/// So many questions an algorithm.
+/// Greatest number of questions of one algorithm.
 const MOST_QUESTIONS: usize = 500;
 
 /// The questions of each algorithm, in the order of their file.

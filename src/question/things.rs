@@ -6,7 +6,7 @@ use super::judge::Judge;
 use crate::model::ProcessId;
 use crate::trace::Recording;
 
-/// Something that is there when the question is asked.
+/// Process, event or message that is in the picture when the question is asked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Thing {
     Process(ProcessId),

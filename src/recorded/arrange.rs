@@ -14,7 +14,7 @@ use thiserror::Error;
 use super::run::{MAX_EVENTS, MAX_PROCESSES, RecordedEvent, RecordedMessage, RecordedProcess, RecordedRun, Remark};
 use crate::model::{MILLISECOND, ProcessId, SECOND, Time};
 
-/// Longest run in real time, about a year: the rest of the program adds to times.
+/// Longest run in microseconds, about a year, which leaves room to add to its times.
 const MAX_DURATION: i64 = 32_000_000 * SECOND as i64;
 
 /// Reason why a record is not opened.
@@ -124,7 +124,7 @@ impl Draft {
             let sent = receives.iter().filter_map(|message| draft.run.messages[*message as usize].sent);
             sent.filter(|sent| !is_done[*sent as usize]).count()
         };
-        // Whether the first event of a lane that is not in order can follow.
+        // Queues the next event of a lane, unless it waits for a sending.
         let enqueue_next =
             |draft: &mut Draft, ready: &mut BinaryHeap<_>, done: &[usize], is_done: &[bool], lane: usize| {
                 let Some(&event) = lanes[lane].get(done[lane]) else { return };

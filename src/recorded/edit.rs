@@ -13,7 +13,7 @@ use crate::model::ProcessId;
 pub enum Edit {
     /// A new process under the others.
     AddProcess,
-    /// A new event of a process, after so many others of it.
+    /// A new event of a process, behind its first `after` events.
     AddEvent {
         process: ProcessId,
         after: u32,
@@ -23,7 +23,7 @@ pub enum Edit {
         from: u32,
         to: u32,
     },
-    /// A message from an event to a new event of a process, after so many others of it.
+    /// A message from an event to a new event of a process, behind its first `after` events.
     Send {
         from: u32,
         to: ProcessId,

@@ -52,7 +52,7 @@ pub(super) fn names_event(name: &str) -> bool {
     name == FieldNames::ALL[1] || OTHERS[1].contains(&name)
 }
 
-/// Names by which the fields of a text probably go, and all names that its first objects have, at most so many. There are none where it
+/// Names by which the fields of a text probably go, and all names that its first objects have, up to `most`. There are none where it
 /// has no objects in JSON.
 pub fn field_names(text: &str, most: usize) -> (FieldNames, Vec<String>) {
     let mut known: Vec<String> = Vec::new();
@@ -80,7 +80,7 @@ pub fn field_names(text: &str, most: usize) -> (FieldNames, Vec<String>) {
     (names, known)
 }
 
-/// So many objects are looked at to see what their fields mean, in so many bytes.
+/// Size of the sample from which the meaning of fields is guessed.
 const SAMPLED_OBJECTS: usize = 20;
 const SAMPLED_BYTES: usize = 1 << 20;
 

@@ -15,7 +15,7 @@ const JOURNAL: [&[u8]; 2] = [b"\xef\xdcev\x04", b"\xef\xdcev\x03"];
 const FOOTER: u8 = 0xcf;
 /// Type of the entry that stands for what could not be read.
 pub const BROKEN: &str = "broken";
-/// Lists in lists, at most.
+/// Greatest depth of nested values.
 const DEPTH: u32 = 24;
 
 /// Journal as JSON, one entry a line; `None` if these bytes are none. A test that was killed leaves half an entry at the end, of which the
@@ -71,7 +71,7 @@ impl FressianReader<'_> {
         Some(range)
     }
 
-    /// Number in so many bytes, the highest first.
+    /// Number in the next `count` bytes, the highest first.
     fn raw(&mut self, count: usize) -> Option<u64> {
         let range = self.taken(count)?;
         Some(self.bytes[range].iter().fold(0, |number, byte| (number << 8) | u64::from(*byte)))
@@ -200,7 +200,7 @@ impl FressianReader<'_> {
         Some(self.bytes[range].to_vec().into())
     }
 
-    /// Text in so many bytes. Letters beyond the first 65,536 are two halves of three bytes each, as in Java.
+    /// Text in `count` bytes. Letters beyond the first 65,536 are two halves of three bytes each, as in Java.
     fn text(&mut self, count: usize) -> Option<String> {
         let range = self.taken(count)?;
         self.written += count;

@@ -74,7 +74,7 @@ struct Execution {
     unread_lines: (u32, u32),
 }
 
-/// So many lines are looked at to guess a layout.
+/// Number of lines from which a layout is guessed.
 const SAMPLED_LINES: usize = 1_000;
 
 /// Whether a text has lines with vector clocks, each beside a process that it counts.

@@ -62,7 +62,7 @@ pub struct RecordedEvent {
     /// Messages that it receives, and that it sends.
     pub receives: Vec<u32>,
     pub sends: Vec<u32>,
-    /// What few runs have.
+    /// Logged clock, variables and fields. Boxed, because few runs have them.
     pub details: Option<Box<EventDetails>>,
 }
 

@@ -13,7 +13,7 @@ use super::span_forms::{Fields, RequestSpan, SpanId, SpanKind, request_spans};
 use crate::history::counted;
 use crate::model::ProcessId;
 
-/// Letters by which an instance of a service goes.
+/// Length to which the name of a service's instance is cut, in characters.
 const INSTANCE_LETTERS: usize = 8;
 
 /// Process of a span, with the numbers of its first and last event.
@@ -215,7 +215,7 @@ fn process_names(spans: &[RequestSpan]) -> Vec<String> {
     spans.iter().map(name).collect()
 }
 
-/// Turns at which each span starts and ends, if all of them start and end at the same time.
+/// Ranks of the start and the end of each span, which order events that have the same time.
 fn ranks(spans: &[RequestSpan], parents: &[Option<usize>]) -> Vec<(u32, u32)> {
     let mut children: Vec<Vec<usize>> = vec![Vec::new(); spans.len()];
     let mut open: Vec<(usize, bool)> = Vec::new();

@@ -181,7 +181,7 @@ pub enum Mark {
     Follows(u32),
     /// With the rule that explains the difference.
     Wrong(String),
-    /// No list of so many numbers.
+    /// Answer that is no timestamp, with the number of entries that a timestamp has.
     Unread(usize),
 }
 

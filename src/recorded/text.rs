@@ -249,7 +249,7 @@ impl Reader {
         Ok(())
     }
 
-    /// Whether an unknown name is one of an event with another number.
+    /// Refuses an unknown name that differs from the name of an event only in its number.
     fn check_event_number(&self, (name, ..): &WrittenEnd) -> Result<(), String> {
         let Some(name) = name.as_ref().filter(|name| !self.is_known(name)) else { return Ok(()) };
         let letters = |name: &str| name.trim_end_matches(|letter: char| letter.is_ascii_digit()).to_owned();

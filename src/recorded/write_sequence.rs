@@ -42,7 +42,7 @@ struct Diagram<'a> {
     run: &'a RecordedRun,
     language: Language,
     lines: Vec<String>,
-    /// For each process, of how many places between its events it is told what begins and ends there.
+    /// For each process, the number of places between its events whose spans and cuts are written.
     noted_places: Vec<usize>,
 }
 
@@ -110,7 +110,7 @@ impl Diagram<'_> {
         self.noted_places[process.index()] = self.noted_places[process.index()].max(place + 1);
     }
 
-    /// What begins, ends or is cut after so many events of a process.
+    /// Writes notes for the spans and cuts behind the first `place` events of a process.
     fn between(&mut self, process: ProcessId, place: usize) {
         let run = self.run;
         let is_here = |other: u32| other as usize == place;

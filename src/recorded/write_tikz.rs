@@ -127,7 +127,7 @@ impl Sheet<'_> {
         self.places.last().copied().unwrap_or(STEP)
     }
 
-    /// Place on a lane behind so many of its events.
+    /// Position on a lane behind its first `count` events, in centimetres.
     fn behind(&self, process: ProcessId, count: u32) -> f32 {
         let lane = self.run.lane(process);
         let before = count.checked_sub(1).and_then(|last| lane.get(last as usize)).map_or(0.0, |event| self.x(*event));

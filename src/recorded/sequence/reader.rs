@@ -34,7 +34,7 @@ pub struct Reader {
     pub draft: Draft,
     /// Shown names of lanes by those that arrows use.
     pub names: BTreeMap<String, String>,
-    /// The other way round.
+    /// Names that arrows use, by the shown names.
     pub owners: BTreeMap<String, String>,
     pub orders: BTreeMap<String, i32>,
     pub blocks: Vec<Block>,
@@ -56,12 +56,12 @@ pub struct Reader {
     pub destroyed_lane: Option<String>,
 }
 
-/// Words before which an arrow makes them names of lanes.
+/// Keywords that declare a lane.
 const LANES: [&str; 9] =
     ["participant", "actor", "boundary", "control", "entity", "database", "collections", "queue", "rparticipant"];
 /// Words that begin a part of a diagram in every language.
 const BLOCKS: [&str; 10] = ["loop", "rect", "box", "group", "par", "par_over", "critical", "opt", "alt", "break"];
-/// Words that begin a part of a diagram in some.
+/// Words that begin a part of a diagram in all languages but Mermaid.
 const MORE_BLOCKS: [&str; 14] = [
     "par2",
     "partition",

@@ -15,7 +15,7 @@ use crate::session::shown::Shown;
 
 /// Drawing that a person finds at first.
 const FIRST_DRAWING: &str = "title: Vector clocks\nA: a1 a2 a3\nB: b1 b2 b3\nC: c1 c2\na2 -> b1\nb2 -> c2\nb3 -> a3\n";
-/// So many changes can be undone.
+/// Number of changes that can be undone.
 const UNDO_DEPTH: usize = 100;
 
 /// Messages to the drawing.

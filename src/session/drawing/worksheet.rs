@@ -24,7 +24,7 @@ struct Worksheet {
 }
 
 impl DrawingPanel {
-    /// Is this meant as the link of a drawing?
+    /// Whether a text is meant as the link of a drawing.
     pub fn is_link(text: &str) -> bool {
         text.contains(LINK_PREFIX)
     }
@@ -52,7 +52,7 @@ impl DrawingPanel {
 }
 
 impl Session {
-    /// Opens a link to a worksheet. Is it one?
+    /// Opens a link to a worksheet. Returns whether it is one.
     pub(in crate::session) fn open_worksheet(&mut self, link: &str) -> bool {
         if !DrawingPanel::is_link(link) {
             return false;
