@@ -2,6 +2,7 @@
 
 use std::ffi::OsString;
 
+use crate::catalog;
 use crate::check::{Budget, SchedulingMode, SearchOrder};
 use crate::history::{ConsistencyModel, Datum, HistoryFormat, SequentialSpec};
 use crate::links::{LinkAbstraction, TimingModel};
@@ -16,7 +17,7 @@ use clap::{Arg, CommandFactory, FromArgMatches, Parser, Subcommand, ValueEnum, V
 use clap_complete::Shell;
 
 use super::error::CommandError;
-use super::source;
+use super::subject::is_link;
 use super::usage;
 use super::values::{self, EVENT, Suggested, number, one_of};
 
@@ -187,7 +188,7 @@ pub struct RenderArguments {
     #[arg(long, value_parser = one_of(values::VIEWS), default_value = "space-time")]
     pub view: values::PictureView,
     /// The colours of the picture; greys are for print.
-    #[arg(long, value_parser = one_of(values::inks()), default_value = "light")]
+    #[arg(long, value_parser = one_of(values::colours()), default_value = "light")]
     pub theme: ExportColours,
     /// Width in pixels, 200 to 4000; otherwise as the view needs it.
     #[arg(long, value_name = "PX", value_parser = values::side)]
@@ -344,13 +345,13 @@ pub struct CheckArguments {
     /// Begins after this event; otherwise at the start.
     #[arg(long, value_name = "N", value_parser = number::<u32>(EVENT))]
     pub from: Option<u32>,
-    /// Stops after so many steps; otherwise after 1000.
+    /// Stops after D steps; otherwise after 1000.
     #[arg(long = "max-depth", value_name = "D", value_parser = number::<u32>("a number of steps"))]
     pub depth: Option<u32>,
-    /// Stops after so many states of one property; otherwise after 20 million, or 1 GB of memory.
+    /// Stops after M states of one property; otherwise after 20 million, or 1 GB of memory.
     #[arg(long = "max-states", value_name = "M", value_parser = number::<u32>("a number of states in 32 bits"))]
     pub states: Option<u32>,
-    /// Stops after so long; otherwise after 60 s. How far it is stands on standard error.
+    /// Stops after the time T; otherwise after 60 s. How far it is stands on standard error.
     #[arg(long, value_name = "T", value_parser = values::seconds)]
     pub seconds: Option<u64>,
     /// Where to write the counterexample.
@@ -408,7 +409,7 @@ pub struct HistoryArguments {
     /// The colours of the picture.
     #[arg(long, value_parser = one_of(Theme::ALL.map(|theme| (theme.name(), theme))), default_value = "light")]
     pub theme: Theme,
-    /// Gives up after so long; otherwise after 50 million steps.
+    /// Gives up after the time T; otherwise after 50 million steps.
     #[arg(long, value_name = "T", value_parser = values::seconds)]
     pub seconds: Option<u64>,
     /// One JSON object.
@@ -432,7 +433,7 @@ pub fn parse(words: impl Iterator<Item = OsString>) -> Result<Request, CommandEr
     let first = all.get(1).cloned().unwrap_or_default();
     let read = definition().try_get_matches_from(&all).and_then(|matches| Arguments::from_arg_matches(&matches));
     match read {
-        Ok(arguments) => match arguments.command.plan().and_then(source::second_subject) {
+        Ok(arguments) => match arguments.command.plan().and_then(second_subject) {
             Some(second) => Err(CommandError::TwoSubjects { command: first, second: second.to_owned() }),
             None => Ok(Request::Command(Box::new(arguments.command))),
         },
@@ -441,6 +442,12 @@ pub fn parse(words: impl Iterator<Item = OsString>) -> Result<Request, CommandEr
         }
         Err(error) => Err(usage::explain(&error, &all)),
     }
+}
+
+/// A word behind a subject that is complete: only files can have others beside them.
+fn second_subject(plan: &PlanArguments) -> Option<&str> {
+    let is_complete = catalog::find(&plan.subject).is_some() || is_link(&plan.subject);
+    plan.files.first().filter(|_| is_complete).map(String::as_str)
 }
 
 /// The command line as Clap knows it. What follows an option that takes a value is its value, even if it begins with a hyphen:

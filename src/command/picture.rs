@@ -11,8 +11,8 @@ use crate::paint::svg::{SvgOptions, svg_in};
 use crate::scene::draw::display_list::DisplayList;
 use crate::scene::draw::theme::Tone;
 
-use super::command::say;
 use super::error::CommandError;
+use super::outcome::say;
 
 /// Pixels of a PNG to one of the picture, if nobody says otherwise.
 pub const SHARPNESS: u32 = 2;
@@ -64,10 +64,10 @@ impl FinishedPicture<'_> {
             }
             Format::Pdf => pdf(self.list, self.colours, self.ground, self.title),
         };
-        let strangers = missing(self.list);
-        if format != Format::Svg && !strangers.is_empty() {
-            let named: Vec<String> = strangers.iter().take(5).map(char::to_string).collect();
-            let more = if strangers.len() > named.len() { " and others" } else { "" };
+        let missing_letters = missing(self.list);
+        if format != Format::Svg && !missing_letters.is_empty() {
+            let named: Vec<String> = missing_letters.iter().take(5).map(char::to_string).collect();
+            let more = if missing_letters.len() > named.len() { " and others" } else { "" };
             let named = named.join(", ");
             say(&format!(
                 "orrery: the fonts of PNG and PDF lack {named}{more}, which are drawn as boxes; an SVG has them"

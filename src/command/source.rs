@@ -1,26 +1,24 @@
 //! Sources of a run: the catalogue, a file, or a link.
 
-use std::fs::File;
-use std::io::{self, Read};
-
 use crate::catalog::{self, CatalogEntry};
 use crate::document::{
     Document, DocumentError, DocumentReplay, Exercise, MAX_EVENTS, OpenedDocument, ReplayedDocument, USUAL_EVENTS,
-    Warning, open_exercise, open_own, open_records,
+    Warning, open_exercise, open_inputs, open_own_input,
 };
 use crate::links::{Network, PRESETS};
 use crate::model::{name_processes, unmarked};
-use crate::program::{Mistake, Place, is_program, nearest};
-use crate::recorded::{READABLE, RecordedError, Source, file_text};
+use crate::program::{Mistake, Place, is_program};
+use crate::recorded::{READABLE, RecordInput, RecordedError};
 use crate::sim::{CURRENT_RULES, Plan, PlanError};
 use crate::trace::Recording;
 
 use super::arguments::{PlanArguments, RunEnd};
-use super::command::say;
 use super::error::CommandError;
-use super::files::{self, RecordFile};
+use super::files::{self, RecordFile, STANDARD_INPUT, display_name};
+use super::outcome::say;
 use super::progress::Progress;
 use super::script;
+use super::subject::is_link;
 
 /// The run that the options describe, and how many events it has when nobody says otherwise. `network` is the name of a preset.
 pub fn document(
@@ -54,7 +52,7 @@ pub fn document(
                 }
             }
             let document = opened.document;
-            let entry = document.entry().map_err(|error| named(&options.subject, error))?;
+            let entry = document.entry().map_err(|error| document_error(&options.subject, error))?;
             let shipped = document.origin.as_deref().and_then(|id| entry.scenario(id));
             // A record has an end of its own.
             let steps = document.plan.recorded.as_ref().map_or(USUAL_EVENTS, |recorded| recorded.0.steps() + 1);
@@ -63,12 +61,12 @@ pub fn document(
         }
     };
     change(options, seed, network, &mut document)?;
-    let entry = document.entry().map_err(|error| named(&options.subject, error))?;
-    document.validate().map_err(|error| named(&options.subject, error))?;
+    let entry = document.entry().map_err(|error| document_error(&options.subject, error))?;
+    document.validate().map_err(|error| document_error(&options.subject, error))?;
     name_processes(document.plan.process_names());
-    let behaviour = (entry.behaviour)(&document.plan);
+    let algorithm = (entry.behaviour)(&document.plan);
     for id in &document.plan.variants {
-        if let Some(why) = behaviour.idle_variant(id, &document.plan) {
+        if let Some(why) = algorithm.idle_variant(id, &document.plan) {
             say(&format!("orrery: the variant {id} changes nothing here: {why}"));
         }
     }
@@ -82,7 +80,7 @@ pub fn change(
     network: Option<&str>,
     document: &mut Document,
 ) -> Result<(), CommandError> {
-    let entry = document.entry().map_err(|error| named(&options.subject, error))?;
+    let entry = document.entry().map_err(|error| document_error(&options.subject, error))?;
     apply(options, &mut document.plan);
     document.plan.seed = seed.unwrap_or(document.plan.seed);
     if let Some(id) = network {
@@ -105,36 +103,34 @@ fn with_names(entry: &CatalogEntry, error: PlanError) -> CommandError {
     if known.is_empty() { error.into() } else { CommandError::UnknownSetting { error, known: known.join(", ") } }
 }
 
-/// “ (did you mean raft?)” where a name is near that of an algorithm, or is another name for it.
-pub fn did_you_mean(name: &str) -> String {
-    let ids = catalog::listed().map(|entry| (entry.card.id, entry.card.id));
-    let others = catalog::OTHER_NAMES.iter().flat_map(|(id, names)| names.split(';').map(|name| (name.trim(), *id)));
-    let known: Vec<(&str, &str)> = ids.chain(others).collect();
-    let near = nearest(name, known.iter().map(|(name, _)| *name));
-    let begun = known.iter().map(|(known, _)| *known).find(|known| known.split('-').next() == Some(name));
-    let id = near.as_deref().or(begun).and_then(|near| known.iter().find(|(name, _)| *name == near).map(|(_, id)| *id));
-    id.map_or_else(String::new, |id| format!(" (did you mean {id}?)"))
-}
-
-/// Runs the document again, as long and as large as that may be.
-pub fn grown(document: &Document, subject: &str) -> Result<ReplayedDocument, CommandError> {
+/// Runs the document again within the limits of time and memory, and reports its progress.
+pub fn replay(document: &Document, subject: &str) -> Result<ReplayedDocument, CommandError> {
     const SLICE: u32 = 5_000;
-    let grow = || {
-        let mut growth = DocumentReplay::new(document.clone())?;
+    let replay_in_slices = || {
+        let mut replay = DocumentReplay::new(document.clone())?;
         let mut progress = Progress::begin();
-        while !growth.go(SLICE, progress.elapsed())? {
-            let (done, all) = growth.progress();
+        while !replay.go(SLICE, progress.elapsed())? {
+            let (done, all) = replay.progress();
             progress.tell(|| format!("{done} of {all} events are made again"));
         }
-        Ok(growth.finish())
+        Ok(replay.finish())
     };
-    grow().map_err(|error| named(subject, error))
+    replay_in_slices().map_err(|error| document_error(subject, error))
+}
+
+/// Runs the document again, and says on standard error what could not be done again.
+pub fn replay_and_warn(document: &Document, subject: &str) -> Result<ReplayedDocument, CommandError> {
+    let replayed = replay(document, subject)?;
+    for warning in &replayed.warnings {
+        say(&format!("orrery: {warning}"));
+    }
+    Ok(replayed)
 }
 
 /// Records as far as `run` would go, and says which event is the last.
-pub fn record(recording: &mut Recording, end: RunEnd, usual: u32) -> u32 {
+pub fn record(recording: &mut Recording, end: RunEnd, usual_events: u32) -> u32 {
     let Some(until) = end.until else {
-        recording.record_to(end.events.unwrap_or(usual));
+        recording.record_to(end.events.unwrap_or(usual_events));
         return recording.last().min(end.events.map_or(u32::MAX, |events| events - 1));
     };
     let later = |recording: &Recording| recording.row(recording.last()).is_some_and(|row| row.at > until);
@@ -164,16 +160,6 @@ fn apply(options: &PlanArguments, plan: &mut Plan) {
     plan.parameters.extend(options.settings.iter().cloned());
 }
 
-fn is_link(subject: &str) -> bool {
-    ["s=", "json="].iter().any(|start| subject.starts_with(start) || subject.contains(&format!("#{start}")))
-}
-
-/// A word behind a subject that is complete: only files can have others beside them.
-pub fn second_subject(plan: &PlanArguments) -> Option<&str> {
-    let is_complete = catalog::find(&plan.subject).is_some() || is_link(&plan.subject);
-    plan.files.first().filter(|_| is_complete).map(String::as_str)
-}
-
 /// The run that a subject stands for with what goes along with it, and whether it was a link. `more`: other files of the same run.
 pub fn from_outside(subject: &str, more: &[String]) -> Result<((OpenedDocument, Exercise), bool), CommandError> {
     if is_link(subject) {
@@ -181,23 +167,22 @@ pub fn from_outside(subject: &str, more: &[String]) -> Result<((OpenedDocument, 
     }
     let files = files::read([subject].into_iter().chain(more.iter().map(String::as_str)))?;
     let from_link = subject == STANDARD_INPUT && !files[0].text.trim_start().starts_with('{');
+    let inputs: Vec<_> = files.iter().map(|file| RecordInput::trimmed(&file.name, &file.text)).collect();
     if let [file] = files.as_slice() {
         if file.name.ends_with(PROGRAM) || is_program(&file.text) {
             return program(file).map(|document| (document, false));
         }
-        let own = open_own(&file.text);
+        let own = open_own_input(&inputs[0]);
         // JSON that does not even name Orrery may be a record that nobody knows.
         if let Some(own) = own.filter(|own| own.is_ok() || from_link || file.text.contains("\"orrery\"")) {
-            return own.map(|own| (own, from_link)).map_err(|error| named(subject, error));
+            return own.map(|own| (own, from_link)).map_err(|error| document_error(subject, error));
         }
     }
-    let sources: Vec<Source<'_>> =
-        files.iter().map(|file| Source { name: &file.name, text: unmarked(&file.text).trim() }).collect();
-    let opened = open_records(&sources).map_err(|error| match error {
+    let opened = open_inputs(&inputs, None).map_err(|error| match error {
         DocumentError::Recorded(RecordedError::Empty) => RecordedError::Form(READABLE.to_owned()).into(),
         error => error,
     });
-    opened.map(|opened| ((opened, Exercise::default()), from_link)).map_err(|error| named(subject, error))
+    opened.map(|opened| ((opened, Exercise::default()), from_link)).map_err(|error| document_error(subject, error))
 }
 
 /// Ending of files with programs.
@@ -207,8 +192,8 @@ const PROGRAM: &str = ".orr";
 fn program(file: &RecordFile) -> Result<(OpenedDocument, Exercise), CommandError> {
     let text = unmarked(&file.text);
     let wrong = |mistakes: Vec<Mistake>| {
-        let path = called(&file.name);
-        CommandError::Program(mistakes.iter().flat_map(|mistake| told(path, text, mistake)).collect())
+        let path = display_name(&file.name);
+        CommandError::Program(mistakes.iter().flat_map(|mistake| mistake_lines(path, text, mistake)).collect())
     };
     let document = Document::of_program(text).map_err(wrong)?;
     Ok((OpenedDocument { document, warnings: Vec::new() }, Exercise::default()))
@@ -218,7 +203,7 @@ fn program(file: &RecordFile) -> Result<(OpenedDocument, Exercise), CommandError
 const SHOWN: usize = 200;
 
 /// A mistake in a sentence, then its line with marks under the word.
-fn told(path: &str, text: &str, mistake: &Mistake) -> Vec<String> {
+fn mistake_lines(path: &str, text: &str, mistake: &Mistake) -> Vec<String> {
     let Place { line, column, length } = mistake.place;
     let sentence = format!("orrery: {path}: {mistake}");
     let written = usize::from(line).checked_sub(1).and_then(|before| text.lines().nth(before));
@@ -238,38 +223,14 @@ fn remark(subject: &str, count: usize, first: &str) {
         2 => " There is one more such place.".to_owned(),
         count => format!(" There are {} more such places.", count - 1),
     };
-    say(&format!("orrery: {}: {first}{more}", called(subject)));
-}
-
-/// Name of standard input where a file is wanted.
-pub const STANDARD_INPUT: &str = "-";
-
-/// A file as it is called in sentences.
-pub fn called(path: &str) -> &str {
-    if path == STANDARD_INPUT { "standard input" } else { path }
-}
-
-/// The text of a file or of standard input, but never more of it than could be what is wanted.
-pub fn text_of(path: &str, limit: usize) -> Result<String, CommandError> {
-    let name = || called(path).to_owned();
-    let bad = |error| CommandError::Read { path: name(), error };
-    let file: Box<dyn Read> = match path {
-        STANDARD_INPUT => Box::new(io::stdin()),
-        _ => Box::new(File::open(path).map_err(bad)?),
-    };
-    let mut bytes = Vec::new();
-    file.take(limit as u64 + 1).read_to_end(&mut bytes).map_err(bad)?;
-    if bytes.len() > limit {
-        return Err(CommandError::LargeFile { path: name(), limit });
-    }
-    file_text(bytes).map_err(|error| CommandError::Encoding { path: name(), error })
+    say(&format!("orrery: {}: {first}{more}", display_name(subject)));
 }
 
 /// Error of a document, with the name of the file or link.
-pub fn named(subject: &str, error: DocumentError) -> CommandError {
+pub fn document_error(subject: &str, error: DocumentError) -> CommandError {
     if is_link(subject) {
         CommandError::Link(error)
     } else {
-        CommandError::File { path: called(subject).to_owned(), error }
+        CommandError::File { path: display_name(subject).to_owned(), error }
     }
 }

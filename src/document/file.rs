@@ -3,17 +3,13 @@
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Serialize};
 
-use super::OpenedDocument;
-use super::document::{Document, DocumentBranch, DocumentView};
-use super::error::{DocumentError, beginning};
+use super::document::{Document, DocumentBranch, DocumentView, OpenedDocument};
+use super::error::{DUPLICATE_FIELD, DocumentError, json_error};
 use super::exercise::Exercise;
+use super::limits::VERSION;
 use super::named;
 use crate::recorded::{MAX_FILES, Recorded};
-use crate::sim::{CURRENT_RULES, Plan};
-
-/// Version of files and links as they are written. It rises when an older reader would misunderstand a newer writer;
-/// all earlier versions are read. It is also the version of the rules that algorithms follow today.
-pub const VERSION: u64 = CURRENT_RULES as u64;
+use crate::sim::Plan;
 
 /// Greatest size of a file in bytes, checked before anything is read. One that holds a record may be as large as the logs from which
 /// records are made: [`MAX_FILES`].
@@ -106,7 +102,7 @@ impl Document {
         };
         let mut text = text.map_err(|error| json_error("file", &error))?;
         text.push('\n');
-        within(&text, self.plan.recorded.is_some(), "make the run shorter")?;
+        check_size(&text, self.plan.recorded.is_some(), "make the run shorter")?;
         Ok(text)
     }
 
@@ -118,9 +114,11 @@ impl Document {
 
 fn whole_file(text: &str) -> Result<(Document, Exercise), DocumentError> {
     let is_record = text.len() > MAX_FILE && text.len() <= MAX_FILES && has_record(text);
-    within(text, is_record, "this is hardly a run of Orrery")?;
+    check_size(text, is_record, "this is hardly a run of Orrery")?;
     let Header { orrery, recorded } = serde_json::from_str(text).map_err(|error| match error.classify() {
-        serde_json::error::Category::Data if !error.to_string().starts_with(TWICE) => DocumentError::NoVersion,
+        serde_json::error::Category::Data if !error.to_string().starts_with(DUPLICATE_FIELD) => {
+            DocumentError::NoVersion
+        }
         _ => json_error("file", &error),
     })?;
     if !(1..=VERSION).contains(&orrery) {
@@ -166,28 +164,10 @@ fn has_record(text: &str) -> bool {
     serde_json::from_str(text).is_ok_and(|records: Records| records.recorded.is_some() || in_plan(&records))
 }
 
-fn within(text: &str, is_record: bool, instead: &'static str) -> Result<(), DocumentError> {
+fn check_size(text: &str, is_record: bool, instead: &'static str) -> Result<(), DocumentError> {
     let limit = if is_record { MAX_FILES } else { MAX_FILE };
     if text.len() > limit {
         return Err(DocumentError::TooLong { what: "file", given: text.len(), limit, instead });
     }
     Ok(())
-}
-
-/// Beginning of the parser's message when a field stands twice in one object.
-const TWICE: &str = "duplicate field ";
-
-/// Error with the parser's own words, which name the field, the line and the column.
-pub(super) fn json_error(what: &'static str, error: &serde_json::Error) -> DocumentError {
-    const SHOWN: usize = 200;
-    let text = error.to_string();
-    let (problem, place) = text.rsplit_once(" at line ").unwrap_or((&text, ""));
-    // A parser says “duplicate field `plan`”.
-    let twice = problem.strip_prefix(TWICE).map(|field| format!("“{}” stands twice", field.trim_matches('`')));
-    let problem = twice.as_deref().unwrap_or(problem);
-    let problem = match place.split_once(" column ") {
-        Some((line, column)) => format!("line {line}, column {column}: {}", beginning(problem, SHOWN)),
-        None => beginning(problem, SHOWN),
-    };
-    DocumentError::Json { what, problem }
 }

@@ -10,6 +10,7 @@
 //! since, its `CORRECTIONS` say what, and `Plan::rules` names the version whose rule the run keeps. Where a shipped
 //! scenario has another plan now, `former.jsonl` holds the one that links refer to.
 
+mod limits;
 mod document;
 mod error;
 mod exercise;
@@ -22,29 +23,22 @@ mod link;
 
 #[doc(hidden)]
 pub use crate::former::document::*;
-pub use document::{
-    Document, DocumentBranch, DocumentView, MAX_DECISIONS, MAX_EVENTS, MAX_NAME, MAX_REPLAY, MAX_SCRIPT, MAX_TITLE,
-    UNTITLED, USUAL_EVENTS,
-};
+pub use document::{Document, DocumentBranch, DocumentView, OpenedDocument, UNTITLED, USUAL_EVENTS};
 pub use error::{DocumentError, Warning};
 pub use exercise::{Density, Exercise, MAX_NOTE, MAX_NOTES, MAX_QUESTIONS};
-pub use file::{MAX_FILE, VERSION};
+pub use file::MAX_FILE;
+pub use limits::{
+    MAX_DECISIONS, MAX_EVENTS, MAX_NAME, MAX_REPLAY, MAX_REPLAY_BYTES, MAX_REPLAY_TIME, MAX_SCRIPT, MAX_TITLE, VERSION,
+};
 pub use link::{MAX_INFLATED, MAX_LINK, fingerprint, refers_to};
 pub use named::{load_names, read_script};
-pub use replay::{DocumentReplay, MAX_REPLAY_BYTES, MAX_REPLAY_TIME, ReplayedDocument};
+pub use replay::{DocumentReplay, ReplayedDocument};
 
 use std::sync::Arc;
 
 use crate::model::unmarked;
 use crate::program::is_program;
-use crate::recorded::{self, FieldNames, RecordedError, RecordedForm, Source, field_names};
-
-/// Document that was read, with warnings for the reader.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct OpenedDocument {
-    pub document: Document,
-    pub warnings: Vec<Warning>,
-}
+use crate::recorded::{self, FieldNames, RecordInput, RecordedError, RecordedForm, RecordedRun, Source};
 
 /// Reads a link, a link's fragment (`#s=…` or `#json=…`), or the text of a file. An exercise is ignored.
 pub fn open(text: &str) -> Result<OpenedDocument, DocumentError> {
@@ -59,10 +53,11 @@ pub fn open_exercise(text: &str) -> Result<(OpenedDocument, Exercise), DocumentE
         let document = Document::of_program(text).map_err(DocumentError::from)?;
         return Ok((OpenedDocument { document, warnings: Vec::new() }, Exercise::default()));
     }
-    if let Some(own) = open_own(text) {
+    let input = RecordInput::trimmed("", text);
+    if let Some(own) = open_own_input(&input) {
         return own;
     }
-    let opened = open_records(&[Source { name: "", text: unmarked(text).trim() }]);
+    let opened = open_inputs(&[input], None);
     let document = opened.map_err(|error| match error {
         DocumentError::Recorded(RecordedError::Empty) => DocumentError::Unknown,
         error => error,
@@ -72,8 +67,13 @@ pub fn open_exercise(text: &str) -> Result<(OpenedDocument, Exercise), DocumentE
 
 /// Reads a link, a fragment or a file of Orrery; `None` if the text is neither.
 pub fn open_own(text: &str) -> Option<Result<(OpenedDocument, Exercise), DocumentError>> {
-    let text = unmarked(text).trim();
-    if file::is_file(text) || (text.starts_with('{') && RecordedForm::of(text) == RecordedForm::Text) {
+    open_own_input(&RecordInput::trimmed("", text))
+}
+
+/// Like [`open_own`], for a text that is read as a record next if it is neither.
+pub(crate) fn open_own_input(input: &RecordInput<'_>) -> Option<Result<(OpenedDocument, Exercise), DocumentError>> {
+    let text = unmarked(input.source.text).trim();
+    if file::is_file(text) || (text.starts_with('{') && input.form() == RecordedForm::Text) {
         return Some(file::read(text));
     }
     let fragment = text.rsplit_once('#').map_or(text, |(_, fragment)| fragment);
@@ -86,13 +86,24 @@ pub fn open_own(text: &str) -> Option<Result<(OpenedDocument, Exercise), Documen
 
 /// Reads a record of a run, which may be in several files: one for each process.
 pub fn open_records(sources: &[Source<'_>]) -> Result<OpenedDocument, DocumentError> {
-    let names = sources.first().map(|source| field_names(source.text, usize::MAX).0);
-    open_named_records(sources, &names.unwrap_or_default())
+    open_executions(recorded::read(sources)?)
 }
 
 /// Reads a record whose JSON lines have these names for their fields.
 pub fn open_named_records(sources: &[Source<'_>], names: &FieldNames) -> Result<OpenedDocument, DocumentError> {
-    let runs = recorded::read_named(sources, names)?;
+    open_executions(recorded::read_named(sources, names)?)
+}
+
+/// Reads a record from files that remember their forms. Without `names`, those of the fields are guessed.
+pub(crate) fn open_inputs(
+    inputs: &[RecordInput<'_>],
+    names: Option<&FieldNames>,
+) -> Result<OpenedDocument, DocumentError> {
+    open_executions(recorded::read_inputs(inputs, names)?)
+}
+
+/// Document of the first execution, with the others beside it.
+fn open_executions(runs: Vec<RecordedRun>) -> Result<OpenedDocument, DocumentError> {
     let count = runs.len();
     let mut warnings = Vec::new();
     if count > 1 {

@@ -6,15 +6,11 @@
 use std::rc::Rc;
 use std::time::Duration;
 
-use super::document::Document;
+use super::document::{Document, DocumentBranch};
 use super::error::{DocumentError, Warning};
+use super::limits::{MAX_REPLAY_BYTES, MAX_REPLAY_TIME};
 use crate::sim::Plan;
 use crate::trace::{BranchTree, Recording};
-
-/// Greatest time to run a document again. It applies where the caller measures time.
-pub const MAX_REPLAY_TIME: Duration = Duration::from_secs(60);
-/// Greatest memory of its recordings, in bytes.
-pub const MAX_REPLAY_BYTES: usize = 1 << 30;
 
 /// Number of events that are recorded between two checks of the memory.
 const SLICE: u32 = 20_000;
@@ -39,23 +35,23 @@ pub struct DocumentReplay {
 impl Document {
     /// Runs every branch as far as its decisions, its forks and the view need.
     pub fn replay(&self) -> Result<ReplayedDocument, DocumentError> {
-        let mut growth = DocumentReplay::new(self.clone())?;
-        while !growth.go(SLICE, Duration::ZERO)? {}
-        Ok(growth.finish())
+        let mut replay = DocumentReplay::new(self.clone())?;
+        while !replay.go(SLICE, Duration::ZERO)? {}
+        Ok(replay.finish())
     }
 
     /// Differences between the new run and the document.
     fn differences(&self, branches: &BranchTree) -> Vec<Warning> {
         let mut warnings = Vec::new();
-        for (branch, grown) in self.branches.iter().zip(branches.list()) {
+        for (branch, replayed) in self.branches.iter().zip(branches.list()) {
             let name = || branch.name.clone();
             let own = |after: u32| after >= branch.from_event;
-            for (decision, why) in grown.recording.refused().iter().filter(|(decision, _)| own(decision.after)) {
+            for (decision, why) in replayed.recording.refused().iter().filter(|(decision, _)| own(decision.after)) {
                 let (after, why) = (decision.after, why.to_string());
                 warnings.push(Warning::Refused { branch: name(), after, why });
             }
-            let last = grown.recording.last();
-            let pending = grown.recording.decisions().iter().filter(|decision| own(decision.after));
+            let last = replayed.recording.last();
+            let pending = replayed.recording.decisions().iter().filter(|decision| own(decision.after));
             warnings.extend(
                 pending
                     .filter(|decision| decision.after >= last)
@@ -75,8 +71,8 @@ impl DocumentReplay {
     pub fn new(document: Document) -> Result<DocumentReplay, DocumentError> {
         let entry = document.validate()?;
         let first = document.branches.first().ok_or(DocumentError::NoBranches)?;
-        let behaviour = (entry.behaviour)(&document.plan);
-        let recording = Recording::new(behaviour, Rc::new(document.plan.clone()), first.decisions.clone());
+        let algorithm = (entry.behaviour)(&document.plan);
+        let recording = Recording::new(algorithm, Rc::new(document.plan.clone()), first.decisions.clone());
         let mut branches = BranchTree::new(recording);
         branches.get_mut(0).name.clone_from(&first.name);
         branches.get_mut(0).starred = first.starred;
@@ -146,7 +142,7 @@ impl DocumentReplay {
 
     /// Number of recorded events, and number of all events if no run ends before.
     pub fn progress(&self) -> (u64, u64) {
-        let own = |(end, branch): (u32, &super::DocumentBranch)| u64::from(end.saturating_sub(branch.from_event));
+        let own = |(end, branch): (u32, &DocumentBranch)| u64::from(end.saturating_sub(branch.from_event));
         let all = self.events.iter().copied().zip(&self.document.branches).map(own).sum();
         let lengths = self.branches.list().iter().map(|branch| branch.recording.len());
         let done: u64 = lengths.zip(&self.document.branches).map(own).sum();

@@ -1,15 +1,16 @@
 //! History prepared for a check: which object each operation acts on, and what it does there.
 
+use super::datum::Datum;
 use super::error::HistoryError;
-use super::operation::{Datum, History, Operation, OperationKind, OperationOutcome};
-use super::spec::{EMPTY, NIL, ObjectOperation, SequentialSpec, ValueId, number_of, number_to};
+use super::operation::{History, Operation, OperationOutcome};
+use super::spec::{EMPTY, NIL, ObjectOperation, OperationKind, SequentialSpec, ValueId, number_of, number_to};
 use super::tables::Interner;
 use crate::model::{Set, digest_of, shown};
 
-/// States are kept once each; together they have at most so many words.
+/// Greatest size of all distinct states together, in 32-bit words.
 const MAX_WORDS: usize = 64 << 20;
-/// Longer descriptions are cut off.
-const LONG: usize = 48;
+/// Greatest length of the description of a state, in characters.
+const MAX_DESCRIPTION: usize = 48;
 
 /// Event: the operation, and whether it is its answer.
 pub type HistoryEvent = (u32, bool);
@@ -17,7 +18,7 @@ pub type HistoryEvent = (u32, bool);
 /// Operation of a client on an object. A history has `None` in its place if it did nothing and tells nothing.
 #[derive(Clone)]
 pub struct ClientOperation {
-    pub act: ObjectOperation,
+    pub on_object: ObjectOperation,
     pub client: u32,
     pub object: u32,
 }
@@ -25,7 +26,7 @@ pub struct ClientOperation {
 /// History in the form that a check needs. Numbers of operations are places in [`History::operations`].
 pub struct IndexedHistory {
     pub model: SequentialSpec,
-    pub deeds: Vec<Option<ClientOperation>>,
+    pub operations: Vec<Option<ClientOperation>>,
     pub objects: u32,
     pub values: Vec<Datum>,
     pub initial: Vec<u32>,
@@ -48,16 +49,16 @@ impl IndexedHistory {
         values.number(&Datum::Nil);
         values.number(&Datum::Text(String::new()));
         let initial = initial_state(model, initial, &mut values)?;
-        let mut acts = Vec::with_capacity(history.operations.len());
+        let mut on_objects = Vec::with_capacity(history.operations.len());
         for operation in &history.operations {
-            acts.push(act(model, operation, &mut values)?);
+            on_objects.push(object_operation(model, operation, &mut values)?);
         }
         // A set is one object for each element, unless somebody asks for all of them.
-        let whole = acts.iter().flatten().any(|act| matches!(act, ObjectOperation::Elements(_)));
+        let whole = on_objects.iter().flatten().any(|on_object| matches!(on_object, ObjectOperation::Elements(_)));
         let mut objects = Values::default();
-        let each = history.operations.iter().zip(acts).map(|(operation, act)| {
-            let act = act?;
-            let element = match act {
+        let each = history.operations.iter().zip(on_objects).map(|(operation, on_object)| {
+            let on_object = on_object?;
+            let element = match on_object {
                 ObjectOperation::Add(value, _)
                 | ObjectOperation::Remove(value, _)
                 | ObjectOperation::Contains(value, _)
@@ -69,9 +70,9 @@ impl IndexedHistory {
             };
             let key = operation.key.clone().unwrap_or(Datum::Nil);
             let object = objects.number(&Datum::List(vec![key, Datum::Number(element.into())]));
-            Some(ClientOperation { act, client: operation.client, object })
+            Some(ClientOperation { on_object, client: operation.client, object })
         });
-        let deeds: Vec<Option<ClientOperation>> = each.collect();
+        let operations: Vec<Option<ClientOperation>> = each.collect();
         let mut events = vec![(0, false); history.events as usize];
         for (number, operation) in history.operations.iter().enumerate() {
             events[operation.call as usize] = (number as u32, false);
@@ -80,31 +81,32 @@ impl IndexedHistory {
             }
         }
         let answered: Vec<u32> = events.iter().filter(|(_, answer)| *answer).map(|(number, _)| *number).collect();
-        let mut rank = vec![None; deeds.len()];
+        let mut rank = vec![None; operations.len()];
         for (place, number) in answered.iter().enumerate() {
             rank[*number as usize] = Some(place as u32);
         }
         let objects = objects.all.len() as u32;
         let mut put = vec![Vec::new(); values.all.len()];
-        for (number, deed) in (0..).zip(&deeds) {
-            let act = deed.as_ref().map(|deed| &deed.act).filter(|act| act.changes());
-            if let Some(value) = act.and_then(ObjectOperation::puts) {
+        for (number, invocation) in (0..).zip(&operations) {
+            let on_object =
+                invocation.as_ref().map(|invocation| &invocation.on_object).filter(|on_object| on_object.changes());
+            if let Some(value) = on_object.and_then(ObjectOperation::puts) {
                 put[value as usize].push(number);
             }
         }
-        Ok(IndexedHistory { model, deeds, objects, values: values.all, initial, events, answered, rank, put })
+        Ok(IndexedHistory { model, operations, objects, values: values.all, initial, events, answered, rank, put })
     }
 
     pub fn operation(&self, operation: u32) -> Option<&ClientOperation> {
-        self.deeds[operation as usize].as_ref()
+        self.operations[operation as usize].as_ref()
     }
 
     /// The events of each object.
     pub fn events_of_objects(&self) -> Vec<Vec<HistoryEvent>> {
         let mut parts = vec![Vec::new(); self.objects as usize];
         for event in &self.events {
-            if let Some(deed) = self.operation(event.0) {
-                parts[deed.object as usize].push(*event);
+            if let Some(invocation) = self.operation(event.0) {
+                parts[invocation.object as usize].push(*event);
             }
         }
         parts
@@ -130,7 +132,7 @@ impl IndexedHistory {
                 None => "free".to_owned(),
             },
         };
-        if let Some((end, _)) = said.char_indices().nth(LONG) {
+        if let Some((end, _)) = said.char_indices().nth(MAX_DESCRIPTION) {
             said.truncate(end);
             said.push('…');
         }
@@ -195,18 +197,46 @@ fn answers_nothing(model: SequentialSpec, function: OperationKind) -> bool {
     }
 }
 
-/// Operation in the terms of the model. `None` if it failed: then it did not happen, and says nothing of its object.
-fn act(
-    model: SequentialSpec,
-    operation: &Operation,
-    values: &mut Values,
-) -> Result<Option<ObjectOperation>, HistoryError> {
+/// Checks that the model has the operation's function, and that an update which answers nothing has no answer.
+fn check_against_model(model: SequentialSpec, operation: &Operation) -> Result<(), HistoryError> {
     let Operation { function, argument, outcome, line, answer_line, .. } = operation;
     if !model.functions().contains(function) {
         let known: Vec<&str> = model.functions().iter().map(|function| function.name()).collect();
         let (line, known) = (*line, known.join(", "));
         return Err(HistoryError::Foreign { line, model: model.name(), function: function.name(), known });
     }
+    let OperationOutcome::Ok(Some(answer)) = outcome else { return Ok(()) };
+    // An update that answers nothing may repeat what it was asked for; some files write nil, or that it was done.
+    let only_confirms = match answer {
+        Datum::Nil => true,
+        Datum::Truth(true) => !matches!(argument, Datum::Truth(_)),
+        other => other == argument,
+    };
+    if answers_nothing(model, *function) && !only_confirms {
+        let wanted = "nothing, or with what it was called with";
+        return Err(HistoryError::Answer { line: *answer_line, function: function.name(), wanted });
+    }
+    Ok(())
+}
+
+/// Elements that a read of a set has answered, ascending. The error says what the answer should have been.
+fn set_elements(answer: &Datum, values: &mut Values) -> Result<Vec<ValueId>, &'static str> {
+    let Datum::List(list) = answer else { return Err("a list of values") };
+    let set: Set<ValueId> = values.numbers(list).into_iter().collect();
+    if set.len() < list.len() {
+        return Err("a list in which no element stands twice");
+    }
+    Ok(set.iter().copied().collect())
+}
+
+/// Operation in the terms of the model. `None` if it failed: then it did not happen, and says nothing of its object.
+fn object_operation(
+    model: SequentialSpec,
+    operation: &Operation,
+    values: &mut Values,
+) -> Result<Option<ObjectOperation>, HistoryError> {
+    check_against_model(model, operation)?;
+    let Operation { function, argument, outcome, line, answer_line, .. } = operation;
     let bad_argument = |wanted| HistoryError::Argument { line: *line, function: function.name(), wanted };
     let bad_answer = |wanted| HistoryError::Answer { line: *answer_line, function: function.name(), wanted };
     let failed = *outcome == OperationOutcome::Fail;
@@ -229,16 +259,7 @@ fn act(
         Some(other) if other == argument => Ok(None),
         Some(_) => Err(bad_answer("true or false")),
     };
-    // An update that answers nothing may repeat what it was asked for; some files write nil, or that it was done.
-    let done = |answer: &Datum| match answer {
-        Datum::Nil => true,
-        Datum::Truth(true) => !matches!(argument, Datum::Truth(_)),
-        other => other == argument,
-    };
-    if answers_nothing(model, *function) && !answer.is_none_or(done) {
-        return Err(bad_answer("nothing, or with what it was called with"));
-    }
-    let act = match (model, function) {
+    let on_object = match (model, function) {
         (SequentialSpec::Register | SequentialSpec::CasRegister, OperationKind::Read) => {
             nothing()?;
             ObjectOperation::Read(answer.map(|value| values.number(value)))
@@ -293,19 +314,7 @@ fn act(
         }
         (SequentialSpec::Set, _) => {
             nothing()?;
-            let list = match answer {
-                None => None,
-                Some(Datum::List(list)) => Some(values.numbers(list)),
-                Some(_) => return Err(bad_answer("a list of values")),
-            };
-            let ordered = |list: Vec<ValueId>| {
-                let set: Set<ValueId> = list.iter().copied().collect();
-                if set.len() < list.len() {
-                    return Err(bad_answer("a list in which no element stands twice"));
-                }
-                Ok(set.iter().copied().collect())
-            };
-            ObjectOperation::Elements(list.map(ordered).transpose()?)
+            ObjectOperation::Elements(answer.map(|list| set_elements(list, values)).transpose().map_err(bad_answer)?)
         }
         (_, OperationKind::Append) => {
             let place = match answer {
@@ -326,7 +335,7 @@ fn act(
             _ => return Err(bad_argument("nothing, or a place from 0")),
         },
     };
-    Ok((!failed).then_some(act))
+    Ok((!failed).then_some(on_object))
 }
 
 /// States by number.
@@ -351,15 +360,21 @@ impl StateTable {
         &self.words[self.starts[state as usize] as usize..self.starts[state as usize + 1] as usize]
     }
 
-    pub fn are_many(&self) -> bool {
+    pub fn is_full(&self) -> bool {
         self.words.len() > MAX_WORDS
     }
 
     /// The state after an operation, if its answer fits.
-    pub fn step(&mut self, deed: &ClientOperation, shown: bool, values: &[Datum], state: u32) -> Option<u32> {
+    pub fn step(
+        &mut self,
+        invocation: &ClientOperation,
+        checks_answer: bool,
+        values: &[Datum],
+        state: u32,
+    ) -> Option<u32> {
         let mut next = std::mem::take(&mut self.next);
         let before = self.get(state);
-        let fits = deed.act.step(deed.client, shown, values, before, &mut next);
+        let fits = invocation.on_object.step(invocation.client, checks_answer, values, before, &mut next);
         let same = next == before;
         self.next = next;
         match (fits, same) {

@@ -52,12 +52,13 @@ pub(super) fn names_event(name: &str) -> bool {
     name == FieldNames::ALL[1] || OTHERS[1].contains(&name)
 }
 
-/// Names by which the fields of a text probably go, and all names that its first objects have, at most so many. There are none where it
+/// Names by which the fields of a text probably go, and all names that its first objects have, up to `most`. There are none where it
 /// has no objects in JSON.
 pub fn field_names(text: &str, most: usize) -> (FieldNames, Vec<String>) {
     let mut known: Vec<String> = Vec::new();
     let mut seen = BTreeSet::new();
-    let objects = Objects::new(beginning(text)).take(LOOKED_AT).filter(|(_, object)| object.get("orrery").is_none());
+    let objects =
+        Objects::new(beginning(text)).take(SAMPLED_OBJECTS).filter(|(_, object)| object.get("orrery").is_none());
     for (name, _) in objects.flat_map(|(_, object)| object.0) {
         if known.len() < most && seen.insert(name.to_string()) {
             known.push(name.into_owned());
@@ -79,15 +80,16 @@ pub fn field_names(text: &str, most: usize) -> (FieldNames, Vec<String>) {
     (names, known)
 }
 
-/// So many objects are looked at to see what their fields mean, in so many bytes.
-const LOOKED_AT: usize = 20;
-const BEGINNING: usize = 1 << 20;
+/// Size of the sample from which the meaning of fields is guessed.
+const SAMPLED_OBJECTS: usize = 20;
+const SAMPLED_BYTES: usize = 1 << 20;
 
 /// Beginning of a text, in whole lines. What has no object there has none.
 pub(super) fn beginning(text: &str) -> &str {
-    if text.len() <= BEGINNING {
+    if text.len() <= SAMPLED_BYTES {
         return text;
     }
-    let end = text.as_bytes()[..BEGINNING].iter().rposition(|byte| *byte == b'\n').map_or(text.len(), |end| end + 1);
+    let end =
+        text.as_bytes()[..SAMPLED_BYTES].iter().rposition(|byte| *byte == b'\n').map_or(text.len(), |end| end + 1);
     &text[..end]
 }

@@ -12,15 +12,9 @@ use super::members::Members;
 use super::names::name_processes;
 use super::objects::Objects;
 use super::printed::{is_printed, read_printed};
-use super::run::{EventDetails, MAX_WORDS, Note, RecordedEvent, RecordedMessage, RecordedRun, Span, StatedClock};
-use crate::model::{ProcessId, is_hidden, timestamp};
-
-/// Text of a file, with its name.
-#[derive(Clone, Copy, Debug)]
-pub struct Source<'a> {
-    pub name: &'a str,
-    pub text: &'a str,
-}
+use super::run::{EventDetails, Note, RecordedEvent, RecordedMessage, RecordedRun, Span, StatedClock};
+use super::source::{Source, words};
+use crate::model::{ProcessId, timestamp};
 
 /// Whether a text has JSON lines of events: its objects name a process or an event, and little stands between them.
 pub fn is_lines(text: &str) -> bool {
@@ -36,7 +30,7 @@ pub fn has_fields(text: &str, names: &FieldNames) -> bool {
     // What clients asked and were told is no log.
     let is_history = first.get("f").is_some() && first.get("type").is_some();
     let count = 1 + objects.by_ref().take(1_000).count();
-    is_event && !is_history && objects.strange.0 as usize <= count
+    is_event && !is_history && objects.unread_lines.0 as usize <= count
 }
 
 /// Whether a line is the first one of such a file, by its field `orrery`.
@@ -72,7 +66,7 @@ pub fn read_lines(sources: &[Source<'_>], names: &FieldNames) -> Result<Recorded
         for (number, mut fields) in objects.by_ref() {
             if fields.get("orrery").is_some_and(is_header) {
                 if let Some(title) = fields.get("title") {
-                    draft.title = words(title);
+                    draft.run.title = words(title);
                 }
                 for name in list(field(&mut fields, "processes")) {
                     draft.process(&name);
@@ -86,7 +80,7 @@ pub fn read_lines(sources: &[Source<'_>], names: &FieldNames) -> Result<Recorded
         for line in objects.broken {
             draft.remark(line, None, "this line breaks off, so it was left out.".to_owned());
         }
-        if let (count @ 1.., first) = objects.strange {
+        if let (count @ 1.., first) = objects.unread_lines {
             let text = if count == 1 {
                 "this line is no object in JSON, and was"
             } else {
@@ -105,7 +99,7 @@ pub fn read_lines(sources: &[Source<'_>], names: &FieldNames) -> Result<Recorded
     let has_clock = |event: &RecordedEvent| {
         event.details.as_ref().is_some_and(|details| matches!(details.clock, Some(StatedClock::Vector(_))))
     };
-    if !joined && draft.events.iter().any(has_clock) {
+    if !joined && draft.run.events.iter().any(has_clock) {
         join_by_clocks(&mut draft);
     }
     heading.add(&mut draft);
@@ -158,13 +152,13 @@ fn event(draft: &mut Draft, ids: &mut Ids, Line { number, process, mut fields, .
         .then(|| Box::new(EventDetails { clock, state, fields: rest }));
     for words in list(ends) {
         let open = ids.spans.get_mut(&(process, words)).and_then(Vec::pop);
-        if let Some(span) = open.and_then(|span| draft.spans.get_mut(span)) {
+        if let Some(span) = open.and_then(|span| draft.run.spans.get_mut(span)) {
             (span.to, span.times.1) = (Some(lane), when);
         }
     }
     for words in list(begins) {
-        ids.spans.entry((process, words.clone())).or_default().push(draft.spans.len());
-        draft.spans.push(Span { process, words, from: lane, to: None, times: (when, None) });
+        ids.spans.entry((process, words.clone())).or_default().push(draft.run.spans.len());
+        draft.run.spans.push(Span { process, words, from: lane, to: None, times: (when, None) });
     }
     let name = name.map(|name| words(&name)).unwrap_or_default();
     let known = RecordedEvent {
@@ -178,7 +172,7 @@ fn event(draft: &mut Draft, ids: &mut Ids, Line { number, process, mut fields, .
     };
     let event = draft.event(known);
     if let Some(text) = note {
-        draft.notes.push(Note { events: vec![event], text: words(&text) });
+        draft.run.notes.push(Note { events: vec![event], text: words(&text) });
     }
     let to = to.map(|to| draft.process(&to));
     let sent = list(sends).map(|id| (id, false));
@@ -237,11 +231,11 @@ impl Ids {
 
     /// Makes messages of what was sent and received. Returns whether there is any.
     fn join(mut self, draft: &mut Draft) -> bool {
-        let line = |draft: &Draft, event: u32| draft.events[event as usize].line;
-        let name = |draft: &Draft, process: ProcessId| draft.processes[process.index()].name.clone();
+        let line = |draft: &Draft, event: u32| draft.run.events[event as usize].line;
+        let name = |draft: &Draft, process: ProcessId| draft.run.processes[process.index()].name.clone();
         let any = !self.sent.is_empty() || !self.received.is_empty();
         for (id, event) in std::mem::take(&mut self.received) {
-            let to = draft.events[event as usize].process;
+            let to = draft.run.events[event as usize].process;
             let sending = self.sent.get_mut(&id);
             if let Some(known) = sending.filter(|known| known.process != to && known.other.is_none()) {
                 known.received.push(event);
@@ -277,14 +271,14 @@ impl Ids {
             let (sent, from, line) = (Some(event), Some(process), line(draft, event));
             let one = RecordedMessage { text: text.into(), sent, from, to, lost, line, ..RecordedMessage::default() };
             if let [event] = received[..] {
-                let to = Some(draft.events[event as usize].process);
+                let to = Some(draft.run.events[event as usize].process);
                 draft.message(RecordedMessage { to, received, lost: false, ..one });
                 continue;
             }
             // One id may go to several processes; each of them has its own message.
             let mut receivers: BTreeMap<ProcessId, Vec<u32>> = BTreeMap::new();
             for event in received {
-                receivers.entry(draft.events[event as usize].process).or_default().push(event);
+                receivers.entry(draft.run.events[event as usize].process).or_default().push(event);
             }
             if receivers.is_empty() {
                 draft.message(one.clone());
@@ -304,24 +298,6 @@ fn list(value: Option<Value>) -> impl Iterator<Item = String> {
         one => (Vec::new(), one),
     };
     ids.into_iter().chain(one).map(|id| words(&id))
-}
-
-/// Value as a text on one line, not longer than anybody reads.
-pub(super) fn words(value: &Value) -> String {
-    match value {
-        Value::String(text) => tidy(text),
-        other => tidy(&other.to_string()),
-    }
-}
-
-/// Text on one line, not longer than anybody reads.
-pub(super) fn tidy(text: &str) -> String {
-    let text = text.trim();
-    if text.len() <= MAX_WORDS && text.bytes().all(|byte| matches!(byte, b' '..=b'~')) {
-        return text.to_owned();
-    }
-    let shown = text.chars().map(|letter| if is_hidden(letter) { ' ' } else { letter });
-    shown.take(MAX_WORDS).collect()
 }
 
 /// Time in microseconds: a date with a time, or a number, which counts seconds. One that is too large for these has counted since 1970 in
