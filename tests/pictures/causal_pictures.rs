@@ -5,10 +5,12 @@ use std::path::PathBuf;
 use orrery::catalog;
 use orrery::model::ProcessId;
 use orrery::paint::svg::{SvgOptions, svg};
+use orrery::scene::diagram::space_time::space_time;
 use orrery::scene::draw::display_list::{HitShape, HitTarget};
 use orrery::scene::draw::path::pt;
 use orrery::scene::draw::theme::{Theme, Tone};
-use orrery::scene::input::geometry::DiagramGeometry;
+use orrery::scene::input::geometry::{DiagramGeometry, Viewport};
+use orrery::scene::input::lane_order::LaneOrder;
 use orrery::scene::input::scene_input::Selection;
 use orrery::scene::input::time_scale::TimeAxis;
 use orrery::session::{
@@ -167,6 +169,21 @@ fn a_handle_stands_between_two_events_of_its_process_on_every_axis() {
                 }
             }
         }
+    }
+}
+
+#[test]
+fn each_handle_of_a_cut_stays_on_its_lane_when_lanes_are_hidden_or_moved() {
+    let session = torn();
+    let mut input = session.scene_input(session.playback.event as f32, None, 1.0);
+    let lanes = [ProcessId(4), ProcessId(1)];
+    input.order = LaneOrder::of(&lanes, 5);
+    let view = Viewport { first: 0.0, per_step: 12.0, vertical: false };
+    let geometry = DiagramGeometry::of(&input, view, WIDE.0, WIDE.1);
+    let list = space_time(&input, view, WIDE.0, WIDE.1);
+    for lane in lanes {
+        let handle = list.hits.iter().find(|hit| hit.id == HitTarget::Handle(lane.0.into())).expect("a handle");
+        assert!(matches!(handle.shape, HitShape::Circle(at, _) if at.y == geometry.across(lane.0)), "{lane}");
     }
 }
 

@@ -33,11 +33,11 @@ impl CutOverlay {
 fn points(frame: &DiagramGeometry, input: &SceneInput<'_>, cut: &CutOverlay) -> Vec<Point> {
     let (start, end) = frame.extent();
     let along = |process| frame.along(cut.place(input, process));
-    let mut points = Vec::with_capacity(usize::from(input.count()) + 2);
-    let last = ProcessId(input.count().saturating_sub(1));
-    points.push(frame.place(along(ProcessId(0)), start));
-    points.extend(input.lanes().into_iter().map(|process| frame.place(along(process), frame.across(process.0))));
-    points.push(frame.place(along(last), end));
+    let lanes = input.lanes();
+    let mut points = Vec::with_capacity(lanes.len() + 2);
+    points.extend(lanes.first().map(|first| frame.place(along(*first), start)));
+    points.extend(lanes.iter().map(|process| frame.place(along(*process), frame.across(process.0))));
+    points.extend(lanes.last().map(|last| frame.place(along(*last), end)));
     points
 }
 
@@ -64,8 +64,7 @@ pub fn draw(list: &mut DisplayList, frame: &DiagramGeometry, input: &SceneInput<
         }
     }
     // Where lanes stand too close for handles there are the keys.
-    for process in input.lanes().into_iter().filter(|_| !frame.is_crowded()) {
-        let at = points[process.index() + 1];
+    for (process, &at) in input.lanes().into_iter().zip(points.iter().skip(1)).filter(|_| !frame.is_crowded()) {
         let chosen = input.selection == Selection::Process(process);
         let ground = if chosen || input.hover == Some(HitTarget::Handle(u32::from(process.0))) {
             Tone::Selection
