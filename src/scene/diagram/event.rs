@@ -1,11 +1,16 @@
 //! The mark of an event.
 
 use crate::model::IndicationKind;
-use crate::scene::draw::display_list::Glyph;
+use crate::scene::draw::display_list::{Glyph, HitTarget};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::path::Point;
 use crate::scene::draw::theme::{Hue, Tone};
+use crate::scene::input::scene_input::{SceneInput, Selection};
+use crate::scene::symbols::mark::MarkState;
 use crate::sim::{EventKind, EventRow, flags};
+
+/// Length of the tabs that stick out of the marks of a crowd.
+pub(super) const TAB: f32 = 2.6;
 
 /// The mark of an event.
 pub(in crate::scene) fn glyph_of(row: &EventRow, at: Point, tone: Tone) -> Glyph {
@@ -34,5 +39,20 @@ pub(in crate::scene) fn glyph_of(row: &EventRow, at: Point, tone: Tone) -> Glyph
         Some(IndicationKind::Leave) => Glyph::new(GlyphKind::Leave, at, Tone::Hue(Hue::Magenta)),
         Some(IndicationKind::Abort) => Glyph::new(GlyphKind::ReturnFail, at, Tone::Ink0),
         _ => Glyph::new(kind, at, tone),
+    }
+}
+
+/// State of the mark of an event.
+pub(super) fn state_of(input: &SceneInput<'_>, event: u32) -> MarkState {
+    if input.selection == Selection::Event(event) {
+        MarkState::Selected
+    } else if input.hover == Some(HitTarget::Event(event)) {
+        MarkState::Hovered
+    } else if let Some(standing) = input.event_state(event) {
+        standing
+    } else if event as f32 > input.moment {
+        MarkState::NotYet
+    } else {
+        MarkState::Rest
     }
 }

@@ -17,6 +17,7 @@ pub mod pair;
 pub mod event_slide;
 pub(super) mod density;
 pub mod abandoned;
+mod messages;
 pub mod space_time;
 pub mod compare;
 pub mod turn;
