@@ -2,6 +2,7 @@
 
 pub mod space;
 pub mod samples;
+mod chart;
 mod time_charts;
 pub mod operations;
 pub mod lattice;

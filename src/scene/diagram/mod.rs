@@ -4,6 +4,7 @@ pub mod event;
 pub mod labels;
 mod caption;
 pub mod timeline;
+mod lane_names;
 pub mod lanes;
 pub mod spans;
 pub mod signs;
