@@ -106,7 +106,7 @@ pub(super) fn find(
     if !input.changes || input.moment != input.event as f32 || input.event == 0 {
         return None;
     }
-    let process = input.recording.row(input.event)?.at_process().filter(|process| process.0 < input.count())?;
+    let process = input.acting_process().filter(|process| process.0 < input.count())?;
     let before =
         input.recording.world_at(input.event.checked_sub(1).filter(|before| *before >= input.recording.first())?);
     let all = changes(&variables(input, &before, process), &variables(input, &input.world, process));

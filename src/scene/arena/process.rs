@@ -253,9 +253,7 @@ fn disc(
 
 /// Timer that is due next, as an arc of the time that is left, with a hand.
 fn timer(list: &mut DisplayList, input: &SceneInput<'_>, ground: &ArenaGeometry, host: &Host, at: Point) {
-    // What is still to come of a record is no timer.
-    let armed = host.timers.iter().filter(|_| input.world.algorithm().recorded().is_none());
-    let Some(armed) = armed.min_by_key(|armed| armed.due) else { return };
+    let Some(armed) = input.next_timer(host) else { return };
     let whole = armed.due.since(armed.set).max(1);
     let left = armed.due.since(input.world.now()) as f32 / whole as f32;
     let radius = ground.disc + 10.0 * ground.scale;

@@ -168,8 +168,7 @@ fn strays(list: &mut DisplayList, frame: &DiagramGeometry, input: &SceneInput<'_
     if input.ruler.axis != TimeAxis::Local || frame.is_crowded() || input.eyes.is_some() {
         return;
     }
-    let row = input.recording.row(input.event);
-    let here = row.and_then(|row| row.at_process()).filter(|process| process.0 < input.count());
+    let here = input.acting_process().filter(|process| process.0 < input.count());
     let Some(here) = here.and_then(|process| input.world.clock(process)) else { return };
     let face = Font::MARK.weight(FontWeight::Label).scaled(frame.scale);
     for process in input.lanes() {
@@ -252,8 +251,7 @@ fn playhead(list: &mut DisplayList, frame: &DiagramGeometry, input: &SceneInput<
 /// Draws the playhead where a moment is not one place for all lanes: the place of each lane, and a line from the axis
 /// down to the newest event.
 fn frontier(list: &mut DisplayList, frame: &DiagramGeometry, input: &SceneInput<'_>, along: f32) {
-    let row = input.recording.row(input.event);
-    let lane = row.and_then(|row| row.at_process()).filter(|process| process.0 < input.count());
+    let lane = input.acting_process().filter(|process| process.0 < input.count());
     let across = lane.map_or(frame.extent().1, |process| frame.across(process.0));
     list.line(frame.place(along, 20.0 * frame.scale), frame.place(along, across), Stroke::new(Tone::Ink0, 2.0));
     let reached = |process: ProcessId| {

@@ -15,7 +15,7 @@ use crate::scene::draw::text::TextMeasure;
 use crate::scene::draw::theme::Hue;
 use crate::scene::symbols::arrow::{ArrowEmphasis, ArrowFamily, Verdict};
 use crate::scene::symbols::mark::MarkState;
-use crate::sim::{DeliveryStatus, EventRow, World, flags};
+use crate::sim::{ArmedTimer, DeliveryStatus, EventRow, Host, World, flags};
 use crate::trace::{MessageRow, NEVER, Recording, Viewpoint};
 
 /// Selection of the person.
@@ -124,6 +124,21 @@ impl<'a> SceneInput<'a> {
 
     pub fn count(&self) -> u16 {
         self.recording.plan().processes
+    }
+
+    /// Process of the newest event; `None` for an event of the network.
+    pub(in crate::scene) fn acting_process(&self) -> Option<ProcessId> {
+        self.recording.row(self.event)?.at_process()
+    }
+
+    /// Message that the newest event is about.
+    pub(in crate::scene) fn newest_message(&self) -> Option<&'a MessageRow> {
+        self.recording.message(self.recording.row(self.event)?.message)
+    }
+
+    /// Timer of a host that is due next. A recorded run has none to show: its timers stand for events still to come.
+    pub(in crate::scene) fn next_timer<'h>(&self, host: &'h Host) -> Option<&'h ArmedTimer> {
+        host.timers.iter().min_by_key(|timer| timer.due).filter(|_| self.world.algorithm().recorded().is_none())
     }
 
     /// The processes whose lanes are shown, from the first lane on.

@@ -15,7 +15,7 @@ use crate::scene::draw::text::Font;
 use crate::scene::draw::theme::Tone;
 use crate::scene::input::scene_input::SceneInput;
 use crate::scene::words::short::rough;
-use crate::sim::{ArmedTimer, Held, Host, ProcessStatus, World};
+use crate::sim::{ArmedTimer, Held, ProcessStatus, World};
 
 /// Length of the longest timer's line, px.
 const LONGEST: f32 = 216.0;
@@ -44,7 +44,7 @@ pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, now: &Now, layout: &
             draw_held(list, &mut room, &Held::state("is down"), None);
             continue;
         }
-        let timer = next_timer(input, host).filter(|_| input.world.held(process).is_none());
+        let timer = input.next_timer(host).filter(|_| input.world.held(process).is_none());
         let held = input.world.held_or_summed_up(process).unwrap_or_default();
         waits |= timer.is_some();
         let held = match timer {
@@ -88,7 +88,7 @@ pub fn room<'a>(
 
 /// Process of the newest event, and the world before that.
 fn before(input: &SceneInput<'_>) -> Option<(ProcessId, std::rc::Rc<World>)> {
-    let acted = input.recording.row(input.event)?.at_process()?;
+    let acted = input.acting_process()?;
     let before = input.event.checked_sub(1).filter(|before| *before >= input.recording.first())?;
     Some((acted, input.recording.world_at(before)))
 }
@@ -137,15 +137,9 @@ pub fn heading_place(list: &DisplayList, now: &Now, layout: &Layout) -> Option<(
     Some((at, Font::new(size)))
 }
 
-/// The timer that is due next. What is still to come of a record is no timer.
-fn next_timer<'a>(input: &SceneInput<'_>, host: &'a Host) -> Option<&'a ArmedTimer> {
-    let armed = host.timers.iter().filter(|_| input.world.algorithm().recorded().is_none());
-    armed.min_by_key(|timer| timer.due)
-}
-
 /// Duration that the longest line stands for, µs: a round number, so that the scale seldom changes.
 fn longest(input: &SceneInput<'_>) -> u64 {
-    let timers = input.world.hosts().iter().filter_map(|host| next_timer(input, host));
+    let timers = input.world.hosts().iter().filter_map(|host| input.next_timer(host));
     let longest = timers.map(|timer| timer.due.since(timer.set)).max().unwrap_or(1).max(1);
     let mut unit = 1;
     while unit * 10 <= longest {
@@ -160,7 +154,7 @@ fn longest(input: &SceneInput<'_>) -> u64 {
 
 /// Kind of timer that most processes wait for: it needs no name.
 fn usual_timer<'a>(input: &'a SceneInput<'_>) -> Option<&'a str> {
-    let hosts = input.world.hosts().iter().filter_map(|host| next_timer(input, host));
+    let hosts = input.world.hosts().iter().filter_map(|host| input.next_timer(host));
     let names: Vec<&str> = hosts.map(|timer| input.world.algorithm().timer_name(timer.timer)).collect();
     let count = |name: &str| names.iter().filter(|other| **other == name).count();
     names.iter().copied().max_by_key(|name| count(name)).filter(|name| 2 * count(name) > names.len())

@@ -43,7 +43,7 @@ impl Beyond {
             // What all have together is known to nobody.
             return Beyond::Rows;
         }
-        let acted = input.recording.row(input.event).and_then(|row| row.at_process());
+        let acted = input.acting_process();
         let shown = input.lanes();
         match input.world.shape(acted) {
             Some(shape) if shown.len() <= 2 * MOST_LANES => Beyond::Shape(Rc::new(shape)),

@@ -16,7 +16,7 @@ use crate::sim::ProcessStatus;
 const DOWN: Role = Role { name: "down", style: RoleStyle::Retired };
 
 pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, layout: &Layout, field: &Field) {
-    let acted = input.recording.row(input.event).and_then(|row| row.at_process());
+    let acted = input.acting_process();
     let mut counts: Vec<(Role, bool, u16)> = Vec::new();
     for &process in &field.processes {
         let Some(at) = field.place(process) else { continue };

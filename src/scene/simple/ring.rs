@@ -9,7 +9,6 @@ use crate::scene::draw::display_list::{Dash, DisplayList, Glyph, HitTarget, Stro
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::theme::{Hue, Tone};
-use crate::scene::input::scene_input::SceneInput;
 use crate::sim::{RingKey, RingNode, RingShape};
 
 /// Rounds in which places that are too close move apart.
@@ -39,7 +38,7 @@ pub fn draw(list: &mut DisplayList, board: &mut Board<'_>, shape: &RingShape) {
         ring.fingers(list, board, &spots);
         ring.way(list, board, &spots);
     }
-    board.spots(list, &spots, owner.or_else(|| acted(board.input)));
+    board.spots(list, &spots, owner.or_else(|| board.input.acting_process()));
     ring.keys(list, board, &spots);
     if shape.one_way {
         board.under_way(list, |from, to| ring.next(&spots, from, to), Some(ring.centre));
@@ -52,11 +51,6 @@ pub fn draw(list: &mut DisplayList, board: &mut Board<'_>, shape: &RingShape) {
         let inside = spot.at - out * (spot.radius + 8.0) - pt(out.x * half, out.y * 0.4 * board.face().size);
         board.label(list, &node.label, false, &[beside(7.0), beside(11.0), inside]);
     }
-}
-
-/// Process of the newest event.
-fn acted(input: &SceneInput<'_>) -> Option<ProcessId> {
-    input.recording.row(input.event).and_then(|row| row.at_process())
 }
 
 /// The largest ring that fits with its labels, and the discs on it. Where a name would be too small to read, every other disc
@@ -189,7 +183,7 @@ impl Ring<'_> {
 
     /// Links of the process that acted last across the ring.
     fn fingers(&self, list: &mut DisplayList, board: &mut Board<'_>, spots: &[Spot]) {
-        let Some(from) = acted(board.input).and_then(|process| spot(spots, process)) else { return };
+        let Some(from) = board.input.acting_process().and_then(|process| spot(spots, process)) else { return };
         let far = |to: &Spot| to.at.distance(from.at) > 5.0 * from.radius;
         for to in self.shape.fingers.iter().filter_map(|finger| spot(spots, *finger)).filter(far) {
             let finger = self.across(&from, &to);
@@ -226,8 +220,7 @@ impl Ring<'_> {
 
     /// Shows that each sends to the next one, and lights the message of the newest event.
     fn directions(&self, list: &mut DisplayList, board: &Board<'_>, spots: &[Spot]) {
-        let newest = board.input.recording.row(board.input.event);
-        let newest = newest.and_then(|row| board.input.recording.message(row.message));
+        let newest = board.input.newest_message();
         for (place, from) in spots.iter().enumerate() {
             let to = &spots[(place + 1) % spots.len()];
             let Some(curve) = self.next(spots, from.process, to.process) else { continue };

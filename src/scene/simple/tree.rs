@@ -30,8 +30,7 @@ pub fn draw(list: &mut DisplayList, board: &mut Board<'_>, shape: &TreeShape) {
         board.labels.block(Rect::new(at.x, at.y - face.size, board.area.w, 1.2 * face.size));
         list.text(Text::new(words, at, face, Tone::Ink1));
     }
-    let newest = board.input.recording.row(board.input.event);
-    let newest = newest.and_then(|row| board.input.recording.message(row.message));
+    let newest = board.input.newest_message();
     let curve = |from, to| between(&spots, from, to);
     for link in &shape.links {
         let Some(curve) = curve(link.ends.0, link.ends.1) else { continue };

@@ -26,7 +26,7 @@ pub struct Broken {
 /// one process none is seen.
 pub fn broken(input: &SceneInput<'_>) -> Option<Broken> {
     let first = input.world.violations().iter().find(|broken| broken.event == input.event)?;
-    let acted = input.recording.row(input.event).and_then(|row| row.at_process());
+    let acted = input.acting_process();
     let evidence = input.world.evidence(first.property, acted);
     let whose = match evidence.between {
         Some((a, b)) => vec![a, b],
