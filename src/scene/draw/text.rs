@@ -201,6 +201,21 @@ impl LabelPlacer {
     }
 }
 
+/// The text in lines of at most this width. A word that is longer stands alone.
+pub(in crate::scene) fn wrap(measure: &dyn TextMeasure, text: &str, face: Font, width: f32) -> Vec<String> {
+    let mut lines: Vec<String> = Vec::new();
+    for word in text.split_whitespace() {
+        match lines.last_mut().filter(|line| measure.width(&format!("{line} {word}"), face) <= width) {
+            Some(line) => {
+                line.push(' ');
+                line.push_str(word);
+            }
+            None => lines.push(word.to_owned()),
+        }
+    }
+    lines
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

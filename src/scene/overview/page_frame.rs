@@ -4,7 +4,7 @@ use super::legend::{LegendEntry, SAMPLE};
 use crate::scene::draw::display_list::{DisplayList, Glyph, Stroke, Text};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::path::{Rect, pt};
-use crate::scene::draw::text::{Font, FontTable, FontWeight, TextMeasure};
+use crate::scene::draw::text::{Font, FontTable, FontWeight, TextMeasure, wrap};
 use crate::scene::draw::theme::Tone;
 
 const MARGIN: f32 = 14.0;
@@ -19,7 +19,7 @@ pub fn head(title: &str, sentence: &str, width: f32, scale: f32) -> DisplayList 
         (title, Font::new(18.0 * scale).weight(FontWeight::Strong), Tone::Ink0),
         (sentence, Font::new(13.0 * scale), Tone::Ink1),
     ] {
-        for line in lines(text, face, width - 2.0 * margin) {
+        for line in wrap(&FontTable, text, face, width - 2.0 * margin) {
             list.height += face.size * 1.45;
             list.text(Text::new(line, pt(margin, list.height), face, tone));
         }
@@ -73,7 +73,7 @@ pub fn paragraphs(texts: &[String], width: f32, size: f32) -> DisplayList {
 
 /// Writes under what is there, and makes the picture higher by it.
 fn append(list: &mut DisplayList, text: &str, face: Font, tone: Tone) {
-    for line in lines(text, face, list.width - 2.0 * CALM_MARGIN) {
+    for line in wrap(&FontTable, text, face, list.width - 2.0 * CALM_MARGIN) {
         list.height += 1.35 * face.size;
         list.text(Text::new(line, pt(CALM_MARGIN, list.height), face, tone));
     }
@@ -87,7 +87,8 @@ pub fn answers(answers: &[(&str, bool)], width: f32, size: f32) -> DisplayList {
     let columns = ((room / (13.0 * size)) as usize).min(answers.len()).max(1);
     let pitch = (room + gap) / columns as f32;
     for (row, answers) in answers.chunks(columns).enumerate() {
-        let texts: Vec<_> = answers.iter().map(|(text, _)| lines(text, face, pitch - indent - 2.0 * gap)).collect();
+        let texts: Vec<_> =
+            answers.iter().map(|(text, _)| wrap(&FontTable, text, face, pitch - indent - 2.0 * gap)).collect();
         let height = texts.iter().map(Vec::len).max().unwrap_or(1) as f32 * lead + 2.0 * gap;
         for (column, (text, (_, happened))) in texts.into_iter().zip(answers).enumerate() {
             let frame = Rect::new(CALM_MARGIN + column as f32 * pitch, list.height + gap, pitch - gap, height);
@@ -112,21 +113,6 @@ pub fn answers(answers: &[(&str, bool)], width: f32, size: f32) -> DisplayList {
     list
 }
 
-/// The text in lines of at most this width. A word that is longer stands alone.
-fn lines(text: &str, face: Font, width: f32) -> Vec<String> {
-    let mut lines: Vec<String> = Vec::new();
-    for word in text.split_whitespace() {
-        match lines.last_mut().filter(|line| FontTable.width(&format!("{line} {word}"), face) <= width) {
-            Some(line) => {
-                line.push(' ');
-                line.push_str(word);
-            }
-            None => lines.push(word.to_owned()),
-        }
-    }
-    lines
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -135,7 +121,7 @@ mod tests {
     #[test]
     fn a_long_sentence_takes_more_lines_and_none_takes_no_room() {
         let text = "A sends the vote request to B, and B grants it because it has not voted in this term.";
-        let rows = lines(text, Font::BODY, 200.0);
+        let rows = wrap(&FontTable, text, Font::BODY, 200.0);
         assert!(rows.len() > 2 && rows.iter().all(|row| FontTable.width(row, Font::BODY) <= 200.0), "{rows:?}");
         assert_eq!(rows.join(" "), text);
         assert_eq!(head("", "", 300.0, 1.0).height, 0.0);

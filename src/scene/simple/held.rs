@@ -4,7 +4,7 @@ use super::layout::Layout;
 use crate::model::ProcessId;
 use crate::scene::draw::display_list::{Dash, DisplayList, Fill, Stroke, Text};
 use crate::scene::draw::path::{Point, Rect, pt};
-use crate::scene::draw::text::{Font, FontWeight};
+use crate::scene::draw::text::{Font, FontWeight, wrap};
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::input::scene_input::{SceneInput, tint_of};
 use crate::sim::{Held, HeldCell, HeldCount, PendingEvent};
@@ -68,13 +68,7 @@ impl Room<'_> {
     pub fn line(&mut self, list: &mut DisplayList, text: &str, tone: Tone) {
         let width = 2.0 * (self.end - self.at.x);
         let fits = |text: &str| self.input.measure.width(text, self.face) <= width;
-        let mut lines: Vec<String> = Vec::new();
-        for word in text.split_whitespace() {
-            match lines.last_mut() {
-                Some(line) if fits(&format!("{line} {word}")) => *line = format!("{line} {word}"),
-                _ => lines.push(word.to_owned()),
-            }
-        }
+        let lines = wrap(self.input.measure, text, self.face, width);
         let height = 1.25 * self.face.size;
         if lines.iter().any(|line| !fits(line)) || self.at.y + height * lines.len() as f32 > self.bottom {
             return;
