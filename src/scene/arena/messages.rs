@@ -5,7 +5,7 @@ use super::layout::{ArenaGeometry, DETAILED};
 use super::partition::PartitionLine;
 use crate::model::{Map, ProcessId};
 use crate::scene::draw::display_list::{Dash, DisplayList, Fill, Glyph, HitShape, HitTarget, Stroke, Text};
-use crate::scene::draw::glyph::GlyphKind;
+use crate::scene::draw::glyph::{GlyphKind, LOST_AT};
 use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::text::{Font, FontWeight, LabelPlacer};
 use crate::scene::draw::theme::{Hue, Tone};
@@ -204,7 +204,7 @@ fn progress(input: &SceneInput<'_>, serial: u32, row: &MessageRow) -> f32 {
     if input.is_end_unknown(row) {
         return 0.2;
     }
-    if gone { 0.62 } else { ((input.moment - sent) / (end - sent)).clamp(0.06, 0.96) }
+    if gone { LOST_AT } else { ((input.moment - sent) / (end - sent)).clamp(0.06, 0.96) }
 }
 
 /// The radius of a token.

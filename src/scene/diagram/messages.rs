@@ -4,6 +4,7 @@ use super::event::{TAB, glyph_of, state_of};
 use super::labels::LabelLayout;
 use super::{arrow_states, fog, labels, timeline};
 use crate::scene::draw::display_list::{DisplayList, Fill, HitShape, HitTarget, Stroke};
+use crate::scene::draw::glyph::LOST_AT;
 use crate::scene::draw::path::{Point, pt};
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::input::geometry::{DetailLevel, DiagramGeometry};
@@ -51,7 +52,7 @@ pub(super) fn draw(
         _ => to,
     };
     let progress = match fate {
-        Line::Lost => 0.62,
+        Line::Lost => LOST_AT,
         Line::Cut { seam, .. } => (seam - arrow_states::before_seam(frame, from, to)).max(0.04),
         // What is still to be sent is drawn with the whole of its way.
         _ if sent > moment => 1.0,
@@ -129,7 +130,7 @@ fn label(
         let at = match fate {
             // In the middle of what there is of it.
             Line::Cut { .. } => from.lerp(spec.end(), 0.5),
-            _ => from.lerp(to, if lost { 0.62 } else { 0.5 }),
+            _ => from.lerp(to, if lost { LOST_AT } else { 0.5 }),
         };
         let short = input.recording.algorithm().kinds().get(usize::from(row.kind)).map_or("", |kind| kind.short);
         let what = match row.fate {

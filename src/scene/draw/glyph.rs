@@ -11,6 +11,9 @@ use std::sync::OnceLock;
 /// The side of the box the outlines are drawn in.
 pub const BOX: f32 = 16.0;
 
+/// Share of its way at which the cross of a lost message is drawn.
+pub(in crate::scene) const LOST_AT: f32 = 0.62;
+
 /// The colour of a layer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum GlyphInk {

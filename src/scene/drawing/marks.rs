@@ -6,15 +6,13 @@ use super::words::Words;
 use crate::model::ProcessId;
 use crate::recorded::{RecordedCut, RecordedRun};
 use crate::scene::draw::display_list::{Dash, DisplayList, Fill, Glyph, HitShape, HitTarget, Stroke, Text};
-use crate::scene::draw::glyph::GlyphKind;
+use crate::scene::draw::glyph::{GlyphKind, LOST_AT};
 use crate::scene::draw::path::{Path, Point, Rect, pt};
 use crate::scene::draw::text::{FontWeight, TextMeasure, fit, fit_name};
 use crate::scene::draw::theme::{Hue, Tone};
 
 /// Radius of an event.
 pub(super) const EVENT: f32 = 6.0;
-/// Part of its way that a message has come that is lost, or that nobody has seen arrive.
-const LOST: f32 = 0.62;
 
 pub fn lanes(list: &mut DisplayList, run: &RecordedRun, layout: &DrawingLayout, measure: &dyn TextMeasure) {
     for (process, known) in (0..).map(ProcessId).zip(&run.processes) {
@@ -110,7 +108,7 @@ pub fn messages(list: &mut DisplayList, run: &RecordedRun, layout: &DrawingLayou
                 let towards = message
                     .to
                     .map_or(from + pt(layout.step, 0.4 * layout.pitch), |to| pt(from.x + layout.step, layout.lane(to)));
-                ends.push((from, from.lerp(towards, LOST), solid.dash(Dash::Of(6.0, 4.0)), message.lost));
+                ends.push((from, from.lerp(towards, LOST_AT), solid.dash(Dash::Of(6.0, 4.0)), message.lost));
             }
             (Some(sent), received) => ends.extend(received.iter().map(|event| (at(sent), at(*event), solid, false))),
             (None, received) => {

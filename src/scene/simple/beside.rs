@@ -75,7 +75,7 @@ pub fn room<'a>(
     layout: &'a Layout,
     (process, across): (ProcessId, f32),
 ) -> Room<'a> {
-    let scale = if layout.is_room() { 1.5 } else { 1.0 };
+    let scale = layout.scale();
     let gap = if layout.is_down() { layout.disc() + 8.0 } else { GAP * scale };
     let at = layout.point(layout.playhead() + gap, across);
     let (end, bottom) = match layout.is_down() {
@@ -132,7 +132,7 @@ pub fn heading_place(list: &DisplayList, now: &Now, layout: &Layout) -> Option<(
         true => pt(16.0, list.height - now.acts - 14.0),
         false if layout.beyond.is_one() => pt(layout.beside.x, layout.beside.y - 0.4 * size),
         false if first - lift < 0.8 * size => return None,
-        false => pt(layout.playhead() + GAP * if layout.is_room() { 1.5 } else { 1.0 }, first - lift),
+        false => pt(layout.playhead() + GAP * layout.scale(), first - lift),
     };
     Some((at, Font::new(size)))
 }

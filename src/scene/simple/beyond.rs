@@ -3,13 +3,12 @@
 use std::rc::Rc;
 
 use super::options::Screen;
+use super::paper::MOST_LANES;
 use crate::model::ProcessId;
 use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::input::scene_input::SceneInput;
 use crate::sim::Shape;
 
-/// More processes than these stand in a field.
-const MOST_LANES: usize = 12;
 /// From so many processes on their discs have no names and stand closer.
 const NAMELESS: usize = 65;
 

@@ -199,6 +199,16 @@ impl Layout {
         &self.lanes
     }
 
+    /// Size of text and gaps right of now, as a factor on a laptop's.
+    pub(super) fn scale(&self) -> f32 {
+        if self.is_room() { 1.5 } else { 1.0 }
+    }
+
+    /// Position of a point along time, px.
+    pub(super) fn along_of(&self, point: Point) -> f32 {
+        if self.is_down() { point.y } else { point.x }
+    }
+
     /// The direction of time.
     pub(super) fn time(&self) -> Point {
         if self.is_down() { pt(0.0, 1.0) } else { pt(1.0, 0.0) }

@@ -10,6 +10,7 @@ use crate::model::{Map, Set};
 use crate::scene::diagram::arrow_states::seam_at;
 use crate::scene::diagram::event::glyph_of;
 use crate::scene::draw::display_list::{Dash, DisplayList, Glyph, HitShape, HitTarget, Stroke};
+use crate::scene::draw::glyph::LOST_AT;
 use crate::scene::draw::path::{Point, pt};
 use crate::scene::draw::theme::Tone;
 use crate::scene::input::delivery::is_held_back;
@@ -25,9 +26,6 @@ use crate::trace::MessageRow;
 pub const SPENT: f32 = 0.26;
 /// In a run with more messages on their way it is not asked which of them would change nothing.
 const MOST_ASKED: usize = 120;
-
-/// So much of its way a message had come that was lost.
-const LOST: f32 = 0.62;
 
 /// State of a message as it is known at the playhead.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -129,7 +127,6 @@ fn message(
     words: &mut Words<'_>,
 ) {
     let (m, sizes) = (layout.marks, layout.sizes());
-    let along = |point: Point| if layout.is_down() { point.y } else { point.x };
     let known = known(input, row);
     let (to, fate) = match known {
         Known::UnderWay => {
@@ -139,18 +136,21 @@ fn message(
         Known::Arrived(event) => (layout.point(layout.along(event), lane), arrived(input, row)),
         // The cross is where the message should have arrived, or where it was when it was lost.
         Known::Lost(event) => {
-            let way = layout.along(event) - along(from);
-            (layout.point(along(from) + way.max(0.0) / LOST, lane), Drawn::Lost)
+            let way = layout.along(event) - layout.along_of(from);
+            (layout.point(layout.along_of(from) + way.max(0.0) / LOST_AT, lane), Drawn::Lost)
         }
         Known::Stopped => {
             let seam = seam_at(input, row).max(0.05);
-            let usual =
-                if row.ended > row.sent { layout.along(row.ended) - along(from) } else { 0.6 * sizes.usual * seam };
-            let way = usual.max(8.0 * m).min(layout.playhead() - along(from) - 3.0 * m);
-            (layout.point(along(from) + way / seam, lane), Drawn::Cut { seam, along: layout.time() })
+            let usual = if row.ended > row.sent {
+                layout.along(row.ended) - layout.along_of(from)
+            } else {
+                0.6 * sizes.usual * seam
+            };
+            let way = usual.max(8.0 * m).min(layout.playhead() - layout.along_of(from) - 3.0 * m);
+            (layout.point(layout.along_of(from) + way / seam, lane), Drawn::Cut { seam, along: layout.time() })
         }
     };
-    if along(to) - along(from) < 1.0 {
+    if layout.along_of(to) - layout.along_of(from) < 1.0 {
         // Both ends are in one quiet stretch.
         return;
     }
@@ -167,7 +167,7 @@ fn message(
         to_reach: if let Known::Arrived(event) = known { radius(input, options, layout, event) } else { 0.0 },
         verdict: verdict_of(row.sign).filter(|_| m > 0.7),
         fate,
-        progress: LOST,
+        progress: LOST_AT,
         emphasis: if offends { ArrowEmphasis::Offending } else { ArrowEmphasis::None },
         scale: m,
         ..ArrowSpec::new(from, to, family_of(kinds, row))
@@ -226,8 +226,8 @@ pub fn to_the_field(
         let from = layout.event(row.sent, row.id.from).filter(|_| layout.lane(row.id.to).is_none());
         if let (Some(from), Some(to), Known::UnderWay) = (from, field.place(row.id.to), known(input, row)) {
             // Names stand before the lanes.
-            let along = |point: Point| if layout.is_down() { point.y } else { point.x };
-            let hidden = (layout.sizes().start - along(from)) / (along(to) - along(from)).max(1.0);
+            let hidden =
+                (layout.sizes().start - layout.along_of(from)) / (layout.along_of(to) - layout.along_of(from)).max(1.0);
             let from = from.lerp(to, hidden.clamp(0.0, 1.0));
             to_a_disc(list, input, layout, (serial, row), (from, 0.0), (to, field.radius), words);
         }

@@ -27,7 +27,7 @@ const FARTHEST: u32 = 2_000;
 const BACK: u32 = 96;
 const BLOCK: u32 = 128;
 /// More lanes than these would be too close to each other.
-const MOST_LANES: usize = 12;
+pub const MOST_LANES: usize = 12;
 /// Lanes that remain if there are more, or where all processes stand beyond now: those of the processes that acted last.
 const ACTIVE_LANES: usize = 5;
 /// So many there are at least, that a run does not begin with a single one.

@@ -98,7 +98,7 @@ pub fn over_all(list: &mut DisplayList, input: &SceneInput<'_>, now: &Now, layou
 
 /// Place of the words right of the red line, between two lanes; none if there is too little room.
 fn words_between(layout: &Layout, broken: &Broken) -> Option<Point> {
-    let scale = if layout.is_room() { 1.5 } else { 1.0 };
+    let scale = layout.scale();
     if layout.is_down() || layout.beyond.is_one() || layout.pitch < 56.0 * scale {
         return None;
     }

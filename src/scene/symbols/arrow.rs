@@ -6,7 +6,7 @@
 use super::mark::{NOT_YET, UNKNOWN};
 use super::token::{diamond, token};
 use crate::scene::draw::display_list::{Anchor, Dash, DisplayList, Fill, Glyph, Stroke, Text};
-use crate::scene::draw::glyph::GlyphKind;
+use crate::scene::draw::glyph::{GlyphKind, LOST_AT};
 use crate::scene::draw::path::{Path, Point, Rect, pt, zigzag};
 use crate::scene::draw::text::{Font, FontWeight};
 use crate::scene::draw::theme::{Hue, Tone};
@@ -19,7 +19,7 @@ pub enum ArrowState {
     /// `ArrowSpec::progress` says where it is.
     InFlight,
     Delivered,
-    /// Lost on the way; `progress` says where (0.62 by custom).
+    /// Lost on the way; `progress` says where.
     Lost,
     /// Stopped at the seam of a partition, whose middle is `seam` of the way. The bar lies `along` the seam.
     Cut {
@@ -128,7 +128,7 @@ impl<'a> ArrowSpec<'a> {
             family,
             verdict: None,
             fate: ArrowState::Delivered,
-            progress: 0.62,
+            progress: LOST_AT,
             original: None,
             label: "",
             emphasis: ArrowEmphasis::None,
