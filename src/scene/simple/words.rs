@@ -279,10 +279,7 @@ pub(super) fn happened(input: &SceneInput<'_>, event: u32, row: &EventRow) -> St
         Some(IndicationKind::Deliver) => "delivers",
         Some(IndicationKind::Note) | None => "",
     };
-    let sent =
-        (row.first_sent..row.first_sent + u32::from(row.sent)).filter_map(|serial| input.recording.message(serial));
-    let sent: Vec<&MessageRow> = sent.collect();
-    let said = said(input, &sent);
+    let said = said(input, &sentence::sent_by(input.recording, row));
     if row.mark.is_some() && (said.is_empty() || row.mark > Some(IndicationKind::Note)) {
         let told = indicated(input, event, row);
         let word = told.as_deref().unwrap_or(plain);

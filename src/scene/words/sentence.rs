@@ -143,7 +143,8 @@ fn sent_at_first(recording: &Recording, sent: &[&MessageRow]) -> String {
     }
 }
 
-fn sent_by<'a>(recording: &'a Recording, row: &EventRow) -> Vec<&'a MessageRow> {
+/// Messages that an event sent.
+pub(in crate::scene) fn sent_by<'a>(recording: &'a Recording, row: &EventRow) -> Vec<&'a MessageRow> {
     (row.first_sent..row.first_sent + u32::from(row.sent)).filter_map(|serial| recording.message(serial)).collect()
 }
 

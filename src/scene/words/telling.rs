@@ -107,6 +107,7 @@ fn general(recording: &Recording, (event, row): (u32, &EventRow), replayed: &Rep
     let process = row.process;
     let message = recording.message(row.message);
     let ends = message.map(|message| (message.id.from, message.id.to));
+    let about_message = |fate: &str| ends.map(|(from, to)| format!("{from}’s message to {to} {fate}"));
     let reason = replayed.step.effects.ignored.map(|ignored| ignored.reason);
     Some(match row.kind {
         _ if row.has(flags::CRASHED) => crashed_within(recording, row),
@@ -145,30 +146,12 @@ fn general(recording: &Recording, (event, row): (u32, &EventRow), replayed: &Rep
             let (from, to) = ends?;
             format!("{from}’s message was damaged on its way: {to} cannot read it.")
         }
-        EventKind::Drop => {
-            let (from, to) = ends?;
-            format!("{from}’s message to {to} is lost on its way, and neither of them notices.")
-        }
-        EventKind::Hold => {
-            let (from, to) = ends?;
-            format!("{from}’s message to {to} is held back on its way.")
-        }
-        EventKind::Release => {
-            let (from, to) = ends?;
-            format!("{from}’s message to {to} is no longer held back, and goes on.")
-        }
-        EventKind::Delay => {
-            let (from, to) = ends?;
-            format!("{from}’s message to {to} is slow: it comes later.")
-        }
-        EventKind::Duplicate => {
-            let (from, to) = ends?;
-            format!("{from}’s message to {to} is doubled: a copy of it is on its way too.")
-        }
-        EventKind::Corrupt => {
-            let (from, to) = ends?;
-            format!("{from}’s message to {to} is damaged on its way.")
-        }
+        EventKind::Drop => about_message("is lost on its way, and neither of them notices.")?,
+        EventKind::Hold => about_message("is held back on its way.")?,
+        EventKind::Release => about_message("is no longer held back, and goes on.")?,
+        EventKind::Delay => about_message("is slow: it comes later.")?,
+        EventKind::Duplicate => about_message("is doubled: a copy of it is on its way too.")?,
+        EventKind::Corrupt => about_message("is damaged on its way.")?,
         EventKind::Byzantine => return lies(recording, event),
         EventKind::Cut | EventKind::Heal => return network(recording, event),
         EventKind::Deliver => {
@@ -202,8 +185,7 @@ fn has_stored(host: &Host) -> bool {
 
 fn crashed_within(recording: &Recording, row: &EventRow) -> String {
     let process = row.process;
-    let serials = row.first_sent..row.first_sent + u32::from(row.sent);
-    let sent: Vec<ProcessId> = serials.filter_map(|serial| Some(recording.message(serial)?.id.to)).collect();
+    let sent: Vec<ProcessId> = sentence::sent_by(recording, row).iter().map(|message| message.id.to).collect();
     match sent.is_empty() {
         true => format!("{process} crashes in the middle of a step: none of its messages has left."),
         false => {
