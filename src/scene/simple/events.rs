@@ -16,7 +16,7 @@ use crate::sim::{EventKind, EventRow, NO_MESSAGE, NO_PROCESS, flags};
 /// Draws the events that have happened, as far as the picture reaches.
 pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, options: &Options, layout: &Layout, words: &mut Words<'_>) {
     let start = layout.sizes().start;
-    for column in layout.columns.iter().filter(|column| column.last <= input.event && column.at >= start) {
+    for column in layout.columns.iter().filter(|column| column.at >= start) {
         if column.is_stretch() {
             let count = column.last - column.first + 1;
             if let Some((_, across)) = layout.lanes().first() {
@@ -27,7 +27,7 @@ pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, options: &Options, l
             }
             continue;
         }
-        let Some(row) = input.recording.row(column.first).filter(|_| column.first > 0) else { continue };
+        let Some(row) = input.recording.row(column.first) else { continue };
         event(list, input, options, layout, (column.first, row), words);
     }
 }

@@ -36,9 +36,9 @@ pub fn names(list: &mut DisplayList, input: &SceneInput<'_>, options: &Options, 
 /// The lanes up to the playhead.
 pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, layout: &Layout, words: &mut Words<'_>) {
     // Up to its first event a lane is as it was before.
-    let first = layout.first().saturating_sub(1).min(input.event);
+    let first = layout.first().saturating_sub(1);
     let worlds = changes(input, first, input.event);
-    for column in layout.columns.iter().filter(|column| column.is_stretch() && column.last <= input.event) {
+    for column in layout.columns.iter().filter(|column| column.is_stretch()) {
         stretch(list, layout, column.at);
     }
     for &(process, across) in layout.lanes() {

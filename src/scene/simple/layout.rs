@@ -122,6 +122,7 @@ pub struct Layout {
     /// From one lane to the next.
     pub(super) pitch: f32,
     lanes: Vec<(ProcessId, f32)>,
+    /// Events on the paper. Invariant: none is the start, and none lies after the playhead.
     pub(super) columns: Vec<Column>,
     playhead: f32,
     /// What stands beyond the line of now, and where.

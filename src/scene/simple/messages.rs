@@ -59,11 +59,10 @@ fn known(input: &SceneInput<'_>, row: &MessageRow) -> Known {
 
 /// Draws the messages that were sent by now, as far as the picture reaches.
 pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, options: &Options, layout: &Layout, words: &mut Words<'_>) {
-    let first = layout.first().min(input.event);
     // That a message will be ignored may be the answer to a question.
     let idle = if layout.is_watched() { idle(input) } else { Set::new() };
     let turns = leaving(input, layout);
-    for serial in input.messages_between(first, input.event) {
+    for serial in input.messages_between(layout.first(), input.event) {
         let Some(row) = input.recording.message(serial) else { continue };
         let ends = (layout.event(row.sent, row.id.from), layout.lane(row.id.to));
         let is_named = options.choices.iter().any(|(choice, _)| *choice == HitTarget::Message(serial));
@@ -97,8 +96,7 @@ fn leaving(input: &SceneInput<'_>, layout: &Layout) -> Map<u32, f32> {
         let (along, across) = if layout.is_down() { (way.y, way.x) } else { (way.x, way.y) };
         Some(Leaving { serial, sent: row.sent, angle: libm::atan2f(across, along), is_fixed })
     };
-    let first = layout.first().min(input.event);
-    turns(input.messages_between(first, input.event).into_iter().filter_map(direction).collect())
+    turns(input.messages_between(layout.first(), input.event).into_iter().filter_map(direction).collect())
 }
 
 /// Messages on their way that their receivers would ignore. Those of the newest event are what the sentence is about.
@@ -220,8 +218,7 @@ pub fn to_the_field(
     field: &Field,
     words: &mut Words<'_>,
 ) {
-    let first = layout.first().min(input.event);
-    for serial in input.messages_between(first, input.event) {
+    for serial in input.messages_between(layout.first(), input.event) {
         let Some(row) = input.recording.message(serial) else { continue };
         let from = layout.event(row.sent, row.id.from).filter(|_| layout.lane(row.id.to).is_none());
         if let (Some(from), Some(to), Known::UnderWay) = (from, field.place(row.id.to), known(input, row)) {

@@ -64,7 +64,7 @@ pub use thumbnail::thumbnail;
 
 use crate::clocks::Timestamp;
 use crate::scene::draw::display_list::{DisplayList, DrawItem, Fill, ItemGroup, Stroke};
-use crate::scene::draw::path::{Path, Rect};
+use crate::scene::draw::path::{Path, Rect, pt};
 use crate::scene::draw::theme::Tone;
 use crate::scene::input::scene_input::SceneInput;
 use crate::scene::input::timestamps::own_timestamp;
@@ -155,9 +155,8 @@ pub fn event_words(input: &SceneInput<'_>, event: u32) -> String {
 fn edge(list: &mut DisplayList, layout: &Layout) {
     let sheet = layout.sheet();
     if sheet.y > 0.0 {
-        let corners = [sheet.y, sheet.y].map(|y| y + 0.5);
-        let from = crate::scene::draw::path::pt(0.0, corners[0]);
-        list.line(from, crate::scene::draw::path::pt(sheet.right(), corners[1]), Stroke::new(Tone::Hairline, 1.0));
+        let y = sheet.y + 0.5;
+        list.line(pt(0.0, y), pt(sheet.right(), y), Stroke::new(Tone::Hairline, 1.0));
     }
 }
 

@@ -171,14 +171,13 @@ impl<'a> Words<'a> {
             ],
         };
         let sheet = self.layout.sheet();
-        let top = if self.layout.is_down() { self.layout.sizes().start } else { 0.0 };
         let within = |area: &Rect| {
             let (low, high) = (sheet.x + 1.0, sheet.right() - 5.0);
             let lead = 0.4 * self.layout.sizes().lead;
             let lanes = if self.layout.is_down() { 0.0 } else { self.layout.sizes().start - lead };
             area.x >= low.max(lanes)
                 && area.right() <= high
-                && area.y >= sheet.y.max(top) + 2.0
+                && area.y >= sheet.y + 2.0
                 && area.bottom() <= sheet.bottom() - 3.0
         };
         // Nearer to another lane it would be taken for a word of that one.
