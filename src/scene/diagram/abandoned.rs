@@ -6,8 +6,8 @@
 use super::event::glyph_of;
 use crate::model::ProcessId;
 use crate::scene::draw::display_list::{Dash, DisplayList, Fill, HitShape, HitTarget, Stroke, Text};
-use crate::scene::draw::path::Point;
-use crate::scene::draw::text::{Font, FontWeight};
+use crate::scene::draw::path::{Point, Rect};
+use crate::scene::draw::text::{Font, FontWeight, fit};
 use crate::scene::draw::theme::Tone;
 use crate::scene::input::geometry::DiagramGeometry;
 use crate::scene::input::scene_input::{AbandonedFuture, SceneInput};
@@ -111,13 +111,12 @@ fn word(list: &mut DisplayList, frame: &DiagramGeometry, input: &SceneInput<'_>,
         Stroke::new(Tone::Ink1, 1.0).dash(Dash::Of(1.0, 5.0)),
     );
     let face = Font::MARK.weight(FontWeight::Strong).scaled(frame.scale);
-    let text = crate::scene::draw::text::fit(input.measure, &format!("was: {}", ghost.name), face, 190.0 * frame.scale)
-        .into_owned();
+    let text = fit(input.measure, &format!("was: {}", ghost.name), face, 190.0 * frame.scale).into_owned();
     // Beside the playhead, not under it.
     let beside = frame.along(input.ruler.own(input.moment)).max(along) + 8.0 * frame.scale;
     let at = frame.place(beside, end + 4.0 * frame.scale);
     let width = input.measure.width(&text, face);
-    let ground = crate::scene::draw::path::Rect::new(at.x - 3.0, at.y - face.size, width + 6.0, face.size + 5.0);
+    let ground = Rect::new(at.x - 3.0, at.y - face.size, width + 6.0, face.size + 5.0);
     list.rect(ground, 3.0, Some(Fill::Solid(Tone::Canvas)), Some(Stroke::new(Tone::Ink2, 1.0).dash(Dash::Dots)));
     list.text(Text::new(text, at, face, Tone::Ink1));
 }

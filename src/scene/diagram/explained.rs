@@ -2,7 +2,7 @@
 
 use super::lanes;
 use crate::scene::draw::display_list::{DisplayList, DrawItem, Fill, ItemGroup, Stroke, Text};
-use crate::scene::draw::path::Point;
+use crate::scene::draw::path::{Point, pt};
 use crate::scene::draw::text::{Font, FontWeight};
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::input::geometry::{DiagramGeometry, Viewport};
@@ -50,15 +50,7 @@ pub fn light(list: &mut DisplayList, input: &SceneInput<'_>, view: Viewport, eve
         let Some(at) = at(*event) else { continue };
         list.circle(at, 11.0 * scale, Some(Fill::Solid(Tone::Selection)), Some(Stroke::new(Tone::Ink0, 2.0 * scale)));
         let face = Font::BODY.weight(FontWeight::Strong).scaled(scale);
-        list.text(
-            Text::new(
-                number.to_string(),
-                at + crate::scene::draw::path::pt(0.0, face.baseline_offset()),
-                face,
-                Tone::Ink0,
-            )
-            .middle(),
-        );
+        list.text(Text::new(number.to_string(), at + pt(0.0, face.baseline_offset()), face, Tone::Ink0).middle());
     }
     list.items.push(DrawItem::Pop);
 }

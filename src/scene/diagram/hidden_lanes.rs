@@ -3,6 +3,7 @@
 
 use crate::model::ProcessId;
 use crate::scene::draw::display_list::{Dash, DisplayList, HitShape, HitTarget, Stroke};
+use crate::scene::draw::path::Point;
 use crate::scene::draw::theme::Tone;
 use crate::scene::input::geometry::DiagramGeometry;
 use crate::scene::input::scene_input::SceneInput;
@@ -92,12 +93,7 @@ pub fn draw(list: &mut DisplayList, frame: &DiagramGeometry, input: &SceneInput<
     }
 }
 
-fn edge(
-    list: &mut DisplayList,
-    frame: &DiagramGeometry,
-    (a, b): (crate::scene::draw::path::Point, crate::scene::draw::path::Point),
-    presence: ArrowPresence,
-) {
+fn edge(list: &mut DisplayList, frame: &DiagramGeometry, (a, b): (Point, Point), presence: ArrowPresence) {
     let s = frame.glyph_scale();
     let along = (b - a).unit();
     let tip = b - along * (5.0 * s);

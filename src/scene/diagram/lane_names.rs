@@ -7,7 +7,7 @@ use crate::scene::draw::text::{Font, fit_name};
 use crate::scene::draw::theme::Tone;
 use crate::scene::input::geometry::DiagramGeometry;
 use crate::scene::input::groups::groups;
-use crate::scene::input::scene_input::SceneInput;
+use crate::scene::input::scene_input::{SceneInput, Selection};
 use crate::scene::words::short::rough;
 
 /// The names of the lanes, their groups while the network is cut, and the ground that the pointer can hit.
@@ -30,7 +30,7 @@ pub fn names(list: &mut DisplayList, frame: &DiagramGeometry, input: &SceneInput
         if place % usize::from(sparse) != 0 {
             continue;
         }
-        let chosen = input.selection == crate::scene::input::scene_input::Selection::Process(process);
+        let chosen = input.selection == Selection::Process(process);
         let face = if sparse > 1 { Font::MARK } else { Font::LANE }.scaled(frame.scale);
         let middle = frame.place(if frame.view.vertical { 15.0 } else { 40.0 } * frame.scale, across);
         let name = Rect::centred(middle, 30.0 * frame.scale, 24.0 * frame.scale);

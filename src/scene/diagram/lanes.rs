@@ -3,7 +3,7 @@
 use super::labels::LabelLayout;
 use super::spans::{broken, catching_up};
 use crate::model::{ProcessId, RoleStyle};
-use crate::scene::draw::display_list::{Dash, DisplayList, Fill, Glyph, Stroke};
+use crate::scene::draw::display_list::{Dash, DisplayList, Fill, Glyph, Hatch, Stroke};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::path::{Point, wave};
 use crate::scene::draw::theme::{Hue, Tone};
@@ -236,12 +236,7 @@ fn lifeline(list: &mut DisplayList, frame: &DiagramGeometry, process: ProcessId,
         ProcessStatus::Paused => {
             let thick = (10.0 * frame.scale).min(frame.pitch * 0.5);
             let band = frame.span(stretch.from, stretch.to, across - thick / 2.0, thick);
-            list.faded(0.6, |list| {
-                list.fill_rect(
-                    band,
-                    Fill::Hatch(crate::scene::draw::display_list::Hatch::Diagonal, Tone::Hue(Hue::Amber)),
-                )
-            });
+            list.faded(0.6, |list| list.fill_rect(band, Fill::Hatch(Hatch::Diagonal, Tone::Hue(Hue::Amber))));
             for side in [-2.0, 2.0] {
                 let shift = frame.place(0.0, side * frame.scale);
                 list.line(a + shift, b + shift, Stroke::new(Tone::Ink0, 1.25));

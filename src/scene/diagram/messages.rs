@@ -3,7 +3,7 @@
 use super::event::{TAB, glyph_of, state_of};
 use super::labels::LabelLayout;
 use super::{arrow_states, fog, labels, timeline};
-use crate::scene::draw::display_list::{DisplayList, Fill, HitShape, HitTarget, Stroke};
+use crate::scene::draw::display_list::{Dash, DisplayList, Fill, HitShape, HitTarget, Stroke};
 use crate::scene::draw::glyph::LOST_AT;
 use crate::scene::draw::path::{Point, pt};
 use crate::scene::draw::theme::{Hue, Tone};
@@ -220,7 +220,7 @@ fn thin_message(
     }
     if sent && !ended {
         if lines {
-            bundle.line(0.4, here, to, Stroke::new(tone, 0.75).dash(crate::scene::draw::display_list::Dash::Flight));
+            bundle.line(0.4, here, to, Stroke::new(tone, 0.75).dash(Dash::Flight));
             token(bundle, 2.2);
         } else {
             token(bundle, 1.6);

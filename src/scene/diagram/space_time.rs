@@ -12,7 +12,9 @@ use super::{
     pair, spans, timeline,
 };
 use crate::model::{IndicationKind, ProcessId};
-use crate::scene::draw::display_list::{DisplayList, Fill, Glyph, HitShape, HitTarget, ItemGroup, Stroke};
+use crate::scene::draw::display_list::{
+    Dash, DisplayList, DrawItem, Fill, Glyph, HitShape, HitTarget, ItemGroup, Stroke,
+};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::path::{Rect, pt};
 use crate::scene::draw::theme::{Hue, Tone};
@@ -40,7 +42,7 @@ pub fn space_time(input: &SceneInput<'_>, view: Viewport, width: f32, height: f3
         skews.for_each(|(_, badge)| labels.keep_off(badge));
     }
     let seen = list.hits.len();
-    list.items.push(crate::scene::draw::display_list::DrawItem::Push(ItemGroup::Clip(frame.plot())));
+    list.items.push(DrawItem::Push(ItemGroup::Clip(frame.plot())));
     let level = frame.level(input.ruler.apart(from, to));
     let mut of_lanes = Vec::new();
     if level == DetailLevel::Density {
@@ -79,7 +81,7 @@ pub fn space_time(input: &SceneInput<'_>, view: Viewport, width: f32, height: f3
     let cut = causal.cut.as_ref().map(|cut| cut::draw(&mut list, &frame, input, cut));
     let pair = causal.pair.as_ref().and_then(|pair| pair::draw(&mut list, &frame, input, pair, &mut labels));
     labels.write(&mut list);
-    list.items.push(crate::scene::draw::display_list::DrawItem::Pop);
+    list.items.push(DrawItem::Pop);
     list.clip_hits(seen, &frame.plot());
     timeline::draw(&mut list, &frame, input, from, to);
     let captions: Vec<_> = [slide, cut, pair].into_iter().flatten().collect();
@@ -335,7 +337,7 @@ fn network_event(
     through.push(frame.place(along(last), end));
     let future = event as f32 > input.moment;
     list.faded(if future { 0.44 } else { 1.0 }, |list| {
-        list.polyline(through, Stroke::new(Tone::Ink1, 1.0).dash(crate::scene::draw::display_list::Dash::Dots));
+        list.polyline(through, Stroke::new(Tone::Ink1, 1.0).dash(Dash::Dots));
         let kind = if row.kind == EventKind::Cut { GlyphKind::IconKnife } else { GlyphKind::IconTick };
         let state = state_of(input, event);
         mark(list, Glyph::new(kind, at, Tone::Ink0).size(14.0 * s), state, s, frame.time());

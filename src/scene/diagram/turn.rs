@@ -1,6 +1,6 @@
 //! Turning the diagram: between time that runs right and time that runs down, and time that runs up for paper.
 
-use crate::scene::draw::display_list::{DisplayList, DrawItem, Hit, HitShape, ItemGroup};
+use crate::scene::draw::display_list::{DisplayList, DrawItem, Glyph, Hit, HitShape, ItemGroup};
 use crate::scene::draw::path::{Path, Point, Rect, pt};
 use crate::scene::input::geometry::DiagramGeometry;
 
@@ -71,9 +71,7 @@ fn mapped(item: &DrawItem, to: &dyn Fn(Point) -> Point) -> Option<DrawItem> {
         DrawItem::Arc { centre, radius, start, sweep, stroke } => {
             DrawItem::Arc { centre: to(*centre), radius: *radius, start: *start, sweep: *sweep, stroke: *stroke }
         }
-        DrawItem::Glyph(glyph) => {
-            DrawItem::Glyph(crate::scene::draw::display_list::Glyph { centre: to(glyph.centre), ..*glyph })
-        }
+        DrawItem::Glyph(glyph) => DrawItem::Glyph(Glyph { centre: to(glyph.centre), ..*glyph }),
         DrawItem::Text(_) => return None,
         // What is clipped moves; nothing else shifts within the diagram.
         DrawItem::Push(ItemGroup::Clip(rect)) => DrawItem::Push(ItemGroup::Clip(rect.inflate(1.0e4))),

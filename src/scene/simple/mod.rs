@@ -64,7 +64,7 @@ pub use thumbnail::thumbnail;
 
 use crate::clocks::Timestamp;
 use crate::scene::draw::display_list::{DisplayList, DrawItem, Fill, ItemGroup, Stroke};
-use crate::scene::draw::path::{Path, Rect, pt};
+use crate::scene::draw::path::{Path, PathSegment, Point, Rect, pt};
 use crate::scene::draw::theme::Tone;
 use crate::scene::input::scene_input::SceneInput;
 use crate::scene::input::timestamps::own_timestamp;
@@ -176,12 +176,7 @@ fn thicken(list: &mut DisplayList, from: usize, times: f32) {
 }
 
 /// A soft way from one point to another that leaves and arrives along the direction of time.
-fn bend(
-    from: crate::scene::draw::path::Point,
-    to: crate::scene::draw::path::Point,
-    time: crate::scene::draw::path::Point,
-) -> Path {
-    use crate::scene::draw::path::PathSegment;
+fn bend(from: Point, to: Point, time: Point) -> Path {
     let length = (to - from).x * time.x + (to - from).y * time.y;
     Path(vec![
         PathSegment::Move(from),

@@ -5,7 +5,7 @@ use std::f32::consts::TAU;
 use super::curve::Curve;
 use super::shape::{Board, Spot};
 use crate::model::ProcessId;
-use crate::scene::draw::display_list::{Dash, DisplayList, Glyph, HitTarget, Stroke};
+use crate::scene::draw::display_list::{Dash, DisplayList, Glyph, HitShape, HitTarget, Stroke};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::theme::{Hue, Tone};
@@ -206,7 +206,7 @@ impl Ring<'_> {
             curve.pieces().for_each(|(from, to)| board.labels.avoid(from, to));
             let says = crate::scene::words::sentence::hit(board.input, HitTarget::Message(*serial));
             let (from, to) = (curve.at(0.0), curve.at(1.0));
-            list.hit(crate::scene::draw::display_list::HitShape::Segment(from, to), HitTarget::Message(*serial), says);
+            list.hit(HitShape::Segment(from, to), HitTarget::Message(*serial), says);
         }
     }
 

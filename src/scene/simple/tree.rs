@@ -4,7 +4,7 @@ use super::curve::Curve;
 use super::shape::{Board, Spot};
 use crate::model::{Map, ProcessId, Set};
 use crate::scene::draw::display_list::{Dash, DisplayList, Stroke, Text};
-use crate::scene::draw::path::{Point, Rect, pt};
+use crate::scene::draw::path::{Point, Rect, pt, segment_distance};
 use crate::scene::draw::text::fit;
 use crate::scene::draw::theme::Tone;
 use crate::sim::{TreeLink, TreeLinkKind, TreeShape};
@@ -72,7 +72,7 @@ fn between(spots: &[Spot], from: ProcessId, to: ProcessId) -> Option<Curve> {
     let (from, to) = (spot(from)?, spot(to)?);
     let middle = from.at.lerp(to.at, 0.5);
     let is_between = |spot: &&Spot| {
-        let near = crate::scene::draw::path::segment_distance(spot.at, from.at, to.at) < spot.radius + 4.0;
+        let near = segment_distance(spot.at, from.at, to.at) < spot.radius + 4.0;
         near && spot.process != from.process && spot.process != to.process
     };
     let bend = if spots.iter().any(|spot| is_between(&spot)) { 2.0 * (from.radius + to.radius) } else { 0.0 };
