@@ -32,13 +32,13 @@ const CLEAR: f32 = 4.0;
 const OUTSIDE: f32 = 24.0;
 
 /// The area of a process that nothing else may cover: its disc, with a card also the timer and what sits on top.
-pub fn area(ground: &ArenaGeometry, process: ProcessId) -> Rect {
-    let (at, s) = (ground.centres[process.index()], ground.scale);
-    if ground.detailed {
+pub fn area(geometry: &ArenaGeometry, process: ProcessId) -> Rect {
+    let (at, s) = (geometry.centres[process.index()], geometry.scale);
+    if geometry.detailed {
         return Rect::new(at.x - CARD.0 * s, at.y - CARD.1 * s, 2.0 * CARD.0 * s, (CARD.0 + CARD.1) * s);
     }
-    let reach =
-        ground.disc + if ground.disc < NAMED * s && ground.layout == ArenaLayout::Ring { OUTSIDE } else { CLEAR } * s;
+    let reach = geometry.disc
+        + if geometry.disc < NAMED * s && geometry.layout == ArenaLayout::Ring { OUTSIDE } else { CLEAR } * s;
     Rect::centred(at, 2.0 * reach, 2.0 * reach)
 }
 
@@ -101,7 +101,7 @@ pub(super) fn find(
     links: &[(Point, Point)],
     picture: Point,
 ) -> Option<ChangeNotes> {
-    let (input, ground) = (flight.input, flight.ground);
+    let (input, geometry) = (flight.input, flight.geometry);
     // While a token flies there is no state between two steps.
     if !input.changes || input.moment != input.event as f32 || input.event == 0 {
         return None;
@@ -112,7 +112,7 @@ pub(super) fn find(
     let all = changes(&variables(input, &before, process), &variables(input, &input.world, process));
     let mut lines: Vec<Line> = all.iter().take(LINES).map(|(name, change)| line(input, name, change)).collect();
     let s = input.scale;
-    let cards: Vec<Rect> = ProcessId::all(input.count()).map(|process| area(ground, process)).collect();
+    let cards: Vec<Rect> = ProcessId::all(input.count()).map(|process| area(geometry, process)).collect();
     let own = (cards[process.index()], details.get(process.index()).copied().flatten());
     let mut hard = cards.clone();
     hard.extend(taken.iter().copied().chain(flight.places().map(|(token, _)| token)));
@@ -139,11 +139,11 @@ impl ChangeNotes {
             at.y += HIGH * s;
         }
         if self.more > 0 {
-            let face = Font::MARK.scaled(s);
+            let font = Font::MARK.scaled(s);
             list.text(Text::new(
                 format!("+{} more", self.more),
-                at + pt(0.0, face.baseline_offset()),
-                face,
+                at + pt(0.0, font.baseline_offset()),
+                font,
                 Tone::Ink1,
             ));
         }
@@ -167,7 +167,7 @@ struct Line {
 
 fn line(input: &SceneInput<'_>, name: &str, change: &ValueChange) -> Line {
     let s = input.scale;
-    let face = Font::MARK.scaled(s);
+    let font = Font::MARK.scaled(s);
     let (was, is, name) = match change {
         ValueChange::Replaced { was, is } => (was.clone(), is.clone(), name.to_owned()),
         ValueChange::Grown { .. } => (String::new(), grown(change), name.to_owned()),
@@ -179,11 +179,11 @@ fn line(input: &SceneInput<'_>, name: &str, change: &ValueChange) -> Line {
             }
         },
     };
-    let strong = face.weight(FontWeight::Strong);
-    let short = |text: &str, face: Font, room: f32| fit(input.measure, text, face, room).into_owned();
-    let (name, was) = (short(&name, face, NAME * s), short(&was, face, OLD * s));
+    let strong = font.weight(FontWeight::Strong);
+    let short = |text: &str, font: Font, room: f32| fit(input.measure, text, font, room).into_owned();
+    let (name, was) = (short(&name, font, NAME * s), short(&was, font, OLD * s));
     let gap = if was.is_empty() { 0.0 } else { 5.0 * s };
-    let used = input.measure.width(&name, face) + input.measure.width(&was, face) + gap + 13.0 * s;
+    let used = input.measure.width(&name, font) + input.measure.width(&was, font) + gap + 13.0 * s;
     let is = short(&is, strong, WIDEST * s - used);
     let width = used + input.measure.width(&is, strong);
     Line { name, was, is, width }
@@ -192,16 +192,16 @@ fn line(input: &SceneInput<'_>, name: &str, change: &ValueChange) -> Line {
 impl Line {
     fn write(self, list: &mut DisplayList, input: &SceneInput<'_>, at: Point) {
         let s = input.scale;
-        let face = Font::MARK.scaled(s);
-        let (strong, drop) = (face.weight(FontWeight::Strong), face.baseline_offset());
+        let font = Font::MARK.scaled(s);
+        let (strong, drop) = (font.weight(FontWeight::Strong), font.baseline_offset());
         let mut x = at.x;
         let place = |x: f32| pt(x, at.y + drop);
-        let advance = input.measure.width(&self.name, face) + 5.0 * s;
-        list.text(Text::new(self.name, place(x), face, Tone::Ink1));
+        let advance = input.measure.width(&self.name, font) + 5.0 * s;
+        list.text(Text::new(self.name, place(x), font, Tone::Ink1));
         x += advance;
         if !self.was.is_empty() {
-            let advance = input.measure.width(&self.was, face) + 5.0 * s;
-            list.text(Text::new(self.was, place(x), face, Tone::Ink1).strike());
+            let advance = input.measure.width(&self.was, font) + 5.0 * s;
+            list.text(Text::new(self.was, place(x), font, Tone::Ink1).strike());
             x += advance;
         }
         let width = input.measure.width(&self.is, strong);

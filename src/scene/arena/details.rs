@@ -12,6 +12,7 @@ use crate::scene::input::scene_input::{SceneInput, tint_of};
 
 /// Contents of the details of a process.
 pub struct DetailRows<'a> {
+    /// Summary of its state.
     pub portrait: &'a ProcessSummary,
     pub process: ProcessId,
     /// Rows of dots that messages in flight will fill, each with the sender of the message.
@@ -28,12 +29,12 @@ pub fn details(
     place: DetailAnchor,
     notes: usize,
 ) -> Rect {
-    let (s, portrait) = (input.scale, about.portrait);
-    let notes = notes.min(portrait.notes.len());
-    let cells_high = if portrait.cells.is_empty() { 0.0 } else { 25.0 };
-    let vector_high = if portrait.vector.is_empty() { 0.0 } else { VECTOR };
-    let ring_high = if portrait.ring.is_none() { 0.0 } else { key_ring::HEIGHT };
-    let height = cells_high + vector_high + ring_high + 17.0 * portrait.pips.len() as f32 + 15.0 * notes as f32;
+    let (s, summary) = (input.scale, about.portrait);
+    let notes = notes.min(summary.notes.len());
+    let cells_high = if summary.cells.is_empty() { 0.0 } else { 25.0 };
+    let vector_high = if summary.vector.is_empty() { 0.0 } else { VECTOR };
+    let ring_high = if summary.ring.is_none() { 0.0 } else { key_ring::HEIGHT };
+    let height = cells_high + vector_high + ring_high + 17.0 * summary.pips.len() as f32 + 15.0 * notes as f32;
     let height = height * s;
     // The first row is centred at `y`, so half of it lies above.
     let y = place.edge.y - height * place.above + 9.0 * s;
@@ -47,26 +48,26 @@ pub fn details(
             y += high * s;
         }
     };
-    if !portrait.cells.is_empty() {
+    if !summary.cells.is_empty() {
         row(list, 25.0, &mut |list, y| cells(list, input, about, place, y, s));
     }
-    if !portrait.vector.is_empty() {
+    if !summary.vector.is_empty() {
         row(list, VECTOR, &mut |list, y| vector(list, input, about, place, y, s));
     }
-    if let Some(keys) = &portrait.ring {
+    if let Some(keys) = &summary.ring {
         row(list, key_ring::HEIGHT, &mut |list, y| key_ring::draw(list, keys, about.process, place, y, s));
     }
-    for (each, number) in portrait.pips.iter().zip(0..) {
+    for (each, number) in summary.pips.iter().zip(0..) {
         let coming = about.coming.iter().filter(|(row, _)| *row == number).count() as u16;
         row(list, 17.0, &mut |list, y| pips(list, input, (each, coming), place, y, s));
     }
-    let face = Font::MARK.scaled(s);
-    for (name, value) in portrait.notes.iter().take(notes) {
+    let font = Font::MARK.scaled(s);
+    for (name, value) in summary.notes.iter().take(notes) {
         row(list, 15.0, &mut |list, y| {
-            let text = fit(input.measure, &format!("{name} {}", value.words()), face, place.room).into_owned();
-            let width = input.measure.width(&text, face);
+            let text = fit(input.measure, &format!("{name} {}", value.words()), font, place.room).into_owned();
+            let width = input.measure.width(&text, font);
             let x = place.start(width);
-            list.text(Text::new(text, pt(x, y + face.baseline_offset()), face, Tone::Ink1).halo(Tone::Canvas));
+            list.text(Text::new(text, pt(x, y + font.baseline_offset()), font, Tone::Ink1).halo(Tone::Canvas));
             width
         });
     }
@@ -81,11 +82,11 @@ fn cells(
     y: f32,
     s: f32,
 ) -> f32 {
-    let (portrait, held) = (about.portrait, about.portrait.cells.len());
-    let all: Vec<&LogCell> = portrait.cells.iter().chain(&about.erased).collect();
-    let face = Font::SECONDARY.mono().scaled(s);
+    let (summary, held) = (about.portrait, about.portrait.cells.len());
+    let all: Vec<&LogCell> = summary.cells.iter().chain(&about.erased).collect();
+    let font = Font::SECONDARY.mono().scaled(s);
     let gap = 3.0 * s;
-    let width_of = |text: &str| (input.measure.width(text, face) + 8.0 * s).max(22.0 * s);
+    let width_of = |text: &str| (input.measure.width(text, font) + 8.0 * s).max(22.0 * s);
     // As many of the newest cells as there is room for, and a sign that there are more.
     let widths: Vec<f32> = all.iter().map(|cell| width_of(&cell.text)).collect();
     let whole: f32 = widths.iter().map(|width| width + gap).sum::<f32>() - gap;
@@ -100,19 +101,19 @@ fn cells(
     }
     let mut x = place.start(used - gap);
     if first > 0 {
-        list.text(Text::new("…", pt(x, y + face.baseline_offset()), face, Tone::Ink1).halo(Tone::Canvas));
+        list.text(Text::new("…", pt(x, y + font.baseline_offset()), font, Tone::Ink1).halo(Tone::Canvas));
         x += sign;
     }
     for (number, (cell, width)) in all.iter().zip(&widths).enumerate().skip(first) {
         let rect = Rect::new(x, y - 11.0 * s, *width, 22.0 * s);
         let standing = match number {
             _ if number >= held => EntryProgress::Erased,
-            _ if number < portrait.applied as usize => EntryProgress::Applied,
+            _ if number < summary.applied as usize => EntryProgress::Applied,
             _ if cell.settled => EntryProgress::Settled,
             _ => EntryProgress::Open,
         };
         frame(list, rect, standing, cell.tint, s);
-        let text = Text::new(&*cell.text, rect.centre() + pt(0.0, face.baseline_offset()), face, Tone::Ink0).middle();
+        let text = Text::new(&*cell.text, rect.centre() + pt(0.0, font.baseline_offset()), font, Tone::Ink0).middle();
         list.text(if standing == EntryProgress::Erased { text.strike() } else { text });
         x += width + gap;
     }
@@ -170,16 +171,16 @@ fn vector(
     s: f32,
 ) -> f32 {
     let counts = &about.portrait.vector;
-    let face = Font::MARK.mono().scaled(s);
-    let widest = counts.iter().map(|count| input.measure.width(&count.number.to_string(), face)).fold(0.0, f32::max);
+    let font = Font::MARK.mono().scaled(s);
+    let widest = counts.iter().map(|count| input.measure.width(&count.number.to_string(), font)).fold(0.0, f32::max);
     let each = (widest + 4.0 * s).max(15.0 * s);
     let width = each * counts.len() as f32;
     if width > place.room {
         let numbers: Vec<String> = counts.iter().map(|count| count.number.to_string()).collect();
-        let text = fit(input.measure, &format!("[{}]", numbers.join(", ")), face, place.room).into_owned();
-        let width = input.measure.width(&text, face);
-        let at = pt(place.start(width), y + face.baseline_offset());
-        list.text(Text::new(text, at, face, Tone::Ink1).halo(Tone::Canvas));
+        let text = fit(input.measure, &format!("[{}]", numbers.join(", ")), font, place.room).into_owned();
+        let width = input.measure.width(&text, font);
+        let at = pt(place.start(width), y + font.baseline_offset());
+        list.text(Text::new(text, at, font, Tone::Ink1).halo(Tone::Canvas));
         return width;
     }
     let most = counts.iter().map(|count| count.number).max().unwrap_or(0).max(1);
@@ -199,12 +200,12 @@ fn vector(
         let weight = if count.news { FontWeight::Strong } else { FontWeight::Text };
         let number = Text::new(
             count.number.to_string(),
-            pt(x, y - 3.0 * s + face.baseline_offset()),
-            face.weight(weight),
+            pt(x, y - 3.0 * s + font.baseline_offset()),
+            font.weight(weight),
             Tone::Ink0,
         );
         list.text(number.middle());
-        let name = Text::new(process.to_string(), pt(x, foot + 10.0 * s), face.scaled(small), Tone::Ink1);
+        let name = Text::new(process.to_string(), pt(x, foot + 10.0 * s), font.scaled(small), Tone::Ink1);
         list.text(name.middle());
     }
     width
@@ -218,15 +219,15 @@ fn pips(
     y: f32,
     s: f32,
 ) -> f32 {
-    let face = Font::MARK.scaled(s);
+    let font = Font::MARK.scaled(s);
     let shown = row.of.min(12);
     let (each, gap) = (13.0 * s, 7.0 * s);
     let dots = f32::from(shown) * each;
     if dots > place.room {
         return 0.0;
     }
-    let label = fit(input.measure, &row.label, face, (place.room - dots - gap).max(0.0)).into_owned();
-    let written = input.measure.width(&label, face);
+    let label = fit(input.measure, &row.label, font, (place.room - dots - gap).max(0.0)).into_owned();
+    let written = input.measure.width(&label, font);
     let width = dots + if written > 0.0 { gap + written } else { 0.0 };
     // The dots next to the process, the label beyond them.
     let start = place.start(width);
@@ -247,6 +248,6 @@ fn pips(
         let bar = pt(x + f32::from(row.enough) * each, y);
         list.line(bar - pt(0.0, 7.0 * s), bar + pt(0.0, 7.0 * s), Stroke::new(Tone::Ink0, 1.5));
     }
-    list.text(Text::new(label, pt(beside, y + face.baseline_offset()), face, Tone::Ink1).halo(Tone::Canvas));
+    list.text(Text::new(label, pt(beside, y + font.baseline_offset()), font, Tone::Ink1).halo(Tone::Canvas));
     width
 }

@@ -26,39 +26,39 @@ pub fn arena(input: &SceneInput<'_>, width: f32, height: f32) -> DisplayList {
     if width < 8.0 || height < 8.0 {
         return list;
     }
-    let ground = ground(input, width, height);
-    let seam = partition::seam(input, &ground, width, height);
-    let counted = quorum::draw(&mut list, input, &ground);
-    links(&mut list, input, &ground, seam.as_ref());
+    let geometry = ground(input, width, height);
+    let seam = partition::seam(input, &geometry, width, height);
+    let counted = quorum::draw(&mut list, input, &geometry);
+    links(&mut list, input, &geometry, seam.as_ref());
     if let Some(seam) = &seam {
-        seam.draw(&mut list, ground.scale);
+        seam.draw(&mut list, geometry.scale);
     }
     let mut beside = DisplayList::new(width, height);
     let details: Vec<Option<Rect>> =
-        ProcessId::all(input.count()).map(|process| process::beside(&mut beside, input, &ground, process)).collect();
+        ProcessId::all(input.count()).map(|process| process::beside(&mut beside, input, &geometry, process)).collect();
     let mut taken: Vec<Rect> = details.iter().flatten().copied().collect();
-    let flight = Flight::new(input, &ground, seam.as_ref(), &taken);
+    let flight = Flight::new(input, &geometry, seam.as_ref(), &taken);
     // Ways lead under what is written.
     flight.trails(&mut list);
     list.items.append(&mut beside.items);
-    partition::names(&mut list, input, &ground, seam.as_ref(), &mut taken);
+    partition::names(&mut list, input, &geometry, seam.as_ref(), &mut taken);
     for label in &counted {
-        label.write(&mut list, input, &ground, &mut taken);
+        label.write(&mut list, input, &geometry, &mut taken);
     }
     // In a crowd names matter more than tokens.
-    if !ground.detailed {
+    if !geometry.detailed {
         flight.messages(&mut list, &[]);
     }
     for process in ProcessId::all(input.count()) {
-        process::process(&mut list, input, &ground, process);
+        process::process(&mut list, input, &geometry, process);
     }
-    let links = if input.changes && ground.detailed { courses(input, &ground) } else { Vec::new() };
+    let links = if input.changes && geometry.detailed { link_lines(input, &geometry) } else { Vec::new() };
     let told = changes::find(&flight, &details, &taken, &links, pt(width, height));
     taken.extend(told.as_ref().map(|told| told.area));
-    if ground.detailed {
+    if geometry.detailed {
         flight.messages(&mut list, &taken);
     } else {
-        process::names(&mut list, input, &ground);
+        process::names(&mut list, input, &geometry);
     }
     if let Some(told) = told {
         told.write(&mut list, input);
@@ -68,10 +68,10 @@ pub fn arena(input: &SceneInput<'_>, width: f32, height: f32) -> DisplayList {
 
 /// Places of all processes in a picture of this size.
 pub fn ground(input: &SceneInput<'_>, width: f32, height: f32) -> ArenaGeometry {
-    ground_of(&input.arrangement, input, width, height)
+    geometry_of(&input.arrangement, input, width, height)
 }
 
-fn ground_of(arrangement: &ArenaArrangement, input: &SceneInput<'_>, width: f32, height: f32) -> ArenaGeometry {
+fn geometry_of(arrangement: &ArenaArrangement, input: &SceneInput<'_>, width: f32, height: f32) -> ArenaGeometry {
     let count = input.count();
     let all = || ProcessId::all(count).flat_map(move |a| ProcessId::all(count).map(move |b| (a, b)));
     let linked = |a: ProcessId, b: ProcessId| is_linked(input, a, b);
@@ -88,8 +88,10 @@ fn ground_of(arrangement: &ArenaArrangement, input: &SceneInput<'_>, width: f32,
         }
     }
     let links = sparse.then_some(links.as_slice());
-    let site = LayoutInput { count, width, height, scale: input.scale, links, groups: &groups, parted };
-    ArenaGeometry::new(arrangement, &site)
+    ArenaGeometry::new(
+        arrangement,
+        &LayoutInput { count, width, height, scale: input.scale, links, groups: &groups, parted },
+    )
 }
 
 /// Does the algorithm use the link between two processes, and is there one?
@@ -133,7 +135,7 @@ fn scripted(input: &SceneInput<'_>, by_hand: bool) -> Vec<u8> {
     if by_hand {
         input.recording.decisions().iter().find_map(|decision| groups_of(&decision.action)).unwrap_or_default()
     } else {
-        input.recording.plan().script.iter().find_map(|cue| groups_of(&cue.act)).unwrap_or_default()
+        input.recording.plan().script.iter().find_map(|entry| groups_of(&entry.act)).unwrap_or_default()
     }
 }
 
@@ -149,22 +151,22 @@ fn coordinators(input: &SceneInput<'_>) -> Vec<u8> {
 }
 
 /// The lines of all links.
-fn courses(input: &SceneInput<'_>, ground: &ArenaGeometry) -> Vec<(Point, Point)> {
+fn link_lines(input: &SceneInput<'_>, geometry: &ArenaGeometry) -> Vec<(Point, Point)> {
     let all = || ProcessId::all(input.count());
     let pairs = all().flat_map(|a| all().filter(move |b| a < *b).map(move |b| (a, b)));
-    let lines = pairs.filter(|(a, b)| is_linked(input, *a, *b)).map(|(a, b)| ground.course(a, b).line(0.0, 1.0));
+    let lines = pairs.filter(|(a, b)| is_linked(input, *a, *b)).map(|(a, b)| geometry.course(a, b).line(0.0, 1.0));
     lines.flat_map(|line| line.windows(2).map(|ends| (ends[0], ends[1])).collect::<Vec<_>>()).collect()
 }
 
-fn links(list: &mut DisplayList, input: &SceneInput<'_>, ground: &ArenaGeometry, seam: Option<&PartitionLine>) {
+fn links(list: &mut DisplayList, input: &SceneInput<'_>, geometry: &ArenaGeometry, seam: Option<&PartitionLine>) {
     let count = input.count();
-    let s = ground.scale;
+    let s = geometry.scale;
     let mut marks: Vec<Point> = Vec::new();
     let pairs = || ProcessId::all(count).flat_map(move |a| (a.0 + 1..count).map(move |b| (a, ProcessId(b))));
     // Among many, links are drawn only where there are few.
     let many = count > SPARSE
         || count > DETAILED
-            && !ground.detailed
+            && !geometry.detailed
             && pairs().filter(|(a, b)| is_linked(input, *a, *b)).count() > 2 * usize::from(count);
     if many && input.world.cuts().next().is_none() && !matches!(input.selection, Selection::Link(..)) {
         return;
@@ -177,9 +179,9 @@ fn links(list: &mut DisplayList, input: &SceneInput<'_>, ground: &ArenaGeometry,
             if many && !chosen || !is_linked(input, from, to) {
                 continue;
             }
-            let course = ground.course(from, to);
+            let path = geometry.course(from, to);
             if chosen {
-                list.polyline(course.line(0.0, 1.0), Stroke::new(Tone::Selection, 8.0));
+                list.polyline(path.line(0.0, 1.0), Stroke::new(Tone::Selection, 8.0));
             }
             if many {
                 continue;
@@ -187,20 +189,20 @@ fn links(list: &mut DisplayList, input: &SceneInput<'_>, ground: &ArenaGeometry,
             let parted = there && back && seam.is_some_and(|seam| seam.parts(from, to));
             let stroke = Stroke::new(Tone::Hairline, 1.0);
             if parted {
-                list.polyline(course.line(0.0, 1.0), stroke.dash(Dash::Dots));
+                list.polyline(path.line(0.0, 1.0), stroke.dash(Dash::Dots));
             } else if there || back {
-                list.polyline(course.line(0.0, 1.0), stroke.dash(Dash::Dots));
+                list.polyline(path.line(0.0, 1.0), stroke.dash(Dash::Dots));
                 // Where links cross, their seams would lie on each other.
                 let clear = |part: &f32| {
-                    let at = course.at(*part);
+                    let at = path.at(*part);
                     marks.iter().all(|mark| mark.distance(at) > 26.0 * s)
-                        && ground.centres.iter().all(|centre| centre.distance(at) > ground.disc + 18.0 * s)
+                        && geometry.centres.iter().all(|centre| centre.distance(at) > geometry.disc + 18.0 * s)
                 };
                 let part = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74].into_iter().find(clear).unwrap_or(0.5);
-                marks.push(course.at(part));
-                cut_mark(list, (course.at(part), course.direction(part).unit()), there, back, s);
+                marks.push(path.at(part));
+                cut_mark(list, (path.at(part), path.direction(part).unit()), there, back, s);
             } else {
-                list.polyline(course.line(0.0, 1.0), stroke);
+                list.polyline(path.line(0.0, 1.0), stroke);
             }
             let label = match (there, back) {
                 (true, true) => format!("link between {from} and {to}, cut"),
@@ -208,7 +210,7 @@ fn links(list: &mut DisplayList, input: &SceneInput<'_>, ground: &ArenaGeometry,
                 (false, true) => format!("link between {from} and {to}, cut from {to} to {from}"),
                 (false, false) => format!("link between {from} and {to}"),
             };
-            let line = course.inset(ground.disc + 12.0).line(0.0, 1.0);
+            let line = path.inset(geometry.disc + 12.0).line(0.0, 1.0);
             for pair in line.windows(2) {
                 list.hit(HitShape::Segment(pair[0], pair[1]), HitTarget::Link(from.0, to.0), label.clone());
             }
@@ -235,6 +237,6 @@ pub fn shift_to(input: &SceneInput<'_>, process: ProcessId, at: Point, width: f3
     let chosen = &input.arrangement;
     let layout = if chosen.layout == ArenaLayout::Free { chosen.base } else { chosen.layout };
     let unmoved = ArenaArrangement { layout, ..ArenaArrangement::default() };
-    let from = *ground_of(&unmoved, input, width, height).centres.get(process.index())?;
+    let from = *geometry_of(&unmoved, input, width, height).centres.get(process.index())?;
     Some(super::layout::shift_to(from, at, width, height))
 }

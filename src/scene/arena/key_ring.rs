@@ -39,14 +39,14 @@ pub(super) fn draw(
             list.arc(centre, radius, turn(*last), turn(part), Stroke::new(Tone::Hue(Hue::Green), 5.0 * s));
         }
     }
-    let face = Font::MARK.scaled(s);
+    let font = Font::MARK.scaled(s);
     let named = ring.tokens.len() <= NAMED_TOKENS;
     let (half, weight) = if named { (4.0 * s, 1.5) } else { (2.5 * s, 0.75) };
     for (token, owner) in &ring.tokens {
         list.line(at(*token, radius - half), at(*token, radius + half), Stroke::new(Tone::Ink0, weight));
         if named {
-            let beside = at(*token, radius + 10.0 * s) + pt(0.0, face.baseline_offset());
-            list.text(Text::new(owner.to_string(), beside, face, Tone::Ink1).middle());
+            let beside = at(*token, radius + 10.0 * s) + pt(0.0, font.baseline_offset());
+            list.text(Text::new(owner.to_string(), beside, font, Tone::Ink1).middle());
         }
     }
     for key in &ring.keys {

@@ -42,24 +42,24 @@ pub struct ArenaGeometry {
 }
 
 impl ArenaGeometry {
-    pub fn new(arrangement: &ArenaArrangement, site: &LayoutInput<'_>) -> ArenaGeometry {
+    pub fn new(arrangement: &ArenaArrangement, input: &LayoutInput<'_>) -> ArenaGeometry {
         let free = arrangement.layout == ArenaLayout::Free;
-        let mut ground = Self::of_layout(if free { arrangement.base } else { arrangement.layout }, site);
+        let mut geometry = Self::of_layout(if free { arrangement.base } else { arrangement.layout }, input);
         if free && !arrangement.moved.is_empty() {
             for (process, shift) in arrangement.moved.iter() {
-                if let Some(centre) = ground.centres.get_mut(process.index()) {
-                    *centre = moved(*centre, *shift, site, ground.disc);
+                if let Some(centre) = geometry.centres.get_mut(process.index()) {
+                    *centre = moved(*centre, *shift, input, geometry.disc);
                 }
             }
-            if ground.detailed {
-                ground.places = layouts::places(&ground.centres, site);
+            if geometry.detailed {
+                geometry.places = layouts::places(&geometry.centres, input);
             }
         }
-        ground
+        geometry
     }
 
-    fn of_layout(layout: ArenaLayout, site: &LayoutInput<'_>) -> ArenaGeometry {
-        let LayoutInput { count, width, height, scale: s, .. } = *site;
+    fn of_layout(layout: ArenaLayout, input: &LayoutInput<'_>) -> ArenaGeometry {
+        let LayoutInput { count, width, height, scale: s, .. } = *input;
         if count == 0 {
             return ArenaGeometry {
                 layout,
@@ -76,16 +76,16 @@ impl ArenaGeometry {
         let smaller = [1.0, 0.85, 0.72].into_iter().filter(|times| *times == 1.0 || s * times >= least);
         let cards = smaller
             .into_iter()
-            .find_map(|times| ArenaGeometry::of_cards(layout, &LayoutInput { scale: s * times, ..*site }));
-        if let Some(ground) = cards {
-            return ground;
+            .find_map(|times| ArenaGeometry::of_cards(layout, &LayoutInput { scale: s * times, ..*input }));
+        if let Some(geometry) = cards {
+            return geometry;
         }
         // Discs as large as they can be, and so far inside that none sticks out.
-        let (_, loose) = seat(layout, site, pt(12.0, 12.0) * s, 0.0);
+        let (_, loose) = position(layout, input, pt(12.0, 12.0) * s, 0.0);
         let disc = radius(loose.pitch, s).min(width.min(height) / 2.0).max(0.5);
-        let names = if disc < NAMED * s && layout_of(layout, site) == ArenaLayout::Ring { 26.0 * s } else { 0.0 };
+        let names = if disc < NAMED * s && layout_of(layout, input) == ArenaLayout::Ring { 26.0 * s } else { 0.0 };
         let edge = disc + 8.0 * s + names;
-        let (layout, ProcessPositions { centres, pitch }) = seat(layout, site, pt(edge, edge), 0.0);
+        let (layout, ProcessPositions { centres, pitch }) = position(layout, input, pt(edge, edge), 0.0);
         ArenaGeometry {
             layout,
             centres,
@@ -98,11 +98,11 @@ impl ArenaGeometry {
     }
 
     /// With cards, if there is room for them.
-    fn of_cards(layout: ArenaLayout, site: &LayoutInput<'_>) -> Option<ArenaGeometry> {
-        let LayoutInput { count, width, height, scale: s, .. } = *site;
+    fn of_cards(layout: ArenaLayout, input: &LayoutInput<'_>) -> Option<ArenaGeometry> {
+        let LayoutInput { count, width, height, scale: s, .. } = *input;
         let most = if layout == ArenaLayout::Automatic { DETAILED } else { CARDS };
         if count <= most && height >= TALL * s {
-            if layout == ArenaLayout::Automatic && width > 560.0 * s && !site.parted {
+            if layout == ArenaLayout::Automatic && width > 560.0 * s && !input.parted {
                 let (centres, places) = layouts::two_rows(count, width, height, s);
                 return Some(ArenaGeometry {
                     layout,
@@ -115,9 +115,9 @@ impl ArenaGeometry {
                 });
             }
             let room = pt(TIMER + 6.0, layouts::HEAD) * s;
-            let (layout, ProcessPositions { centres, pitch }) = seat(layout, site, room, PITCH * s);
+            let (layout, ProcessPositions { centres, pitch }) = position(layout, input, room, PITCH * s);
             if pitch >= PITCH * s * 0.99 {
-                let places = layouts::places(&centres, site);
+                let places = layouts::places(&centres, input);
                 return Some(ArenaGeometry {
                     layout,
                     centres,
@@ -155,13 +155,13 @@ pub fn shift_to(from: Point, to: Point, width: f32, height: f32) -> ArenaOffset 
     (part(to.x - from.x, width), part(to.y - from.y, height))
 }
 
-fn moved(centre: Point, (right, down): ArenaOffset, site: &LayoutInput<'_>, disc: f32) -> Point {
+fn moved(centre: Point, (right, down): ArenaOffset, input: &LayoutInput<'_>, disc: f32) -> Point {
     let within = |at: f32, of: f32| {
         let edge = (disc + 4.0).min(of / 2.0);
         at.clamp(edge, of - edge)
     };
-    let at = centre + pt(f32::from(right) * site.width / 1000.0, f32::from(down) * site.height / 1000.0);
-    pt(within(at.x, site.width), within(at.y, site.height))
+    let at = centre + pt(f32::from(right) * input.width / 1000.0, f32::from(down) * input.height / 1000.0);
+    pt(within(at.x, input.width), within(at.y, input.height))
 }
 
 /// A disc takes less than half of the distance to its neighbour, so no two touch.
@@ -170,13 +170,13 @@ fn radius(pitch: f32, scale: f32) -> f32 {
 }
 
 /// The layout that is meant for this many in this picture.
-fn layout_of(layout: ArenaLayout, site: &LayoutInput<'_>) -> ArenaLayout {
+fn layout_of(layout: ArenaLayout, input: &LayoutInput<'_>) -> ArenaLayout {
     match layout {
-        ArenaLayout::Automatic | ArenaLayout::Free if site.parted && site.count <= DETAILED => ArenaLayout::Columns,
+        ArenaLayout::Automatic | ArenaLayout::Free if input.parted && input.count <= DETAILED => ArenaLayout::Columns,
         ArenaLayout::Automatic | ArenaLayout::Free => {
             // A ring as long as its discs have room for their names.
-            let room = (site.width + site.height) * 1.3 / f32::from(site.count);
-            if site.count <= DETAILED || room * 0.38 >= NAMED * site.scale {
+            let room = (input.width + input.height) * 1.3 / f32::from(input.count);
+            if input.count <= DETAILED || room * 0.38 >= NAMED * input.scale {
                 ArenaLayout::Ring
             } else {
                 ArenaLayout::Grid
@@ -187,15 +187,15 @@ fn layout_of(layout: ArenaLayout, site: &LayoutInput<'_>) -> ArenaLayout {
 }
 
 /// Seats everybody at least so far inside the picture, if it has room for that; best so far apart.
-fn seat(layout: ArenaLayout, site: &LayoutInput<'_>, room: Point, pitch: f32) -> (ArenaLayout, ProcessPositions) {
-    let edge = pt(room.x.min(site.width.max(0.0) / 2.0), room.y.min(site.height.max(0.0) / 2.0));
-    let chosen = layout_of(layout, site);
+fn position(layout: ArenaLayout, input: &LayoutInput<'_>, room: Point, pitch: f32) -> (ArenaLayout, ProcessPositions) {
+    let edge = pt(room.x.min(input.width.max(0.0) / 2.0), room.y.min(input.height.max(0.0) / 2.0));
+    let chosen = layout_of(layout, input);
     let seats = match chosen {
-        ArenaLayout::Columns => layouts::columns(site, edge, pitch),
-        ArenaLayout::Grid => layouts::grid(site, edge),
-        ArenaLayout::Tree => layouts::tree(site, edge),
-        ArenaLayout::Line => layouts::line(site, edge, pitch),
-        ArenaLayout::Automatic | ArenaLayout::Free | ArenaLayout::Ring => layouts::ring(site, edge, pitch > 0.0),
+        ArenaLayout::Columns => layouts::columns(input, edge, pitch),
+        ArenaLayout::Grid => layouts::grid(input, edge),
+        ArenaLayout::Tree => layouts::tree(input, edge),
+        ArenaLayout::Line => layouts::line(input, edge, pitch),
+        ArenaLayout::Automatic | ArenaLayout::Free | ArenaLayout::Ring => layouts::ring(input, edge, pitch > 0.0),
     };
     (chosen, seats)
 }

@@ -82,15 +82,15 @@ fn nearest(centres: &[Point]) -> f32 {
 }
 
 /// Around an ellipse. With cards, details stand outside at its sides where there is width to spare.
-pub(super) fn ring(site: &LayoutInput<'_>, edge: Point, cards: bool) -> ProcessPositions {
-    let middle = pt(site.width / 2.0, site.height / 2.0);
-    let spare = if cards { (site.width - site.height - 100.0 * site.scale).max(0.0) * 0.2 } else { 0.0 };
+pub(super) fn ring(input: &LayoutInput<'_>, edge: Point, cards: bool) -> ProcessPositions {
+    let middle = pt(input.width / 2.0, input.height / 2.0);
+    let spare = if cards { (input.width - input.height - 100.0 * input.scale).max(0.0) * 0.2 } else { 0.0 };
     let radius = pt((middle.x - edge.x - spare).max(0.0), (middle.y - edge.y).max(0.0));
-    let around = around(site.count, radius.x, radius.y);
+    let around = around(input.count, radius.x, radius.y);
     let centres: Vec<Point> = around.into_iter().map(|offset| middle + offset).collect();
     // Neighbours are a little nearer than along the ellipse; across its narrow side they may be nearer still.
-    let pitch = if site.count <= 40 { nearest(&centres) } else { (centres[0]).distance(centres[1]) };
-    let across = if site.count > 40 { 2.0 * radius.x.min(radius.y) } else { f32::MAX };
+    let pitch = if input.count <= 40 { nearest(&centres) } else { (centres[0]).distance(centres[1]) };
+    let across = if input.count > 40 { 2.0 * radius.x.min(radius.y) } else { f32::MAX };
     ProcessPositions { centres, pitch: pitch.min(across) }
 }
 
@@ -199,22 +199,22 @@ fn apart(of: u16, length: f32, edge: f32) -> f32 {
 }
 
 /// Row by row; the last row stands in the middle.
-pub(super) fn grid(site: &LayoutInput<'_>, edge: Point) -> ProcessPositions {
-    let LayoutInput { count, width, height, .. } = *site;
+pub(super) fn grid(input: &LayoutInput<'_>, edge: Point) -> ProcessPositions {
+    let LayoutInput { count, width, height, .. } = *input;
     let (columns, rows) = table(count, width, height);
-    let seat = |index: u16| {
+    let position = |index: u16| {
         let (row, column) = (index / columns, index % columns);
         let in_row = if row + 1 == rows { count - row * columns } else { columns };
         let column = f32::from(column) + f32::from(columns - in_row) / 2.0;
         pt(part(column, columns, width, edge.x), part(f32::from(row), rows, height, edge.y))
     };
     let pitch = apart(columns, width, edge.x).min(apart(rows, height, edge.y));
-    ProcessPositions { centres: (0..count).map(seat).collect(), pitch: pitch.min(width).min(height) }
+    ProcessPositions { centres: (0..count).map(position).collect(), pitch: pitch.min(width).min(height) }
 }
 
 /// A column for each group, from left to right. The middle of a column bulges outward, so that links along it are seen.
-pub(super) fn columns(site: &LayoutInput<'_>, edge: Point, pitch: f32) -> ProcessPositions {
-    let LayoutInput { count, width, height, groups, .. } = *site;
+pub(super) fn columns(input: &LayoutInput<'_>, edge: Point, pitch: f32) -> ProcessPositions {
+    let LayoutInput { count, width, height, groups, .. } = *input;
     let halves = |index: u16| u8::from(index >= count.div_ceil(2));
     let group_of = |index: u16| groups.get(usize::from(index)).copied().unwrap_or_else(|| halves(index));
     let many = (0..count).map(group_of).max().map_or(1, |last| u16::from(last) + 1);
@@ -226,7 +226,7 @@ pub(super) fn columns(site: &LayoutInput<'_>, edge: Point, pitch: f32) -> Proces
         let size = members.len() as u16;
         // Where one column is too long, it is folded.
         let room = (height - 2.0 * edge.y).max(0.0);
-        let close = if pitch > 0.0 { pitch } else { CLOSE * site.scale };
+        let close = if pitch > 0.0 { pitch } else { CLOSE * input.scale };
         let longest = ((room / close) as u16 + 1).max(1);
         let breadth = (right - left) / f32::from(many) * if many > 1 { 0.9 } else { 1.0 };
         let fits = size <= longest || pitch > 0.0 && size <= 2 * longest;
@@ -264,11 +264,11 @@ pub(super) fn columns(site: &LayoutInput<'_>, edge: Point, pitch: f32) -> Proces
 }
 
 /// Neighbours by the links that there are.
-fn neighbours(site: &LayoutInput<'_>) -> Option<Vec<Vec<u16>>> {
-    let links = site.links?;
-    let mut neighbours = vec![Vec::new(); usize::from(site.count)];
+fn neighbours(input: &LayoutInput<'_>) -> Option<Vec<Vec<u16>>> {
+    let links = input.links?;
+    let mut neighbours = vec![Vec::new(); usize::from(input.count)];
     for (from, to) in links {
-        if from.0.max(to.0) < site.count && from != to {
+        if from.0.max(to.0) < input.count && from != to {
             for (a, b) in [(from, to), (to, from)] {
                 if !neighbours[a.index()].contains(&b.0) {
                     neighbours[a.index()].push(b.0);
@@ -280,9 +280,9 @@ fn neighbours(site: &LayoutInput<'_>) -> Option<Vec<Vec<u16>>> {
 }
 
 /// Parents and levels, from the first process down along the links; without links, each passes on to two.
-fn levels(site: &LayoutInput<'_>) -> (Vec<Option<u16>>, Vec<Vec<u16>>) {
-    let count = site.count;
-    let Some(neighbours) = neighbours(site) else {
+fn levels(input: &LayoutInput<'_>) -> (Vec<Option<u16>>, Vec<Vec<u16>>) {
+    let count = input.count;
+    let Some(neighbours) = neighbours(input) else {
         let parents = (0..count).map(|index| index.checked_sub(1).map(|before| before / 2)).collect();
         let mut levels = Vec::new();
         let (mut first, mut size) = (0, 1);
@@ -322,9 +322,9 @@ fn levels(site: &LayoutInput<'_>) -> (Vec<Option<u16>>, Vec<Vec<u16>>) {
 }
 
 /// The first process on top, those that hear it under it.
-pub(super) fn tree(site: &LayoutInput<'_>, edge: Point) -> ProcessPositions {
-    let LayoutInput { count, width, height, scale, .. } = *site;
-    let (parents, levels) = levels(site);
+pub(super) fn tree(input: &LayoutInput<'_>, edge: Point) -> ProcessPositions {
+    let LayoutInput { count, width, height, scale, .. } = *input;
+    let (parents, levels) = levels(input);
     // Each leaf has a column of its own, and each other process stands over the middle of its children.
     let mut column = vec![-1.0_f32; usize::from(count)];
     let mut leaves = 0;
@@ -396,12 +396,12 @@ pub(super) fn tree(site: &LayoutInput<'_>, edge: Point) -> ProcessPositions {
 }
 
 /// Order of the processes on a line: along links from an end of them, else by name.
-fn order(site: &LayoutInput<'_>) -> Vec<u16> {
-    let Some(neighbours) = neighbours(site) else { return (0..site.count).collect() };
+fn order(input: &LayoutInput<'_>) -> Vec<u16> {
+    let Some(neighbours) = neighbours(input) else { return (0..input.count).collect() };
     let mut order: Vec<u16> = Vec::new();
-    let mut seen = vec![false; usize::from(site.count)];
-    let ends = (0..site.count).filter(|index| neighbours[usize::from(*index)].len() == 1);
-    for start in ends.chain(0..site.count).collect::<Vec<_>>() {
+    let mut seen = vec![false; usize::from(input.count)];
+    let ends = (0..input.count).filter(|index| neighbours[usize::from(*index)].len() == 1);
+    for start in ends.chain(0..input.count).collect::<Vec<_>>() {
         let mut next = Some(start).filter(|start| !seen[usize::from(*start)]);
         while let Some(at) = next {
             seen[usize::from(at)] = true;
@@ -413,19 +413,22 @@ fn order(site: &LayoutInput<'_>) -> Vec<u16> {
 }
 
 /// From left to right; where that is too long, back from right to left below, and so on.
-pub(super) fn line(site: &LayoutInput<'_>, edge: Point, pitch: f32) -> ProcessPositions {
-    let LayoutInput { count, width, height, .. } = *site;
-    let close = if pitch > 0.0 { pitch } else { CLOSE * site.scale };
+pub(super) fn line(input: &LayoutInput<'_>, edge: Point, pitch: f32) -> ProcessPositions {
+    let LayoutInput { count, width, height, .. } = *input;
+    let close = if pitch > 0.0 { pitch } else { CLOSE * input.scale };
     let (columns, rows) =
         if apart(count, width, edge.x) >= close || count < 3 { (count, 1) } else { table(count, width, height) };
     let mut centres = vec![pt(0.0, 0.0); usize::from(count)];
-    for (place, at) in order(site).into_iter().enumerate() {
+    for (place, at) in order(input).into_iter().enumerate() {
         let (row, along) = (place as u16 / columns, place as u16 % columns);
         let column = if row % 2 == 0 { along } else { columns - 1 - along };
         let y = part(f32::from(row), rows, height, edge.y);
         // One row with cards leaves the upper part for arcs over it.
-        let y =
-            if rows == 1 && pitch > 0.0 { (height * 0.6).min((height - edge.y - 40.0 * site.scale).max(y)) } else { y };
+        let y = if rows == 1 && pitch > 0.0 {
+            (height * 0.6).min((height - edge.y - 40.0 * input.scale).max(y))
+        } else {
+            y
+        };
         centres[usize::from(at)] = pt(part(f32::from(column), columns, width, edge.x), y);
     }
     let pitch = apart(columns, width, edge.x).min(apart(rows, height, edge.y));
@@ -434,30 +437,31 @@ pub(super) fn line(site: &LayoutInput<'_>, edge: Point, pitch: f32) -> ProcessPo
 
 /// Places for the details of all processes: outward if there is room, else on the side with more room, else under the
 /// process.
-pub(super) fn places(centres: &[Point], site: &LayoutInput<'_>) -> Vec<DetailAnchor> {
-    let s = site.scale;
+pub(super) fn places(centres: &[Point], input: &LayoutInput<'_>) -> Vec<DetailAnchor> {
+    let s = input.scale;
     let timer = (TIMER + 6.0) * s;
     let all = centres.iter().enumerate();
     let place = |(index, at): (usize, &Point)| {
         let others = || centres.iter().enumerate().filter(move |(other, _)| *other != index).map(|(_, other)| *other);
         // What stands in the same row takes half of the gap for its own details.
         let gap = |right: bool| {
-            let edge = if right { site.width - at.x - timer - 6.0 * s } else { at.x - timer - 6.0 * s };
+            let edge = if right { input.width - at.x - timer - 6.0 * s } else { at.x - timer - 6.0 * s };
             let level = others().filter(|other| (other.y - at.y).abs() < 1.8 * timer && (other.x > at.x) == right);
             level.fold(edge, |room, other| room.min((other.x - at.x).abs() / 2.0 - timer - 4.0 * s))
         };
         let (left, right) = (gap(false), gap(true));
-        let outward = at.x < site.width / 2.0 - 1.0;
+        let outward = at.x < input.width / 2.0 - 1.0;
         let (out, inn) = if outward { (left, right) } else { (right, left) };
         let under = || {
             let column = others().filter(|other| (other.x - at.x).abs() < 1.5 * timer && other.y > at.y);
-            column.fold(site.height - at.y - timer, |room, other| room.min(other.y - at.y - 2.2 * timer))
+            column.fold(input.height - at.y - timer, |room, other| room.min(other.y - at.y - 2.2 * timer))
         };
         let beside = if out >= NARROW * s || out >= inn { (outward, out) } else { (!outward, inn) };
         let depth = under();
         let row = others().filter(|other| (other.y - at.y).abs() < 2.0 * timer);
-        let wide = row
-            .fold(2.0 * (at.x).min(site.width - at.x) - 8.0, |room, other| room.min((other.x - at.x).abs() - 10.0 * s));
+        let wide = row.fold(2.0 * (at.x).min(input.width - at.x) - 8.0, |room, other| {
+            room.min((other.x - at.x).abs() - 10.0 * s)
+        });
         if beside.1 < NARROW * s && depth >= 24.0 * s && wide > beside.1 {
             let edge = pt(at.x, at.y + timer + 8.0 * s);
             return DetailAnchor { edge, room: wide.min(WIDE * s), depth, side: DetailSide::Under, above: 0.0 };
@@ -465,7 +469,7 @@ pub(super) fn places(centres: &[Point], site: &LayoutInput<'_>) -> Vec<DetailAnc
         let (left, room) = beside;
         let edge = pt(if left { at.x - timer - 4.0 * s } else { at.x + timer + 4.0 * s }, at.y);
         let side = if left { DetailSide::Left } else { DetailSide::Right };
-        DetailAnchor { edge, room: room.min(WIDE * s), depth: site.height, side, above: 0.5 }
+        DetailAnchor { edge, room: room.min(WIDE * s), depth: input.height, side, above: 0.5 }
     };
     all.map(place).collect()
 }

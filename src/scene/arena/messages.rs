@@ -55,7 +55,7 @@ struct Stack {
 /// Messages that are in flight at one moment, and their places.
 pub(super) struct Flight<'a> {
     pub input: &'a SceneInput<'a>,
-    pub ground: &'a ArenaGeometry,
+    pub geometry: &'a ArenaGeometry,
     flying: Vec<Flying<'a>>,
     stacks: Map<(ProcessId, ProcessId), Stack>,
 }
@@ -64,27 +64,27 @@ impl<'a> Flight<'a> {
     /// `beside`: what stands beside processes. No token lies on it, nor on a process.
     pub fn new(
         input: &'a SceneInput<'a>,
-        ground: &'a ArenaGeometry,
+        geometry: &'a ArenaGeometry,
         seam: Option<&PartitionLine>,
         beside: &[Rect],
     ) -> Flight<'a> {
-        let named = ground.detailed || ground.centres.len() <= usize::from(DETAILED);
-        let discs = ground.centres.iter().filter(|_| named);
-        let discs = discs.map(|at| Rect::centred(*at, 1.5 * ground.disc, 1.5 * ground.disc));
+        let named = geometry.detailed || geometry.centres.len() <= usize::from(DETAILED);
+        let discs = geometry.centres.iter().filter(|_| named);
+        let discs = discs.map(|at| Rect::centred(*at, 1.5 * geometry.disc, 1.5 * geometry.disc));
         let beside: Vec<Rect> = beside.iter().copied().chain(discs).collect();
         let mut flying = flying(input);
         for message in &mut flying {
             let (from, to) = (message.row.id.from, message.row.id.to);
             message.progress = if message.is_stopped() {
                 let seam = seam.filter(|seam| seam.parts(from, to));
-                seam.and_then(|seam| seam.stops(&course(ground, from, to), ground.scale)).unwrap_or(STOPPED)
+                seam.and_then(|seam| seam.stops(&flight_path(geometry, from, to), geometry.scale)).unwrap_or(STOPPED)
             } else {
-                clear(&course(ground, from, to), message.progress, size(ground), &beside)
+                uncovered_progress(&flight_path(geometry, from, to), message.progress, size(geometry), &beside)
             };
         }
         let mut stacks: Map<(ProcessId, ProcessId), Stack> = Map::new();
         // Seen with a process's eyes, no message is known to be on its way but those just sent.
-        if flying.len() > STACKED as usize && input.eyes.is_none() {
+        if flying.len() > STACKED as usize && input.viewpoint().is_none() {
             for Flying { serial, row, progress, .. } in flying.iter().filter(|flying| !flying.gone) {
                 let stack = stacks.get_or_insert_with((row.id.from, row.id.to), Stack::default);
                 stack.count += 1;
@@ -95,10 +95,11 @@ impl<'a> Flight<'a> {
             }
             stacks.retain(|_, stack| stack.count > STACKED);
             for ((from, to), stack) in stacks.iter_mut() {
-                stack.progress = clear(&course(ground, *from, *to), 0.5, 1.7 * size(ground), &beside);
+                stack.progress =
+                    uncovered_progress(&flight_path(geometry, *from, *to), 0.5, 1.7 * size(geometry), &beside);
             }
         }
-        Flight { input, ground, flying, stacks }
+        Flight { input, geometry, flying, stacks }
     }
 
     /// Messages that are not part of a stack.
@@ -113,53 +114,54 @@ impl<'a> Flight<'a> {
 
     /// The ways of all that flies.
     pub fn trails(&self, list: &mut DisplayList) {
-        let (input, ground) = (self.input, self.ground);
+        let (input, geometry) = (self.input, self.geometry);
         for Flying { row, progress, gone, .. } in self.single() {
-            let course = course(ground, row.id.from, row.id.to);
-            trail(list, input, ground, &course, (*progress, self.family(row), *gone));
+            let flight_path = flight_path(geometry, row.id.from, row.id.to);
+            trail(list, input, geometry, &flight_path, (*progress, self.family(row), *gone));
         }
         for (&(from, to), stack) in self.stacks.iter() {
             let Some(row) = input.recording.message(stack.first.1) else { continue };
-            trail(list, input, ground, &course(ground, from, to), (stack.progress, self.family(row), false));
+            trail(list, input, geometry, &flight_path(geometry, from, to), (stack.progress, self.family(row), false));
         }
     }
 
     /// Draws the messages. Words keep off the areas that are `taken`.
     pub fn messages(&self, list: &mut DisplayList, taken: &[Rect]) {
-        let (input, ground) = (self.input, self.ground);
-        let mut bundle = MarkBatch::default();
-        let mut words = Words::new(input, ground, taken, pt(list.width, list.height));
-        self.single().for_each(|flying| message(list, input, ground, flying, &mut bundle, &mut words));
-        bundle.write(list);
+        let (input, geometry) = (self.input, self.geometry);
+        let mut batch = MarkBatch::default();
+        let mut words = Words::new(input, geometry, taken, pt(list.width, list.height));
+        self.single().for_each(|flying| message(list, input, geometry, flying, &mut batch, &mut words));
+        batch.write(list);
         for (&(from, to), stack) in self.stacks.iter() {
-            draw_stack(list, input, ground, (from, to), stack, &mut words);
+            draw_stack(list, input, geometry, (from, to), stack, &mut words);
         }
         words.write(list);
     }
 
     /// The areas of the tokens, and the ends of their ways.
     pub fn places(&self) -> impl Iterator<Item = (Rect, (Point, Point))> {
-        let wide = 2.6 * size(self.ground);
+        let wide = 2.6 * size(self.geometry);
         self.flying.iter().map(move |flying| {
-            let course = course(self.ground, flying.row.id.from, flying.row.id.to);
-            (Rect::centred(course.at(flying.progress), wide, wide), (course.from, course.to))
+            let flight_path = flight_path(self.geometry, flying.row.id.from, flying.row.id.to);
+            (Rect::centred(flight_path.at(flying.progress), wide, wide), (flight_path.from, flight_path.to))
         })
     }
 }
 
 /// After what part of its way a token of this radius stands that has come so far: what lies under something written is left
 /// out of the way, as long as enough of it is free.
-fn clear(course: &FlightPath, progress: f32, radius: f32, beside: &[Rect]) -> f32 {
+fn uncovered_progress(flight_path: &FlightPath, progress: f32, radius: f32, beside: &[Rect]) -> f32 {
     const PARTS: u16 = 60;
     let part = |place: u16| f32::from(place) / f32::from(PARTS);
-    let is_free = |place: &u16| beside.iter().all(|area| area.distance(course.at(part(*place))) > radius + 1.0);
+    let is_free = |place: &u16| beside.iter().all(|area| area.distance(flight_path.at(part(*place))) > radius + 1.0);
     if beside.is_empty() || (0..=PARTS).all(|place| is_free(&place)) {
         return progress;
     }
     let free: Vec<u16> = (0..=PARTS).filter(is_free).collect();
     if free.len() < 2 {
-        let far =
-            |place: &u16| beside.iter().map(|area| area.distance(course.at(part(*place)))).fold(f32::MAX, f32::min);
+        let far = |place: &u16| {
+            beside.iter().map(|area| area.distance(flight_path.at(part(*place)))).fold(f32::MAX, f32::min)
+        };
         return part((0..=PARTS).max_by(|a, b| far(a).total_cmp(&far(b))).unwrap_or(0));
     }
     let come = progress * (free.len() - 1) as f32;
@@ -176,8 +178,8 @@ fn flying<'a>(input: &SceneInput<'a>) -> Vec<Flying<'a>> {
         if input.is_end_unknown(row) && row.sent != input.event {
             continue;
         }
-        let sealed = input.has_ended(row) && (input.moment - row.ended as f32) > 0.0;
-        if row.sent as f32 > input.moment || sealed {
+        let is_over = input.has_ended(row) && (input.moment - row.ended as f32) > 0.0;
+        if row.sent as f32 > input.moment || is_over {
             continue;
         }
         let gone = input.has_ended(row);
@@ -208,38 +210,38 @@ fn progress(input: &SceneInput<'_>, serial: u32, row: &MessageRow) -> f32 {
 }
 
 /// The radius of a token.
-fn size(ground: &ArenaGeometry) -> f32 {
-    (if ground.detailed { 8.0 } else { 4.0 }) * ground.scale
+fn size(geometry: &ArenaGeometry) -> f32 {
+    (if geometry.detailed { 8.0 } else { 4.0 }) * geometry.scale
 }
 
 /// The way from disc to disc. Opposite traffic bends to opposite sides, so far that tokens never meet.
-fn course(ground: &ArenaGeometry, from: ProcessId, to: ProcessId) -> FlightPath {
-    let straight = ground.course(from, to);
+fn flight_path(geometry: &ArenaGeometry, from: ProcessId, to: ProcessId) -> FlightPath {
+    let straight = geometry.course(from, to);
     let length = straight.from.distance(straight.to);
-    let inset = ground.disc + (if ground.detailed { 13.0 } else { 3.0 }) * ground.scale;
-    let bend = (0.045 * length).max(1.4 * size(ground)).min(0.3 * length);
-    straight.aside(bend).within(ground.height).inset(inset.min(0.42 * length))
+    let inset = geometry.disc + (if geometry.detailed { 13.0 } else { 3.0 }) * geometry.scale;
+    let bend = (0.045 * length).max(1.4 * size(geometry)).min(0.3 * length);
+    straight.aside(bend).within(geometry.height).inset(inset.min(0.42 * length))
 }
 
 fn message(
     list: &mut DisplayList,
     input: &SceneInput<'_>,
-    ground: &ArenaGeometry,
+    geometry: &ArenaGeometry,
     flying: &Flying<'_>,
-    bundle: &mut MarkBatch,
+    batch: &mut MarkBatch,
     words: &mut Words<'_>,
 ) {
     let &Flying { serial, row, progress, gone } = flying;
     let kinds = input.recording.algorithm().kinds();
-    let s = ground.scale;
-    let course = course(ground, row.id.from, row.id.to);
-    let at = course.at(progress);
+    let s = geometry.scale;
+    let flight_path = flight_path(geometry, row.id.from, row.id.to);
+    let at = flight_path.at(progress);
     let family = family_of(kinds, row);
     let selected = input.selection == Selection::Message(serial);
     let hovered = input.hover == Some(HitTarget::Message(serial)) || input.is_copy_of_selected(serial, row);
     if flying.is_stopped() {
         // As in the diagram, a bar across its way.
-        let half = course.direction(progress).unit().perp() * (6.0 * s);
+        let half = flight_path.direction(progress).unit().perp() * (6.0 * s);
         list.line(at - half, at + half, Stroke::new(family.tone(), 2.5 * s));
         words.block(at, 12.0 * s);
         return;
@@ -249,17 +251,17 @@ fn message(
         words.block(at, 14.0 * s);
         return;
     }
-    let size = size(ground);
+    let size = size(geometry);
     if selected || hovered {
         halo(list, at, size + 5.0 * s, selected);
     }
     match input.count() > TRAILED {
-        true => bundle.token(1.0, at, 0.8 * size, family, family.tone()),
-        false => token(list, at, course.direction(progress), family, verdict_of(row.sign), size / 6.0),
+        true => batch.token(1.0, at, 0.8 * size, family, family.tone()),
+        false => token(list, at, flight_path.direction(progress), family, verdict_of(row.sign), size / 6.0),
     }
-    let peculiar = input.eyes.is_none() && (row.forged || input.world.has_obstacles());
+    let may_be_marked = input.viewpoint().is_none() && (row.forged || input.world.has_obstacles());
     let late = || delivery::delayed(input, serial, row).map(|_| (GlyphKind::IconDelay, Hue::Amber));
-    let condition = peculiar.then(|| input.world.message(row.id)).flatten().and_then(|message| match message {
+    let condition = may_be_marked.then(|| input.world.message(row.id)).flatten().and_then(|message| match message {
         InFlight { held: true, .. } => Some((GlyphKind::Pause, Hue::Amber)),
         InFlight { waits: true, .. } => Some((GlyphKind::Tray, Hue::Amber)),
         InFlight { forged: true, .. } => Some((GlyphKind::Bolt, Hue::Red)),
@@ -270,14 +272,14 @@ fn message(
         list.glyph(Glyph::new(kind, above, Tone::Hue(family)).size(10.0 * s));
         words.block(above, 10.0 * s);
     }
-    if ground.detailed {
+    if geometry.detailed {
         let short = kinds.get(usize::from(row.kind)).map_or("", |kind| kind.short);
         match forged::is_told(input, serial, row).then(|| forged::lie(input, serial)).flatten() {
-            Some(lie) => words.wish((lie.was, lie.is), at, size, 0),
-            None => words.wish((String::new(), short.to_owned()), at, size, if selected { 1 } else { 2 }),
+            Some(lie) => words.add_label((lie.was, lie.is), at, size, 0),
+            None => words.add_label((String::new(), short.to_owned()), at, size, if selected { 1 } else { 2 }),
         }
     }
-    let sentence = if ground.detailed { sentence::message(input, serial) } else { String::new() };
+    let sentence = if geometry.detailed { sentence::message(input, serial) } else { String::new() };
     list.hit(HitShape::Circle(at, size), HitTarget::Message(serial), sentence);
 }
 
@@ -292,18 +294,18 @@ fn halo(list: &mut DisplayList, at: Point, radius: f32, selected: bool) {
 fn trail(
     list: &mut DisplayList,
     input: &SceneInput<'_>,
-    ground: &ArenaGeometry,
-    course: &FlightPath,
+    geometry: &ArenaGeometry,
+    flight_path: &FlightPath,
     (progress, family, gone): (f32, ArrowFamily, bool),
 ) {
     if input.count() > TRAILED {
         return;
     }
     let width = if family == ArrowFamily::Control { 1.25 } else { 2.0 };
-    let stroke = Stroke::new(family.tone(), if ground.detailed { width } else { 1.0 });
-    list.polyline(course.line(0.0, progress), stroke);
+    let stroke = Stroke::new(family.tone(), if geometry.detailed { width } else { 1.0 });
+    list.polyline(flight_path.line(0.0, progress), stroke);
     if !gone {
-        list.polyline(course.line(progress, 1.0), stroke.dash(Dash::Flight));
+        list.polyline(flight_path.line(progress, 1.0), stroke.dash(Dash::Flight));
     }
 }
 
@@ -311,29 +313,29 @@ fn trail(
 fn draw_stack(
     list: &mut DisplayList,
     input: &SceneInput<'_>,
-    ground: &ArenaGeometry,
+    geometry: &ArenaGeometry,
     (from, to): (ProcessId, ProcessId),
     stack: &Stack,
     words: &mut Words<'_>,
 ) {
     let Some(row) = input.recording.message(stack.first.1) else { return };
-    let s = ground.scale;
-    let course = course(ground, from, to);
+    let s = geometry.scale;
+    let flight_path = flight_path(geometry, from, to);
     let family = family_of(input.recording.algorithm().kinds(), row);
-    let (at, size) = (course.at(stack.progress), size(ground) * if ground.detailed { 1.0 } else { 1.3 });
+    let (at, size) = (flight_path.at(stack.progress), size(geometry) * if geometry.detailed { 1.0 } else { 1.3 });
     let id = HitTarget::Stack(from.0, to.0);
     if stack.selected || input.hover == Some(id) {
         halo(list, at, size + 8.0 * s, stack.selected);
     }
-    let along = course.direction(stack.progress).unit();
+    let along = flight_path.direction(stack.progress).unit();
     for place in [-1.0, 0.0, 1.0] {
         // The front one last, over those behind it.
         let at = at + along * (place * 0.62 * size);
         list.circle(at, size * 1.12, Some(Fill::Solid(Tone::Canvas)), None);
         token(list, at, along, family, verdict_of(row.sign), size / 6.0);
     }
-    words.wish((String::new(), format!("×{}", stack.count)), at, size * 1.7, 0);
-    let sentence = if ground.detailed { sentence::stack(input, from, to) } else { String::new() };
+    words.add_label((String::new(), format!("×{}", stack.count)), at, size * 1.7, 0);
+    let sentence = if geometry.detailed { sentence::stack(input, from, to) } else { String::new() };
     list.hit(HitShape::Circle(at, size * 1.6), id, sentence);
 }
 
@@ -346,67 +348,67 @@ struct Words<'a> {
     picture: Point,
     /// Wanted labels: the old text, struck through; the text; places; and the weight. A label with weight 0 must not be
     /// left out.
-    wishes: Vec<(String, String, Vec<Rect>, u8)>,
+    pending: Vec<(String, String, Vec<Rect>, u8)>,
 }
 
 impl<'a> Words<'a> {
-    fn new(input: &'a SceneInput<'a>, ground: &ArenaGeometry, taken: &[Rect], picture: Point) -> Words<'a> {
+    fn new(input: &'a SceneInput<'a>, geometry: &ArenaGeometry, taken: &[Rect], picture: Point) -> Words<'a> {
         let mut placer = LabelPlacer::new(1.0);
-        if ground.detailed {
-            for centre in &ground.centres {
-                placer.block(Rect::centred(*centre, 2.2 * ground.disc, 2.2 * ground.disc));
+        if geometry.detailed {
+            for centre in &geometry.centres {
+                placer.block(Rect::centred(*centre, 2.2 * geometry.disc, 2.2 * geometry.disc));
             }
             for area in taken {
                 placer.block(*area);
             }
         }
-        Words { input, placer, scale: ground.scale, picture, wishes: Vec::new() }
+        Words { input, placer, scale: geometry.scale, picture, pending: Vec::new() }
     }
 
     fn block(&mut self, at: Point, size: f32) {
         self.placer.block(Rect::centred(at, size, size));
     }
 
-    fn face(&self, weight: u8) -> Font {
-        let face = if weight == 0 { Font::MARK.weight(FontWeight::Strong) } else { Font::MARK.mono() };
-        face.scaled(self.scale)
+    fn font(&self, weight: u8) -> Font {
+        let font = if weight == 0 { Font::MARK.weight(FontWeight::Strong) } else { Font::MARK.mono() };
+        font.scaled(self.scale)
     }
 
     /// Under a token, over it or beside it; after what it was.
-    fn wish(&mut self, (was, text): (String, String), at: Point, size: f32, weight: u8) {
-        let face = self.face(weight);
-        let (w, h) = (self.input.measure.width(&text, face) + self.advance(&was, face), face.size * 1.1);
+    fn add_label(&mut self, (was, text): (String, String), at: Point, size: f32, weight: u8) {
+        let font = self.font(weight);
+        let (w, h) = (self.input.measure.width(&text, font) + self.advance(&was, font), font.size * 1.1);
         let (over, beside) = (size + 3.0 * self.scale + h / 2.0, size + 4.0 * self.scale + w / 2.0);
         let shifts = [pt(0.0, over), pt(0.0, -over), pt(beside, 0.0), pt(-beside, 0.0)];
         self.placer.block(Rect::centred(at, 2.0 * size, 2.0 * size));
         let Point { x, y } = self.picture;
         let inside = |area: &Rect| area.x >= 0.0 && area.y >= 0.0 && area.right() <= x && area.bottom() <= y;
         let places = shifts.into_iter().map(|shift| Rect::centred(at + shift, w, h)).filter(inside).collect();
-        self.wishes.push((was, text, places, weight));
+        self.pending.push((was, text, places, weight));
     }
 
     /// Width of the old text before the new one.
-    fn advance(&self, was: &str, face: Font) -> f32 {
-        if was.is_empty() { 0.0 } else { self.input.measure.width(was, face) + 5.0 * self.scale }
+    fn advance(&self, was: &str, font: Font) -> f32 {
+        if was.is_empty() { 0.0 } else { self.input.measure.width(was, font) + 5.0 * self.scale }
     }
 
     /// The weightiest first.
     fn write(mut self, list: &mut DisplayList) {
         for weight in 0..=2 {
-            let face = self.face(weight);
-            for (was, text, places, _) in self.wishes.iter().filter(|wish| wish.3 == weight) {
+            let font = self.font(weight);
+            for (was, text, places, _) in self.pending.iter().filter(|label| label.3 == weight) {
                 let found = self.placer.place_clear(places);
                 // How many there are must be told even where it covers something.
                 let Some(place) = found.or((weight == 0 && !places.is_empty()).then_some(0)) else { continue };
                 let tone = if weight == 0 { Tone::Ink0 } else { Tone::Ink1 };
-                let at = pt(places[place].centre().x, places[place].centre().y + face.baseline_offset());
+                let at = pt(places[place].centre().x, places[place].centre().y + font.baseline_offset());
                 if was.is_empty() {
-                    list.text(Text::new(text.as_str(), at, face, tone).middle().halo(Tone::Canvas));
+                    list.text(Text::new(text.as_str(), at, font, tone).middle().halo(Tone::Canvas));
                     continue;
                 }
                 let (start, end) = (pt(places[place].x, at.y), pt(places[place].right(), at.y));
-                list.text(Text::new(was.as_str(), start, face, Tone::Ink1).halo(Tone::Canvas).strike());
-                let is = Text::new(text.as_str(), end, face, Tone::TextHue(Hue::Red));
+                list.text(Text::new(was.as_str(), start, font, Tone::Ink1).halo(Tone::Canvas).strike());
+                let is = Text::new(text.as_str(), end, font, Tone::TextHue(Hue::Red));
                 list.text(is.end().halo(Tone::Canvas));
             }
         }

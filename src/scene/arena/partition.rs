@@ -32,10 +32,10 @@ impl PartitionLine {
     }
 
     /// After what part of its way a message that is stopped here stands still, in front of the seam.
-    pub fn stops(&self, course: &FlightPath, scale: f32) -> Option<f32> {
+    pub fn stops(&self, path: &FlightPath, scale: f32) -> Option<f32> {
         const PARTS: u16 = 40;
         let before = |part: &u16| {
-            let offset = course.at(f32::from(*part) / f32::from(PARTS)) - self.from;
+            let offset = path.at(f32::from(*part) / f32::from(PARTS)) - self.from;
             (offset.x * self.normal.x + offset.y * self.normal.y).abs() < 13.0 * scale
         };
         (1..PARTS).find(before).map(|part| f32::from(part - 1) / f32::from(PARTS))
@@ -49,26 +49,26 @@ impl PartitionLine {
 }
 
 /// The seam between two groups that cannot talk to each other, where they stand apart from each other.
-pub fn seam(input: &SceneInput<'_>, ground: &ArenaGeometry, width: f32, height: f32) -> Option<PartitionLine> {
+pub fn seam(input: &SceneInput<'_>, geometry: &ArenaGeometry, width: f32, height: f32) -> Option<PartitionLine> {
     let letters = groups(input);
     let first = *letters.first()?;
     let second = *letters.iter().find(|letter| **letter != first)?;
     if letters.iter().any(|letter| *letter != first && *letter != second) {
         return None;
     }
-    let reach = if ground.detailed { TIMER * ground.scale } else { ground.disc };
+    let reach = if geometry.detailed { TIMER * geometry.scale } else { geometry.disc };
     let mut best: Option<(f32, Point, f32)> = None;
     for part in 0..2 * DIRECTIONS {
         let normal = Point::at_turn(0.25 + f32::from(part) / f32::from(2 * DIRECTIONS));
         let along = |at: &Point| at.x * normal.x + at.y * normal.y;
         let (mut last, mut next) = (f32::MIN, f32::MAX);
-        for (at, letter) in ground.centres.iter().zip(&letters) {
+        for (at, letter) in geometry.centres.iter().zip(&letters) {
             if *letter == first { last = last.max(along(at)) } else { next = next.min(along(at)) }
         }
         let gap = next - last - 2.0 * reach;
         // Upright is easiest to read.
         let worth = if part == 0 || part == DIRECTIONS { gap * 1.6 } else { gap };
-        if gap > 14.0 * ground.scale && best.is_none_or(|(known, ..)| worth > known) {
+        if gap > 14.0 * geometry.scale && best.is_none_or(|(known, ..)| worth > known) {
             best = Some((worth, normal, (next + last) / 2.0));
         }
     }
@@ -93,18 +93,18 @@ fn clipped(at: Point, along: Point, width: f32, height: f32) -> Option<(Point, P
 pub fn names(
     list: &mut DisplayList,
     input: &SceneInput<'_>,
-    ground: &ArenaGeometry,
+    geometry: &ArenaGeometry,
     seam: Option<&PartitionLine>,
     taken: &mut Vec<Rect>,
 ) {
-    let s = ground.scale;
+    let s = geometry.scale;
     let Some(seam) = seam else {
-        if ground.detailed {
-            for (letter, at) in groups(input).into_iter().zip(&ground.centres) {
-                let right = ground.places.first().is_none_or(|_| at.x > list.width / 2.0);
+        if geometry.detailed {
+            for (letter, at) in groups(input).into_iter().zip(&geometry.centres) {
+                let right = geometry.places.first().is_none_or(|_| at.x > list.width / 2.0);
                 let at = *at + pt(if right { -30.0 } else { 30.0 }, 36.0) * s;
-                let face = Font::BODY.weight(FontWeight::Strong).scaled(s);
-                list.text(Text::new(letter, at, face, Tone::Ink1).middle());
+                let font = Font::BODY.weight(FontWeight::Strong).scaled(s);
+                list.text(Text::new(letter, at, font, Tone::Ink1).middle());
             }
         }
         return;
@@ -126,7 +126,7 @@ pub fn names(
             pt(edge, h - edge * 0.6 - block.y),
             pt(w - edge - block.x, h - edge * 0.6 - block.y),
         ];
-        let reach = if ground.detailed { (TIMER + 4.0) * s } else { ground.disc + 2.0 };
+        let reach = if geometry.detailed { (TIMER + 4.0) * s } else { geometry.disc + 2.0 };
         let fits = |corner: &&Point| {
             let area = Rect::new(corner.x, corner.y, block.x, block.y);
             let ends = [
@@ -138,7 +138,7 @@ pub fn names(
             let beyond =
                 |at: &Point| ((*at - seam.from).x * seam.normal.x + (*at - seam.from).y * seam.normal.y) * side;
             ends.iter().all(|at| beyond(at) > 12.0 * s)
-                && ground.centres.iter().all(|at| area.distance(*at) > reach)
+                && geometry.centres.iter().all(|at| area.distance(*at) > reach)
                 && !taken.iter().any(|other| other.intersects(&area))
         };
         let Some(&corner) = corners.iter().find(fits) else { continue };

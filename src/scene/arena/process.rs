@@ -17,45 +17,45 @@ use crate::scene::words::sentence;
 use crate::scene::words::short::speed;
 use crate::sim::{Host, PendingEvent, ProcessStatus};
 
-pub(super) fn process(list: &mut DisplayList, input: &SceneInput<'_>, ground: &ArenaGeometry, process: ProcessId) {
+pub(super) fn process(list: &mut DisplayList, input: &SceneInput<'_>, geometry: &ArenaGeometry, process: ProcessId) {
     let Some(host) = input.world.host(process) else { return };
-    let at = ground.centres[process.index()];
+    let at = geometry.centres[process.index()];
     let chosen = input.selection == Selection::Process(process);
     let hovered = input.hover == Some(HitTarget::Process(process.0));
-    let r = ground.disc;
+    let r = geometry.disc;
     if chosen || hovered {
         let tone = if chosen { Tone::Selection } else { Tone::Raised };
-        list.circle(at, r + if ground.detailed { 16.0 } else { 6.0 } * ground.scale, Some(Fill::Solid(tone)), None);
+        list.circle(at, r + if geometry.detailed { 16.0 } else { 6.0 } * geometry.scale, Some(Fill::Solid(tone)), None);
     }
-    if let Some(eyes) = input.eyes.as_deref().filter(|eyes| eyes.process != process) {
-        if !eyes.is_blank(process) {
-            list.faded(knowledge::HEARSAY, |list| disc(list, input, ground, process, host, at));
+    if let Some(viewpoint) = input.viewpoint().filter(|viewpoint| viewpoint.process != process) {
+        if !viewpoint.is_blank(process) {
+            list.faded(knowledge::HEARSAY, |list| disc(list, input, geometry, process, host, at));
         }
         list.hit(
             HitShape::Circle(at, r),
             HitTarget::Process(process.0),
-            knowledge::standing(eyes, &input.world, process),
+            knowledge::standing(viewpoint, &input.world, process),
         );
-        return process_fog::draw_process_fog(list, input, process, (at, r), ground.detailed);
+        return process_fog::draw_process_fog(list, input, process, (at, r), geometry.detailed);
     }
-    disc(list, input, ground, process, host, at);
-    let sentence = if ground.detailed { sentence::hit(input, HitTarget::Process(process.0)) } else { String::new() };
+    disc(list, input, geometry, process, host, at);
+    let sentence = if geometry.detailed { sentence::hit(input, HitTarget::Process(process.0)) } else { String::new() };
     list.hit(HitShape::Circle(at, r), HitTarget::Process(process.0), sentence);
-    if !ground.detailed {
+    if !geometry.detailed {
         return;
     }
-    if input.eyes.is_none() && host.is_byzantine() {
+    if input.viewpoint().is_none() && host.is_byzantine() {
         let beside = at + pt(r * 0.85, -r * 0.85);
         list.circle(
             beside,
-            8.0 * ground.scale,
+            8.0 * geometry.scale,
             Some(Fill::Solid(Tone::Canvas)),
             Some(Stroke::new(Tone::Hue(Hue::Red), 1.5)),
         );
-        list.glyph(Glyph::new(GlyphKind::Bolt, beside, Tone::Hue(Hue::Red)).size(11.0 * ground.scale));
+        list.glyph(Glyph::new(GlyphKind::Bolt, beside, Tone::Hue(Hue::Red)).size(11.0 * geometry.scale));
     }
     if host.state.is_some() {
-        timer(list, input, ground, host, at);
+        timer(list, input, geometry, host, at);
     }
 }
 
@@ -66,34 +66,34 @@ const LEGIBLE: f32 = 7.5;
 pub(super) fn beside(
     list: &mut DisplayList,
     input: &SceneInput<'_>,
-    ground: &ArenaGeometry,
+    geometry: &ArenaGeometry,
     process: ProcessId,
 ) -> Option<Rect> {
-    let (host, place) = (input.world.host(process)?, ground.places.get(process.index())?);
-    if input.eyes.as_ref().is_some_and(|eyes| eyes.is_blank(process)) {
+    let (host, place) = (input.world.host(process)?, geometry.places.get(process.index())?);
+    if input.viewpoint().is_some_and(|viewpoint| viewpoint.is_blank(process)) {
         return None;
     }
-    let state = host.state.as_ref().filter(|_| place.room >= 40.0 * ground.scale)?;
-    let portrait = input.world.algorithm().summary(&**state, input.count());
-    let s = ground.scale;
-    if portrait.recorded {
-        let at = ground.centres[process.index()] + pt(-0.8, 0.8) * ground.disc;
+    let state = host.state.as_ref().filter(|_| place.room >= 40.0 * geometry.scale)?;
+    let summary = input.world.algorithm().summary(&**state, input.count());
+    let s = geometry.scale;
+    if summary.recorded {
+        let at = geometry.centres[process.index()] + pt(-0.8, 0.8) * geometry.disc;
         list.circle(at, 9.0 * s, Some(Fill::Solid(Tone::Canvas)), None);
         list.glyph(Glyph::new(GlyphKind::Snapshot, at, Tone::Hue(Hue::Magenta)).size(17.0 * s));
     }
     // Who is about to fill a dot, each once. A process does not see what is on its way to it.
     let mut coming: Set<(u8, ProcessId)> = Set::new();
-    if !portrait.pips.is_empty() && input.eyes.is_none() {
+    if !summary.pips.is_empty() && input.viewpoint().is_none() {
         for pending in input.world.pending().iter() {
             let PendingEvent::Message(message) = &pending.what else { continue };
             if message.id.to == process {
-                let fills = input.world.algorithm().counts_for(&**state, message.id.from, &*message.payload);
-                coming.extend(fills.map(|row| (row, message.id.from)));
+                let counts_for = input.world.algorithm().counts_for(&**state, message.id.from, &*message.payload);
+                coming.extend(counts_for.map(|row| (row, message.id.from)));
             }
         }
     }
-    let erased = erased(input, process, &portrait);
-    let about = DetailRows { portrait: &portrait, process, coming, erased };
+    let erased = erased(input, process, &summary);
+    let about = DetailRows { portrait: &summary, process, coming, erased };
     Some(details(list, input, &about, *place, if list.height < 260.0 * s { 1 } else { 2 }))
 }
 
@@ -115,18 +115,19 @@ pub fn erased(input: &SceneInput<'_>, process: ProcessId, now: &ProcessSummary) 
 }
 
 /// Every so many names around a ring of dots.
-pub(super) fn names(list: &mut DisplayList, input: &SceneInput<'_>, ground: &ArenaGeometry) {
-    if ground.disc >= NAMED * ground.scale || ground.layout != ArenaLayout::Ring {
+pub(super) fn names(list: &mut DisplayList, input: &SceneInput<'_>, geometry: &ArenaGeometry) {
+    if geometry.disc >= NAMED * geometry.scale || geometry.layout != ArenaLayout::Ring {
         return;
     }
     let middle = pt(list.width / 2.0, list.height / 2.0);
-    let face = Font::MARK.scaled(ground.scale);
+    let font = Font::MARK.scaled(geometry.scale);
     let mut last: Option<Point> = None;
-    for (index, at) in ground.centres.iter().enumerate() {
+    for (index, at) in geometry.centres.iter().enumerate() {
         let out = pt((at.x - middle.x) / (middle.x * middle.x), (at.y - middle.y) / (middle.y * middle.y)).unit();
-        let place = *at + out * (ground.disc + 13.0 * ground.scale);
-        let near = |other: Point| place.distance(other) < 44.0 * ground.scale;
-        let first = ground.centres.first().is_some_and(|first| index > 0 && first.distance(*at) < 44.0 * ground.scale);
+        let place = *at + out * (geometry.disc + 13.0 * geometry.scale);
+        let near = |other: Point| place.distance(other) < 44.0 * geometry.scale;
+        let first =
+            geometry.centres.first().is_some_and(|first| index > 0 && first.distance(*at) < 44.0 * geometry.scale);
         if last.is_some_and(near) || first {
             continue;
         }
@@ -137,7 +138,7 @@ pub(super) fn names(list: &mut DisplayList, input: &SceneInput<'_>, ground: &Are
         } else {
             Tone::Ink1
         };
-        list.text(Text::new(name, place + pt(0.0, face.baseline_offset()), face, tone).middle());
+        list.text(Text::new(name, place + pt(0.0, font.baseline_offset()), font, tone).middle());
     }
 }
 
@@ -145,13 +146,13 @@ pub(super) fn names(list: &mut DisplayList, input: &SceneInput<'_>, ground: &Are
 fn dot(
     list: &mut DisplayList,
     input: &SceneInput<'_>,
-    ground: &ArenaGeometry,
+    geometry: &ArenaGeometry,
     process: ProcessId,
     host: &Host,
     at: Point,
 ) {
-    let r = ground.disc;
-    let hue = |family| (Tone::Hue(family), Tone::Hue(family), Tone::OnHue(family));
+    let r = geometry.disc;
+    let hue = |hue| (Tone::Hue(hue), Tone::Hue(hue), Tone::OnHue(hue));
     let (fill, edge, ink) = match input.world.style(process) {
         RoleStyle::Plain => (Tone::Canvas, Tone::Ink2, Tone::Ink0),
         RoleStyle::Retired => (Tone::Ink2, Tone::Ink2, Tone::Canvas),
@@ -176,12 +177,12 @@ fn dot(
     let ink = if term.is_some() { Tone::Ink0 } else { ink };
     if r >= NAMED {
         let name = process.to_string();
-        let face = Font::MARK.weight(FontWeight::Label).scaled(ground.scale);
+        let font = Font::MARK.weight(FontWeight::Label).scaled(geometry.scale);
         // A long name is written smaller, as long as it can be read.
-        let fitting = (2.0 * r / input.measure.width(&name, face)).min(1.0);
-        if face.size * fitting >= LEGIBLE {
-            let face = face.scaled(fitting);
-            list.text(Text::new(name, at + pt(0.0, face.baseline_offset()), face, ink).middle());
+        let fitting = (2.0 * r / input.measure.width(&name, font)).min(1.0);
+        if font.size * fitting >= LEGIBLE {
+            let font = font.scaled(fitting);
+            list.text(Text::new(name, at + pt(0.0, font.baseline_offset()), font, ink).middle());
         }
     }
 }
@@ -189,15 +190,15 @@ fn dot(
 fn disc(
     list: &mut DisplayList,
     input: &SceneInput<'_>,
-    ground: &ArenaGeometry,
+    geometry: &ArenaGeometry,
     process: ProcessId,
     host: &Host,
     at: Point,
 ) {
-    let (r, s) = (ground.disc, ground.scale);
+    let (r, s) = (geometry.disc, geometry.scale);
     let style = input.world.style(process);
-    let behaviour = input.world.algorithm();
-    let badge = host.state.as_ref().and_then(|state| behaviour.badge(&**state));
+    let algorithm = input.world.algorithm();
+    let badge = host.state.as_ref().and_then(|state| algorithm.badge(&**state));
     if host.status() == ProcessStatus::Crashed {
         if r < NAMED {
             list.circle(at, r, Some(Fill::Solid(Tone::Canvas)), None);
@@ -205,19 +206,19 @@ fn disc(
             return;
         }
         list.circle(at, r * 0.8, Some(Fill::Hatch(Hatch::Cross, Tone::Ink2)), None);
-        if ground.detailed {
-            let face = Font::NODE.scaled(s);
-            let middle = at + pt(0.0, face.baseline_offset());
+        if geometry.detailed {
+            let font = Font::NODE.scaled(s);
+            let middle = at + pt(0.0, font.baseline_offset());
             let name = process.to_string();
-            let (face, name) = fit_name(input.measure, &name, face, 1.8 * r);
-            list.text(Text::new(name, middle, face, Tone::Ink2).middle().halo(Tone::Canvas));
+            let (font, name) = fit_name(input.measure, &name, font, 1.8 * r);
+            list.text(Text::new(name, middle, font, Tone::Ink2).middle().halo(Tone::Canvas));
         }
         let cross = at + pt(r * 0.8, -r * 0.7);
         list.glyph(Glyph::new(GlyphKind::Crash, cross, Tone::Hue(Hue::Red)).size((r * 0.7).max(6.0)));
         return;
     }
-    if !ground.detailed {
-        return dot(list, input, ground, process, host, at);
+    if !geometry.detailed {
+        return dot(list, input, geometry, process, host, at);
     }
     let fill = match (badge, style) {
         (Some(badge), _) if badge.number > 0 => Tone::Tint(tint_of(badge.number).0),
@@ -234,9 +235,9 @@ fn disc(
     let (name, text) = fit_name(input.measure, &text, name, 1.8 * r);
     list.text(Text::new(text, at + pt(0.0, name.baseline_offset() + lift), name, Tone::Ink0).middle());
     if let Some(badge) = badge {
-        let face = Font::MARK.mono().weight(FontWeight::Strong).scaled(s);
+        let font = Font::MARK.mono().weight(FontWeight::Strong).scaled(s);
         let text = format!("{}{}", badge.letter, badge.number);
-        list.text(Text::new(text, at + pt(0.0, 16.0 * s), face, Tone::Ink0).middle());
+        list.text(Text::new(text, at + pt(0.0, 16.0 * s), font, Tone::Ink0).middle());
     }
     let above = at - pt(0.0, r + 2.0 * s);
     role_sign(list, above, role, if host.timers.is_empty() { 4.0 } else { 15.0 }, s);
@@ -245,22 +246,22 @@ fn disc(
         list.glyph(Glyph::new(GlyphKind::Pause, beside, Tone::Hue(Hue::Amber)).size(14.0 * s));
     }
     if host.percent != 100 {
-        let face = Font::MARK.scaled(s);
+        let font = Font::MARK.scaled(s);
         let below = at + pt(r + 3.0 * s, r + 11.0 * s);
-        list.text(Text::new(speed(host.percent), below, face, Tone::Ink0).halo(Tone::Canvas));
+        list.text(Text::new(speed(host.percent), below, font, Tone::Ink0).halo(Tone::Canvas));
     }
 }
 
 /// Timer that is due next, as an arc of the time that is left, with a hand.
-fn timer(list: &mut DisplayList, input: &SceneInput<'_>, ground: &ArenaGeometry, host: &Host, at: Point) {
+fn timer(list: &mut DisplayList, input: &SceneInput<'_>, geometry: &ArenaGeometry, host: &Host, at: Point) {
     let Some(armed) = input.next_timer(host) else { return };
     let whole = armed.due.since(armed.set).max(1);
     let left = armed.due.since(input.world.now()) as f32 / whole as f32;
-    let radius = ground.disc + 10.0 * ground.scale;
+    let radius = geometry.disc + 10.0 * geometry.scale;
     list.circle(at, radius, None, Some(Stroke::new(Tone::Hairline, 1.0)));
     let left = left.clamp(0.0, 1.0);
     list.arc(at, radius, 0.0, left, Stroke::new(Tone::Ink0, 2.5));
     let hand = Point::at_turn(left);
-    let (inner, outer) = (radius - 3.5 * ground.scale, radius + 3.5 * ground.scale);
+    let (inner, outer) = (radius - 3.5 * geometry.scale, radius + 3.5 * geometry.scale);
     list.line(at + hand * inner, at + hand * outer, Stroke::new(Tone::Ink0, 2.0));
 }

@@ -16,15 +16,15 @@ pub fn draw_process_fog(
     (at, radius): (Point, f32),
     detailed: bool,
 ) {
-    let Some(eyes) = input.eyes.as_deref().filter(|eyes| eyes.process != process) else { return };
+    let Some(viewpoint) = input.viewpoint().filter(|viewpoint| viewpoint.process != process) else { return };
     let s = input.scale;
     list.faded(0.55, |list| list.circle(at, radius + 6.0 * s, Some(Fill::DOTS), None));
     list.circle(at, radius + 6.0 * s, None, Some(Stroke::new(Tone::Ink2, 1.0).dash(Dash::Dots)));
     if !detailed {
         return;
     }
-    let face = Font::MARK.scaled(s);
-    if eyes.is_blank(process) {
+    let font = Font::MARK.scaled(s);
+    if viewpoint.is_blank(process) {
         let name = Font::NODE.scaled(s);
         list.text(
             Text::new(process.to_string(), at + pt(0.0, name.baseline_offset()), name, Tone::Ink2)
@@ -33,10 +33,10 @@ pub fn draw_process_fog(
         );
     }
     let below = at + pt(0.0, radius + 18.0 * s);
-    list.text(Text::new(age(eyes, process), below, face, Tone::Ink1).middle().halo(Tone::Canvas));
+    list.text(Text::new(age(viewpoint, process), below, font, Tone::Ink1).middle().halo(Tone::Canvas));
     list.hit(
         HitShape::Rect(Rect::centred(below, 60.0 * s, 12.0 * s)),
         HitTarget::Process(process.0),
-        last_heard_sentence(eyes, process),
+        last_heard_sentence(viewpoint, process),
     );
 }

@@ -13,9 +13,9 @@ const AROUND: u16 = 24;
 
 /// Draws the quorums of the process that is selected and of the one under the pointer: with two of them one sees where
 /// they meet.
-pub(super) fn draw(list: &mut DisplayList, input: &SceneInput<'_>, ground: &ArenaGeometry) -> Vec<QuorumLabel> {
+pub(super) fn draw(list: &mut DisplayList, input: &SceneInput<'_>, geometry: &ArenaGeometry) -> Vec<QuorumLabel> {
     let mut labels = Vec::new();
-    if !ground.detailed {
+    if !geometry.detailed {
         return labels;
     }
     let selected = match input.selection {
@@ -27,21 +27,21 @@ pub(super) fn draw(list: &mut DisplayList, input: &SceneInput<'_>, ground: &Aren
         _ => None,
     };
     let shown = [(selected, Hatch::Diagonal, Hue::Green), (hovered, Hatch::Dots, Hue::Magenta)];
-    for (process, hatch, family) in shown {
+    for (process, hatch, hue) in shown {
         let state = process.and_then(|process| input.world.host(process)).and_then(|host| host.state.as_ref());
         let Some(state) = state else { continue };
-        let blank = |eyes: &crate::trace::Viewpoint| process.is_none_or(|process| eyes.is_blank(process));
-        if input.eyes.as_deref().is_some_and(blank) {
+        let blank = |viewpoint: &crate::trace::Viewpoint| process.is_none_or(|process| viewpoint.is_blank(process));
+        if input.viewpoint().is_some_and(blank) {
             continue;
         }
-        let portrait = input.world.algorithm().summary(&**state, input.count());
-        let Some(row) = portrait.pips.last().filter(|_| !portrait.quorum.is_empty()) else { continue };
+        let summary = input.world.algorithm().summary(&**state, input.count());
+        let Some(row) = summary.pips.last().filter(|_| !summary.quorum.is_empty()) else { continue };
         let label = format!("{}: {} of {}", row.label, row.have, row.of);
-        let edge = Stroke::new(Tone::Hue(family), 2.0);
+        let edge = Stroke::new(Tone::Hue(hue), 2.0);
         // Reached, its edge is whole.
         let edge = if row.have >= row.enough { edge } else { edge.dash(Dash::Slow) };
-        let hull = area(list, input, ground, &portrait.quorum, (hatch, family, edge));
-        labels.push(QuorumLabel { text: label, family, hull });
+        let hull = area(list, input, geometry, &summary.quorum, (hatch, hue, edge));
+        labels.push(QuorumLabel { text: label, hue, hull });
     }
     labels
 }
@@ -49,22 +49,23 @@ pub(super) fn draw(list: &mut DisplayList, input: &SceneInput<'_>, ground: &Aren
 fn area(
     list: &mut DisplayList,
     input: &SceneInput<'_>,
-    ground: &ArenaGeometry,
+    geometry: &ArenaGeometry,
     members: &[ProcessId],
-    (hatch, family, edge): (Hatch, Hue, Stroke),
+    (hatch, hue, edge): (Hatch, Hue, Stroke),
 ) -> Vec<Point> {
-    let reach = ground.disc + 16.0 * ground.scale;
-    let centres: Vec<Point> = members.iter().filter_map(|member| ground.centres.get(member.index()).copied()).collect();
+    let reach = geometry.disc + 16.0 * geometry.scale;
+    let centres: Vec<Point> =
+        members.iter().filter_map(|member| geometry.centres.get(member.index()).copied()).collect();
     let circle = |at: &Point| {
         let at = *at;
         (0..AROUND).map(move |part| at + Point::at_turn(f32::from(part) / f32::from(AROUND)) * reach)
     };
     let hull = hull(centres.iter().flat_map(circle).collect());
     let mut others = ProcessId::all(input.count()).filter(|process| !members.contains(process));
-    let strangers = others.any(|process| is_inside(&hull, ground.centres[process.index()]));
+    let strangers = others.any(|process| is_inside(&hull, geometry.centres[process.index()]));
     let solid = |list: &mut DisplayList, path: Path| {
-        list.faded(0.12, |list| list.fill_path(path.clone(), Fill::Solid(Tone::Hue(family))));
-        list.faded(0.35, |list| list.fill_path(path.clone(), Fill::Hatch(hatch, Tone::Hue(family))));
+        list.faded(0.12, |list| list.fill_path(path.clone(), Fill::Solid(Tone::Hue(hue))));
+        list.faded(0.35, |list| list.fill_path(path.clone(), Fill::Hatch(hatch, Tone::Hue(hue))));
         list.stroke_path(path, edge);
     };
     if strangers {
@@ -81,15 +82,21 @@ fn area(
 /// Label of a quorum's area: its process, and the number of members.
 pub(super) struct QuorumLabel {
     text: String,
-    family: Hue,
+    hue: Hue,
     hull: Vec<Point>,
 }
 
 impl QuorumLabel {
     /// Writes it outside the area where nothing else is; if there is no such place, over what is there.
-    pub fn write(&self, list: &mut DisplayList, input: &SceneInput<'_>, ground: &ArenaGeometry, taken: &mut Vec<Rect>) {
-        let face = Font::MARK.weight(FontWeight::Strong).scaled(ground.scale);
-        let (w, h) = (input.measure.width(&self.text, face) + 8.0, face.size * 1.3);
+    pub fn write(
+        &self,
+        list: &mut DisplayList,
+        input: &SceneInput<'_>,
+        geometry: &ArenaGeometry,
+        taken: &mut Vec<Rect>,
+    ) {
+        let font = Font::MARK.weight(FontWeight::Strong).scaled(geometry.scale);
+        let (w, h) = (input.measure.width(&self.text, font) + 8.0, font.size * 1.3);
         let count = self.hull.len().max(1) as f32;
         let sum = self.hull.iter().fold(pt(0.0, 0.0), |sum, at| sum + *at);
         let middle = sum * (1.0 / count);
@@ -99,15 +106,15 @@ impl QuorumLabel {
         });
         let inside =
             |area: &Rect| area.x >= 0.0 && area.y >= 0.0 && area.right() <= list.width && area.bottom() <= list.height;
-        let reach = (super::layouts::TIMER + 2.0) * ground.scale;
+        let reach = (super::layouts::TIMER + 2.0) * geometry.scale;
         let is_free = |area: &Rect| {
-            ground.centres.iter().all(|at| area.distance(*at) > reach)
+            geometry.centres.iter().all(|at| area.distance(*at) > reach)
                 && !taken.iter().any(|other| other.intersects(area))
         };
         let places: Vec<Rect> = places.filter(inside).collect();
         let Some(area) = places.iter().find(|area| is_free(area)).or(places.first()).copied() else { return };
-        let at = pt(area.centre().x, area.centre().y + face.baseline_offset());
-        list.text(Text::new(self.text.as_str(), at, face, Tone::TextHue(self.family)).middle().halo(Tone::Canvas));
+        let at = pt(area.centre().x, area.centre().y + font.baseline_offset());
+        list.text(Text::new(self.text.as_str(), at, font, Tone::TextHue(self.hue)).middle().halo(Tone::Canvas));
         taken.push(area);
     }
 }

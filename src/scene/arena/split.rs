@@ -22,10 +22,10 @@ pub fn side(input: &SceneInput<'_>, [from, to]: [Point; 2], width: f32, height: 
 
 /// Marks those that are to be split off, and the line where one was drawn.
 pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, group: &[ProcessId], line: Option<[Point; 2]>) {
-    let ground = ground(input, list.width, list.height);
-    let stroke = Stroke::new(Tone::Hue(Hue::Blue), 2.5 * ground.scale);
-    for at in group.iter().filter_map(|process| ground.centres.get(process.index())) {
-        list.circle(*at, ground.disc + 15.0 * ground.scale, None, Some(stroke.dash(Dash::Slow)));
+    let geometry = ground(input, list.width, list.height);
+    let stroke = Stroke::new(Tone::Hue(Hue::Blue), 2.5 * geometry.scale);
+    for at in group.iter().filter_map(|process| geometry.centres.get(process.index())) {
+        list.circle(*at, geometry.disc + 15.0 * geometry.scale, None, Some(stroke.dash(Dash::Slow)));
     }
     if let Some([from, to]) = line {
         // The network is split along all of it, not only where the pointer was.
@@ -33,7 +33,7 @@ pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, group: &[ProcessId],
         list.line(from - beyond, to + beyond, stroke.dash(Dash::Dots));
         list.line(from, to, stroke);
         for end in [from, to] {
-            list.circle(end, 5.0 * ground.scale, Some(Fill::Solid(Tone::Canvas)), Some(stroke));
+            list.circle(end, 5.0 * geometry.scale, Some(Fill::Solid(Tone::Canvas)), Some(stroke));
         }
     }
 }

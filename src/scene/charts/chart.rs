@@ -17,7 +17,7 @@ pub type Flying = (f32, f32, [u32; 5]);
 /// The charts of one picture, with their samples.
 pub struct Chart<'a> {
     pub input: &'a SceneInput<'a>,
-    pub frame: &'a DiagramGeometry,
+    pub geometry: &'a DiagramGeometry,
     pub share: ChartSpace,
     /// The first and the last event that can be seen.
     pub seen: (u32, u32),
@@ -40,8 +40,8 @@ impl Chart<'_> {
 
     /// The point of a chart at this place of the axis, and so high above its ground.
     pub fn point(&self, ground: f32, along: f32, up: f32) -> Point {
-        let across = if self.frame.view.vertical { ground + up } else { ground + self.share.size - up };
-        self.frame.place(along, across)
+        let across = if self.geometry.view.vertical { ground + up } else { ground + self.share.size - up };
+        self.geometry.place(along, across)
     }
 
     pub fn block(&self, ground: f32, (from, to): (f32, f32), (low, high): (f32, f32)) -> Rect {
@@ -50,22 +50,22 @@ impl Chart<'_> {
     }
 
     pub fn inside(&self, along: f32) -> f32 {
-        along.clamp(self.frame.near(), self.frame.far())
+        along.clamp(self.geometry.near(), self.geometry.far())
     }
 
     /// End of the past on a lane.
     pub fn now(&self, process: ProcessId) -> f32 {
         match self.shared {
             true => self.head,
-            false => self.inside(self.frame.along(self.input.ruler.place(self.input.moment, process))),
+            false => self.inside(self.geometry.along(self.input.time_scale().place(self.input.moment, process))),
         }
     }
 
     /// Draws what has happened before this place, or what will after it.
     pub fn clipped(&self, list: &mut DisplayList, head: f32, past: bool, draw: impl FnOnce(&mut DisplayList)) {
-        let (from, to) = if past { (self.frame.near(), head) } else { (head, self.frame.far()) };
+        let (from, to) = if past { (self.geometry.near(), head) } else { (head, self.geometry.far()) };
         if to > from {
-            let (a, b) = (self.frame.place(from, 0.0), self.frame.place(to, self.share.taken));
+            let (a, b) = (self.geometry.place(from, 0.0), self.geometry.place(to, self.share.taken));
             list.group(ItemGroup::Clip(Rect::new(a.x, a.y, b.x - a.x, b.y - a.y)), draw);
         }
     }
@@ -80,16 +80,22 @@ impl Chart<'_> {
 
     /// Place of an event of a process.
     pub fn along(&self, event: u32, process: ProcessId) -> f32 {
-        let ruler = &self.input.ruler;
-        self.frame.along(if self.shared { ruler.own(event as f32) } else { ruler.place(event as f32, process) })
+        let time_scale = self.input.time_scale();
+        self.geometry.along(if self.shared {
+            time_scale.own(event as f32)
+        } else {
+            time_scale.place(event as f32, process)
+        })
     }
 
     /// End of the line of a process: the end of the recording, or of what was heard of the process.
     pub fn end(&self, process: ProcessId) -> f32 {
-        match &self.input.eyes {
-            Some(eyes) => {
-                let heard = eyes.of(process).map_or(0.0, |heard| self.input.ruler.place(heard.event as f32, process));
-                self.frame.along(heard + HEARD)
+        match self.input.viewpoint() {
+            Some(viewpoint) => {
+                let heard = viewpoint
+                    .of(process)
+                    .map_or(0.0, |heard| self.input.time_scale().place(heard.event as f32, process));
+                self.geometry.along(heard + HEARD)
             }
             None => self.along(self.seen.1.max(1), process),
         }

@@ -35,7 +35,7 @@ pub fn lattice(history: &CausalOrder, lattice: &CutLattice, path: &[usize], brok
             list.line(places[from], places[*to], stroke);
         }
     }
-    let face = Font::MARK;
+    let font = Font::MARK;
     for (place, at) in places.iter().enumerate() {
         let (bad, taken) = (broken.contains(&place), path.contains(&place));
         let fill = if taken { Tone::Ink0 } else { Tone::Canvas };
@@ -56,8 +56,8 @@ pub fn lattice(history: &CausalOrder, lattice: &CutLattice, path: &[usize], brok
     }
     for (level, at) in lattice.levels.iter().map(|first| places[*first]).enumerate() {
         let text = level.to_string();
-        let width = FontTable.width(&text, face);
-        list.text(Text::new(text, pt(at.x - width / 2.0, height - 6.0), face, Tone::Ink1));
+        let width = FontTable.width(&text, font);
+        list.text(Text::new(text, pt(at.x - width / 2.0, height - 6.0), font, Tone::Ink1));
     }
     list
 }

@@ -84,20 +84,20 @@ impl HistoryScale {
 
 /// The picture. The hit of an operation is a handle with its number.
 pub fn bars(bars: &HistoryPicture<'_>) -> DisplayList {
-    let ruler = HistoryScale::new(bars.history, bars.measure, STEP);
-    window(bars, ruler, Rect::new(0.0, 0.0, ruler.width, ruler.height))
+    let scale = HistoryScale::new(bars.history, bars.measure, STEP);
+    window(bars, scale, Rect::new(0.0, 0.0, scale.width, scale.height))
 }
 
 /// The part of the picture that is seen through a window, with the names of clients at its edge.
-pub fn window(bars: &HistoryPicture<'_>, ruler: HistoryScale, seen: Rect) -> DisplayList {
+pub fn window(bars: &HistoryPicture<'_>, scale: HistoryScale, seen: Rect) -> DisplayList {
     let mut list = DisplayList::new(seen.w, seen.h);
     let order = bars.points.map_or(Vec::new(), LinearizationPoints::order);
     let mut nth = vec![0; bars.history.operations.len()];
     for (place, number) in (1..).zip(&order) {
         nth[*number as usize] = place;
     }
-    let inner = Rect::new(ruler.near - POINT, 0.0, (seen.w - ruler.near + POINT).max(0.0), seen.h);
-    let picture = Picture { bars, order, nth, ruler, seen };
+    let inner = Rect::new(scale.near - POINT, 0.0, (seen.w - scale.near + POINT).max(0.0), seen.h);
+    let picture = Picture { bars, order, nth, scale, seen };
     picture.lanes(&mut list);
     let drawn = |list: &mut DisplayList| {
         picture.ways(list);
@@ -122,21 +122,21 @@ struct Picture<'a> {
     /// In which order operations take effect, and of each how manieth it is, from 1.
     order: Vec<u32>,
     nth: Vec<u32>,
-    ruler: HistoryScale,
+    scale: HistoryScale,
     seen: Rect,
 }
 
 impl Picture<'_> {
     fn along(&self, place: f32) -> f32 {
-        self.ruler.along(place) - self.seen.x
+        self.scale.along(place) - self.seen.x
     }
 
     fn lane(&self, client: u32) -> f32 {
-        self.ruler.lane(client) - self.seen.y
+        self.scale.lane(client) - self.seen.y
     }
 
     fn far(&self) -> f32 {
-        self.ruler.width - MARGIN - self.seen.x
+        self.scale.width - MARGIN - self.seen.x
     }
 
     /// Is a lane in sight?
@@ -148,7 +148,7 @@ impl Picture<'_> {
     fn lanes(&self, list: &mut DisplayList) {
         for (client, name) in (0..).zip(&self.bars.history.clients).filter(|(client, _)| self.is_seen(*client)) {
             let y = self.lane(client);
-            list.line(pt(self.ruler.near, y), pt(self.far(), y), Stroke::new(Tone::Hairline, 1.0));
+            list.line(pt(self.scale.near, y), pt(self.far(), y), Stroke::new(Tone::Hairline, 1.0));
             let name = fit(self.bars.measure, name, Font::LANE, NAMES);
             list.text(Text::new(name, pt(MARGIN, y + Font::LANE.baseline_offset()), Font::LANE, Tone::Ink0));
         }
@@ -157,7 +157,7 @@ impl Picture<'_> {
     /// End of the refused prefix, if it is in sight. Later operations are not needed to refuse the history.
     fn end(&self) -> Option<f32> {
         let x = self.along(self.bars.refusal?.prefix as f32 - 0.5);
-        (x >= self.ruler.near && x <= self.seen.w + TAIL).then_some(x)
+        (x >= self.scale.near && x <= self.seen.w + TAIL).then_some(x)
     }
 
     fn prefix(&self, list: &mut DisplayList) {
@@ -189,7 +189,7 @@ impl Picture<'_> {
     fn seen_bar(&self, operation: &Operation) -> Option<Rect> {
         let bar = self.bar(operation);
         // Its words may go on behind it, but not far.
-        let seen = bar.x <= self.seen.w && bar.right() >= self.ruler.near - 2.0 * TAIL;
+        let seen = bar.x <= self.seen.w && bar.right() >= self.scale.near - 2.0 * TAIL;
         (seen && self.is_seen(operation.client)).then_some(bar)
     }
 
@@ -250,13 +250,13 @@ impl Picture<'_> {
             (_, true) => format!("≠ {operation}"),
             _ => return (operation.to_string(), Font::MARK, bar.x, f32::MAX),
         };
-        let face = Font::MARK.weight(FontWeight::Strong);
+        let font = Font::MARK.weight(FontWeight::Strong);
         let again =
             self.again(number).map_or(f32::MAX, |other| self.along(history.operations[other as usize].call as f32));
         // The end of a bar that is in sight, with its words, is not left out of it.
         let end = (again - 6.0).min(self.far()).min((self.seen.w - 6.0).max(bar.x + BAR));
-        let left = bar.x.min(end - measure.width(&said, face).ceil()).max(self.ruler.near.min(bar.x));
-        (said, face, left, end)
+        let left = bar.x.min(end - measure.width(&said, font).ceil()).max(self.scale.near.min(bar.x));
+        (said, font, left, end)
     }
 
     fn label(&self, list: &mut DisplayList, number: u32) {
@@ -264,12 +264,12 @@ impl Picture<'_> {
         let operation = &history.operations[number as usize];
         let Some(bar) = self.seen_bar(operation) else { return };
         // Words may be as long as there is room until those of the client's next call.
-        let (said, face, left, end) = self.words(number);
-        let left = left.max(self.ruler.near.min(bar.right()));
+        let (said, font, left, end) = self.words(number);
+        let left = left.max(self.scale.near.min(bar.right()));
         let room = self.again(number).map_or(self.far(), |other| self.words(other).2 - 6.0).min(end.max(left)) - left;
         let later = refusal.is_some_and(|refusal| operation.call >= refusal.prefix);
         let tone = if later { Tone::Ink1 } else { Tone::Ink0 };
-        list.text(Text::new(fit(*measure, &said, face, room), pt(left, bar.y - 5.0), face, tone).halo(Tone::Canvas));
+        list.text(Text::new(fit(*measure, &said, font, room), pt(left, bar.y - 5.0), font, tone).halo(Tone::Canvas));
     }
 
     fn point(&self, points: &LinearizationPoints, number: u32) -> Option<Point> {
@@ -279,7 +279,7 @@ impl Picture<'_> {
 
     /// Range of the places that can be in sight, with a margin.
     fn sight(&self) -> (f32, f32) {
-        (self.ruler.near - LANE, self.seen.w + LANE)
+        (self.scale.near - LANE, self.seen.w + LANE)
     }
 
     /// The way from each point to the next.
@@ -304,8 +304,8 @@ impl Picture<'_> {
             list.line(top, bottom, Stroke::new(Tone::Ink0, 2.5));
             let (fill, ink) = (Fill::Solid(Tone::Canvas), Stroke::new(Tone::Ink0, 2.0));
             list.circle(at, POINT, Some(fill), Some(ink));
-            let (text, face) = (self.nth[number as usize].to_string(), Font::MARK.mono());
-            let text = Text::new(text, pt(at.x, at.y + BAR / 2.0 + 14.0), face, Tone::Ink1).middle();
+            let (text, font) = (self.nth[number as usize].to_string(), Font::MARK.mono());
+            let text = Text::new(text, pt(at.x, at.y + BAR / 2.0 + 14.0), font, Tone::Ink1).middle();
             list.text(text.halo(Tone::Canvas));
         }
     }

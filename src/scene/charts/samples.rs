@@ -45,11 +45,13 @@ pub const FLYING: [(&str, Option<Fill>, Fill); 5] = [
 ];
 
 impl ChartSample {
-    /// `eyes`: through which it is seen; what they cannot know is left out.
-    pub fn of(recording: &Recording, world: &World, event: u32, eyes: Option<&Viewpoint>) -> ChartSample {
-        let behaviour = world.algorithm();
-        let hides = |serial| eyes.is_some_and(|eyes| recording.message(serial).is_none_or(|row| !eyes.knows(row)));
-        let kinds = behaviour.kinds();
+    /// `viewpoint`: through which it is seen; what they cannot know is left out.
+    pub fn of(recording: &Recording, world: &World, event: u32, viewpoint: Option<&Viewpoint>) -> ChartSample {
+        let algorithm = world.algorithm();
+        let hides = |serial| {
+            viewpoint.is_some_and(|viewpoint| recording.message(serial).is_none_or(|row| !viewpoint.knows(row)))
+        };
+        let kinds = algorithm.kinds();
         let mut flying = [0; 5];
         for pending in world.pending() {
             let PendingEvent::Message(message) = &pending.what else { continue };
@@ -62,15 +64,15 @@ impl ChartSample {
         let mut leaders = Vec::new();
         let mut measures = Vec::new();
         for (process, host) in ProcessId::all(world.plan().processes).zip(world.hosts()) {
-            let heard_of = eyes.is_none_or(|eyes| !eyes.is_blank(process));
+            let heard_of = viewpoint.is_none_or(|viewpoint| !viewpoint.is_blank(process));
             let Some(state) = host.state.as_ref().filter(|_| heard_of) else {
                 measures.push(None);
                 continue;
             };
-            if behaviour.role(&**state).style == RoleStyle::Leader {
-                leaders.push((process, behaviour.badge(&**state).map_or(0, |badge| badge.number)));
+            if algorithm.role(&**state).style == RoleStyle::Leader {
+                leaders.push((process, algorithm.badge(&**state).map_or(0, |badge| badge.number)));
             }
-            measures.push(Some(behaviour.chart_values(&**state)));
+            measures.push(Some(algorithm.chart_values(&**state)));
         }
         ChartSample { event, flying, leaders, measures }
     }
@@ -81,7 +83,7 @@ impl ChartSamples {
     pub(super) fn read(
         &mut self,
         input: &SceneInput<'_>,
-        frame: &DiagramGeometry,
+        geometry: &DiagramGeometry,
         (from, to): (u32, u32),
     ) -> Vec<ChartSample> {
         if self.0.len() > KEPT {
@@ -89,13 +91,13 @@ impl ChartSamples {
         }
         let mut read: Vec<ChartSample> = Vec::new();
         if by_lane(input) {
-            let events = own_events(input, frame);
+            let events = own_events(input, geometry);
             let (Some(first), Some(last)) = (events.first(), events.last()) else { return read };
             let far = (last - first) / events.len() as u32 >= FAR;
             events.iter().for_each(|event| self.take(input, *event, far, &mut read));
             return read;
         }
-        let columns = ((frame.far() - frame.near()) / GRAIN).max(1.0) as u32;
+        let columns = ((geometry.far() - geometry.near()) / GRAIN).max(1.0) as u32;
         let stride = ((to - from) / columns).max(1).next_power_of_two();
         let mut event = from / stride * stride;
         while event <= to {
@@ -116,7 +118,7 @@ impl ChartSamples {
         let place = self.0.binary_search_by_key(&at, |sample| sample.event);
         let place = place.unwrap_or_else(|place| {
             let world = near.map_or_else(|| recording.world_at(at), |(_, world)| world.clone());
-            self.0.insert(place, ChartSample::of(recording, &world, at, input.eyes.as_deref()));
+            self.0.insert(place, ChartSample::of(recording, &world, at, input.viewpoint()));
             place
         });
         read.push(self.0[place].clone());
@@ -125,17 +127,17 @@ impl ChartSamples {
 
 /// Is each lane read at its own events? A process knows no others of those it has heard of.
 pub(super) fn by_lane(input: &SceneInput<'_>) -> bool {
-    !input.ruler.axis.is_shared() || input.eyes.is_some()
+    !input.time_scale().axis.is_shared() || input.viewpoint().is_some()
 }
 
 /// The events of each lane that can be seen, and the one before; of many every second, fourth …
-fn own_events(input: &SceneInput<'_>, frame: &DiagramGeometry) -> Set<u32> {
-    let (from, to) = frame.window();
-    let columns = ((frame.far() - frame.near()) / GRAIN).max(1.0) as usize;
+fn own_events(input: &SceneInput<'_>, geometry: &DiagramGeometry) -> Set<u32> {
+    let (from, to) = geometry.window();
+    let columns = ((geometry.far() - geometry.near()) / GRAIN).max(1.0) as usize;
     let most = (READ / usize::from(input.count())).clamp(4, columns.max(4));
     let mut events = Set::new();
     for process in ProcessId::all(input.count()) {
-        let [first, end] = [from, to].map(|place| input.ruler.edge(process, place));
+        let [first, end] = [from, to].map(|place| input.time_scale().edge(process, place));
         let history = input.recording.causal_order();
         let lane = history.events_of(process);
         let first = lane.partition_point(|own| *own < first).saturating_sub(1);
@@ -150,8 +152,8 @@ fn own_events(input: &SceneInput<'_>, frame: &DiagramGeometry) -> Set<u32> {
 
 /// Number of charts for this algorithm.
 pub fn count(input: &SceneInput<'_>) -> usize {
-    let behaviour = input.recording.algorithm();
-    before_measures(input) + behaviour.charted().len() + usize::from(!behaviour.ends_request().is_empty())
+    let algorithm = input.recording.algorithm();
+    before_measures(input) + algorithm.charted().len() + usize::from(!algorithm.ends_request().is_empty())
 }
 
 /// The charts before those that an algorithm names: what is in flight, and who leads where somebody may.
@@ -163,10 +165,10 @@ pub(super) fn before_measures(input: &SceneInput<'_>) -> usize {
 pub(super) fn result(input: &SceneInput<'_>, process: ProcessId, from: u32) -> Option<(u32, bool)> {
     let events = input.recording.interesting();
     let later = &events[events.partition_point(|event| *event < from)..];
-    let behaviour = input.recording.algorithm();
+    let algorithm = input.recording.algorithm();
     later.iter().take(4_000).find_map(|event| {
         let row = input.recording.row(*event).filter(|row| row.process == process)?;
-        let mark = row.mark.filter(|mark| behaviour.ends_request().contains(mark))?;
+        let mark = row.mark.filter(|mark| algorithm.ends_request().contains(mark))?;
         Some((*event, mark != IndicationKind::Abort))
     })
 }

@@ -27,28 +27,28 @@ const FINE: f32 = 2.0;
 /// Draws them for what the diagram shows, in their share of the room: a list that is as long as the diagram.
 pub fn charts(
     input: &SceneInput<'_>,
-    frame: &DiagramGeometry,
+    geometry: &DiagramGeometry,
     share: ChartSpace,
     samples: &mut ChartSamples,
 ) -> DisplayList {
-    let vertical = frame.view.vertical;
-    let (width, height) = if vertical { (share.taken, frame.height) } else { (frame.width, share.taken) };
+    let vertical = geometry.view.vertical;
+    let (width, height) = if vertical { (share.taken, geometry.height) } else { (geometry.width, share.taken) };
     let mut list = DisplayList::new(width, height);
-    if !frame.has_room() {
+    if !geometry.has_room() {
         return list;
     }
     let (start, end) = if vertical { (pt(0.5, 0.0), pt(0.5, height)) } else { (pt(0.0, 0.5), pt(width, 0.5)) };
     list.line(start, end, Stroke::new(Tone::Hairline, 1.0));
-    let seen = input.ruler.visible(frame);
-    let read = samples.read(input, frame, seen);
-    let shared = input.ruler.axis.is_shared();
-    let mut chart = Chart { input, frame, share, seen, read: &read, shared, head: 0.0, flying: Vec::new(), most: 1 };
+    let seen = input.time_scale().visible(geometry);
+    let read = samples.read(input, geometry, seen);
+    let shared = input.time_scale().axis.is_shared();
+    let mut chart = Chart { input, geometry, share, seen, read: &read, shared, head: 0.0, flying: Vec::new(), most: 1 };
     let all = ProcessId::all(input.count());
-    chart.head = match (shared, &input.eyes) {
-        (true, _) => chart.inside(frame.along(input.ruler.own(input.moment))),
-        (false, Some(_)) => frame.far(),
+    chart.head = match (shared, input.viewpoint()) {
+        (true, _) => chart.inside(geometry.along(input.time_scale().own(input.moment))),
+        (false, Some(_)) => geometry.far(),
         // Where lanes have got to different places, what has happened ends with the one that is furthest on.
-        (false, None) => all.map(|process| chart.now(process)).fold(frame.near(), f32::max),
+        (false, None) => all.map(|process| chart.now(process)).fold(geometry.near(), f32::max),
     };
     chart.flying = chart.counted(u32::MAX);
     chart.most = chart.flying.iter().map(|step| step.2.iter().sum()).max().unwrap_or(0).max(1);
@@ -75,7 +75,7 @@ pub fn charts(
     }
     chart.names(&mut list);
     if shared {
-        let (from, to) = (frame.place(chart.head, 0.0), frame.place(chart.head, share.taken));
+        let (from, to) = (geometry.place(chart.head, 0.0), geometry.place(chart.head, share.taken));
         list.line(from, to, Stroke::new(Tone::Ink0, 1.5));
     }
     list
@@ -111,7 +111,7 @@ impl Chart<'_> {
         if self.shared || self.seen.1 - self.seen.0 > FEW {
             let mut reached = f32::NEG_INFINITY;
             let mut place = |event: u32| {
-                reached = reached.max(self.frame.along(input.ruler.own(event as f32)));
+                reached = reached.max(self.geometry.along(input.time_scale().own(event as f32)));
                 reached
             };
             let mut counted: Vec<Flying> = Vec::new();
@@ -128,8 +128,8 @@ impl Chart<'_> {
             return counted;
         }
         // Between the event of one lane and that of another: each message by itself, in columns.
-        let near = self.frame.near();
-        let columns = ((self.frame.far() - near) / FINE).max(0.0) as usize;
+        let near = self.geometry.near();
+        let columns = ((self.geometry.far() - near) / FINE).max(0.0) as usize;
         let column = |along: f32| (((along - near) / FINE).round().max(0.0) as usize).min(columns);
         let mut changes = vec![[0i32; 5]; columns + 1];
         let kinds = input.recording.algorithm().kinds();
@@ -186,7 +186,7 @@ impl Chart<'_> {
     }
 
     fn base(&self, list: &mut DisplayList, ground: f32, tone: Tone) {
-        let (from, to) = (self.point(ground, self.frame.near(), 0.0), self.point(ground, self.frame.far(), 0.0));
+        let (from, to) = (self.point(ground, self.geometry.near(), 0.0), self.point(ground, self.geometry.far(), 0.0));
         list.line(from, to, Stroke::new(tone, 1.0));
     }
 
@@ -223,7 +223,7 @@ impl Chart<'_> {
     /// A band for each leader, tinted and named by its term.
     fn leaders(&self, list: &mut DisplayList, bands: &[Band], past: bool) {
         let Some(ground) = self.ground(1).filter(|_| self.input.recording.algorithm().has_leader()) else { return };
-        let face = Font::MARK.mono().weight(FontWeight::Strong).scaled(self.input.scale);
+        let font = Font::MARK.mono().weight(FontWeight::Strong).scaled(self.input.scale);
         let letter = crate::scene::words::short::badge_letter(self.input);
         let rows = bands.iter().map(|band| band.row + 1).max().unwrap_or(1);
         let share = self.share.size / rows as f32;
@@ -238,19 +238,19 @@ impl Chart<'_> {
                 }
                 let name = process.to_string();
                 let text = if *badge > 0 { format!("{process} · {letter}{badge}") } else { name.clone() };
-                let (left, top) = match self.frame.view.vertical {
+                let (left, top) = match self.geometry.view.vertical {
                     true => (band.x + 3.0, self.inside(*from)),
                     false => (self.inside(*from) + 4.0, band.y),
                 };
-                let (wide, high) = (band.right().min(self.frame.width) - left - 4.0, band.bottom() - top);
-                let fits = |text: &String| self.input.measure.width(text, face) < wide && high > face.size;
+                let (wide, high) = (band.right().min(self.geometry.width) - left - 4.0, band.bottom() - top);
+                let fits = |text: &String| self.input.measure.width(text, font) < wide && high > font.size;
                 if let Some(text) = [text, name].into_iter().find(fits) {
-                    let line = if self.frame.view.vertical {
-                        top + face.size
+                    let line = if self.geometry.view.vertical {
+                        top + font.size
                     } else {
-                        band.centre().y + face.baseline_offset()
+                        band.centre().y + font.baseline_offset()
                     };
-                    list.text(Text::new(text, pt(left, line), face, Tone::Ink0));
+                    list.text(Text::new(text, pt(left, line), font, Tone::Ink0));
                 }
             });
         }
@@ -261,8 +261,8 @@ impl Chart<'_> {
 
     /// Dots where nobody leads.
     fn nobody(&self, list: &mut DisplayList, ground: f32, bands: &[Band]) {
-        let mut from = self.frame.near();
-        let far = self.frame.far();
+        let mut from = self.geometry.near();
+        let far = self.geometry.far();
         while from < far {
             // As far as one of the bands that cover this place goes, or to the next that begins.
             let covering = bands.iter().filter(|band| band.from <= from && band.to > from).map(|band| band.to);
@@ -326,7 +326,7 @@ impl Chart<'_> {
         if self.input.recording.algorithm().ends_request().is_empty() {
             return bars;
         }
-        let (near, far) = (self.frame.near(), self.frame.far());
+        let (near, far) = (self.geometry.near(), self.geometry.far());
         let mut free = [f32::NEG_INFINITY; BARS];
         // Those that began before the picture may still be open.
         let acts = self.input.recording.acts(self.seen.0.saturating_sub(2_000), self.seen.1);
@@ -406,16 +406,16 @@ impl Chart<'_> {
     /// Writes the name and the greatest number of each chart at its left or over it, and the names of processes at the
     /// ends of lines.
     fn names(&self, list: &mut DisplayList) {
-        let behaviour = self.input.recording.algorithm();
+        let algorithm = self.input.recording.algorithm();
         self.name(list, 0, "in flight", &format!("0–{}", self.most));
-        if behaviour.has_leader() {
+        if algorithm.has_leader() {
             self.name(list, 1, "leader", "");
         }
-        for (measure, word) in behaviour.charted().iter().enumerate() {
+        for (measure, word) in algorithm.charted().iter().enumerate() {
             self.name(list, before_measures(self.input) + measure, word, &format!("0–{}", self.greatest(measure)));
             self.line_ends(list, measure);
         }
-        if !behaviour.ends_request().is_empty() {
+        if !algorithm.ends_request().is_empty() {
             self.name(list, count(self.input) - 1, "requests", "");
         }
     }
@@ -423,22 +423,22 @@ impl Chart<'_> {
     fn name(&self, list: &mut DisplayList, row: usize, word: &str, range: &str) {
         let Some(ground) = self.ground(row) else { return };
         let s = self.input.scale;
-        let face = Font::MARK.scaled(s);
+        let font = Font::MARK.scaled(s);
         for (line, (word, tone)) in [(word, Tone::Ink0), (range, Tone::Ink1)].into_iter().enumerate() {
-            let at = match self.frame.view.vertical {
+            let at = match self.geometry.view.vertical {
                 true => pt(ground, (11.0 + 12.0 * line as f32) * s),
                 false => pt(6.0 * s, ground + (12.0 + (self.share.size / s - 24.0).clamp(8.0, 14.0) * line as f32) * s),
             };
-            let room = if self.frame.view.vertical { self.share.size + 6.0 * s } else { self.frame.near() };
-            let word = fit(self.input.measure, word, face, room).into_owned();
-            list.text(Text::new(word, at, face, tone));
+            let room = if self.geometry.view.vertical { self.share.size + 6.0 * s } else { self.geometry.near() };
+            let word = fit(self.input.measure, word, font, room).into_owned();
+            list.text(Text::new(word, at, font, tone));
         }
     }
 
     fn line_ends(&self, list: &mut DisplayList, measure: usize) {
         let Some(ground) = self.ground(before_measures(self.input) + measure) else { return };
         let s = self.input.scale;
-        let face = Font::MARK.mono().weight(FontWeight::Strong).scaled(s);
+        let font = Font::MARK.mono().weight(FontWeight::Strong).scaled(s);
         let most = self.greatest(measure);
         // Processes whose lines end at one height and place share a label.
         let mut ends: Vec<(f32, u32, String)> = Vec::new();
@@ -446,7 +446,7 @@ impl Chart<'_> {
             let course = self.course(process);
             let Some((_, end, sample)) = course.last() else { continue };
             let Some(values) = &sample.measures[process.index()] else { continue };
-            let (end, value) = (end.min(self.frame.far()), values[measure]);
+            let (end, value) = (end.min(self.geometry.far()), values[measure]);
             match ends.iter_mut().find(|(at, other, _)| *other == value && (at - end).abs() < 30.0 * s) {
                 Some((at, _, names)) => {
                     *at = at.max(end);
@@ -458,14 +458,14 @@ impl Chart<'_> {
         for (line, (end, value, names)) in ends.iter().enumerate() {
             let text = format!("{names} {value}");
             let at = self.point(ground, end + 3.0, (self.share.size - 8.0) * *value as f32 / most as f32);
-            let text = |at| Text::new(text.clone(), at, face, Tone::Ink0).halo(Tone::Canvas);
-            if self.frame.view.vertical {
+            let text = |at| Text::new(text.clone(), at, font, Tone::Ink0).halo(Tone::Canvas);
+            if self.geometry.view.vertical {
                 // One under the other, however far apart the lines end.
-                let line = (line as f32 + 0.8) * face.size;
-                list.text(text(pt(ground, (end + line).min(self.frame.far() - line + face.size))));
+                let line = (line as f32 + 0.8) * font.size;
+                list.text(text(pt(ground, (end + line).min(self.geometry.far() - line + font.size))));
             } else {
-                let at = pt(at.x.min(self.frame.far() - 2.0), at.y + face.baseline_offset() - 3.0);
-                let anchor = if at.x > self.frame.far() - 60.0 * s { Anchor::End } else { Anchor::Start };
+                let at = pt(at.x.min(self.geometry.far() - 2.0), at.y + font.baseline_offset() - 3.0);
+                let anchor = if at.x > self.geometry.far() - 60.0 * s { Anchor::End } else { Anchor::Start };
                 list.text(text(at).anchor(anchor));
             }
         }

@@ -17,106 +17,108 @@ use crate::sim::DeliveryStatus;
 use crate::trace::NEVER;
 
 /// Opacity of an abandoned future.
-const GHOST: f32 = 0.42;
+const OPACITY: f32 = 0.42;
 
 /// Draws the ghost, if there is one, under what is.
-pub fn ghost(list: &mut DisplayList, frame: &DiagramGeometry, input: &SceneInput<'_>) {
-    let Some(ghost) = &input.ghost else { return };
-    list.faded(GHOST, |list| beside(list, frame, ghost, &input.ruler.over(ghost.recording), f32::INFINITY));
-    word(list, frame, input, ghost);
+pub fn ghost(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>) {
+    let Some(abandoned) = &input.ghost else { return };
+    list.faded(OPACITY, |list| {
+        beside(list, geometry, abandoned, &input.time_scale().over(abandoned.recording), f32::INFINITY)
+    });
+    word(list, geometry, input, abandoned);
 }
 
 /// Offset from its lane at which an event of another run is drawn.
-pub(super) fn aside(frame: &DiagramGeometry) -> Point {
-    frame.place(0.0, (0.2 * frame.pitch).min(9.0 * frame.scale))
+pub(super) fn aside(geometry: &DiagramGeometry) -> Point {
+    geometry.place(0.0, (0.2 * geometry.pitch).min(9.0 * geometry.scale))
 }
 
 /// Draws the events that only the other run has, at its places of the axis. Events after this moment are paler.
 pub(super) fn beside(
     list: &mut DisplayList,
-    frame: &DiagramGeometry,
-    ghost: &AbandonedFuture<'_>,
-    ruler: &TimeScale<'_>,
+    geometry: &DiagramGeometry,
+    abandoned: &AbandonedFuture<'_>,
+    time_scale: &TimeScale<'_>,
     moment: f32,
 ) {
-    let (from, to) = ruler.visible(frame);
-    let events = &ghost.events;
+    let (from, to) = time_scale.visible(geometry);
+    let events = &abandoned.events;
     let visible = &events[events.partition_point(|event| *event < from)..events.partition_point(|event| *event <= to)];
-    let small = frame.glyph_scale();
-    let aside = aside(frame);
+    let glyph_scale = geometry.glyph_scale();
+    let aside = aside(geometry);
     let at = |event: u32, process: ProcessId| {
-        let place = ruler.place(event as f32, process);
-        frame.point(place, process.0) + aside
+        let place = time_scale.place(event as f32, process);
+        geometry.point(place, process.0) + aside
     };
     let is_own = |event: u32| events.binary_search(&event).is_ok();
     let strength = |event: u32| if event as f32 > moment { NOT_YET } else { 1.0 };
-    lanes(list, frame, ghost, &at);
-    if !frame.is_crowded() {
-        for message in ghost.recording.sent_between(from.max(ghost.base + 1), to) {
-            let Some(row) = ghost.recording.message(message) else { continue };
+    lanes(list, geometry, abandoned, &at);
+    if !geometry.is_crowded() {
+        for message in abandoned.recording.sent_between(from.max(abandoned.base + 1), to) {
+            let Some(row) = abandoned.recording.message(message) else { continue };
             let arrives = matches!(row.fate, DeliveryStatus::Delivered | DeliveryStatus::Ignored) && row.ended != NEVER;
             if arrives && (is_own(row.sent) || is_own(row.ended)) {
                 let (start, end) = (at(row.sent, row.id.from), at(row.ended, row.id.to));
-                list.faded(strength(row.ended), |list| way(list, start, end, small));
+                list.faded(strength(row.ended), |list| way(list, start, end, glyph_scale));
             }
         }
     }
     for &event in visible {
-        let Some(row) = ghost.recording.row(event) else { continue };
-        let Some(process) = row.at_process().filter(|process| process.0 < frame.lanes()) else { continue };
+        let Some(row) = abandoned.recording.row(event) else { continue };
+        let Some(process) = row.at_process().filter(|process| process.0 < geometry.lanes()) else { continue };
         let at = at(event, process);
-        list.faded(strength(event), |list| match frame.is_crowded() {
+        list.faded(strength(event), |list| match geometry.is_crowded() {
             true => list.circle(at, 1.6, None, Some(Stroke::new(Tone::Ink1, 0.75))),
-            false => list.glyph(glyph_of(row, at, Tone::Ink1).size(13.0 * small).hollow(true)),
+            false => list.glyph(glyph_of(row, at, Tone::Ink1).size(13.0 * glyph_scale).hollow(true)),
         });
-        list.hit(HitShape::Circle(at, 6.0 * small), HitTarget::Other(event), "");
+        list.hit(HitShape::Circle(at, 6.0 * glyph_scale), HitTarget::Other(event), "");
     }
 }
 
 /// A dotted line a little below each lane on which something would have happened.
 fn lanes(
     list: &mut DisplayList,
-    frame: &DiagramGeometry,
-    ghost: &AbandonedFuture<'_>,
+    geometry: &DiagramGeometry,
+    abandoned: &AbandonedFuture<'_>,
     at: &impl Fn(u32, ProcessId) -> Point,
 ) {
-    let history = ghost.recording.causal_order();
-    for process in ProcessId::all(frame.lanes()) {
+    let history = abandoned.recording.causal_order();
+    for process in ProcessId::all(geometry.lanes()) {
         let lane = history.events_of(process);
-        let Some(&last) = lane.last().filter(|last| **last > ghost.base) else { continue };
+        let Some(&last) = lane.last().filter(|last| **last > abandoned.base) else { continue };
         let stroke = Stroke::new(Tone::Ink1, 1.25).dash(Dash::Dots);
-        list.line(at(ghost.base, process), at(last, process), stroke);
+        list.line(at(abandoned.base, process), at(last, process), stroke);
     }
 }
 
 /// A message that would have arrived.
-fn way(list: &mut DisplayList, from: Point, to: Point, small: f32) {
+fn way(list: &mut DisplayList, from: Point, to: Point, glyph_scale: f32) {
     let along = (to - from).unit();
-    let tip = to - along * (6.0 * small);
+    let tip = to - along * (6.0 * glyph_scale);
     list.line(from, tip, Stroke::new(Tone::Ink1, 1.25).dash(Dash::Dots));
-    let (back, side) = (tip - along * (5.0 * small), along.perp() * (3.0 * small));
+    let (back, side) = (tip - along * (5.0 * glyph_scale), along.perp() * (3.0 * glyph_scale));
     list.polyline(vec![back + side, tip, back - side], Stroke::new(Tone::Ink1, 1.25));
 }
 
 /// Marks the start of the abandoned future.
-fn word(list: &mut DisplayList, frame: &DiagramGeometry, input: &SceneInput<'_>, ghost: &AbandonedFuture<'_>) {
-    let along = frame.along(input.ruler.own(ghost.base as f32 + 0.5));
-    if along < frame.near() || along > frame.far() || frame.is_crowded() {
+fn word(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>, abandoned: &AbandonedFuture<'_>) {
+    let along = geometry.along(input.time_scale().own(abandoned.base as f32 + 0.5));
+    if along < geometry.near() || along > geometry.far() || geometry.is_crowded() {
         return;
     }
-    let (start, end) = frame.extent();
+    let (start, end) = geometry.extent();
     list.line(
-        frame.place(along, start),
-        frame.place(along, end),
+        geometry.place(along, start),
+        geometry.place(along, end),
         Stroke::new(Tone::Ink1, 1.0).dash(Dash::Of(1.0, 5.0)),
     );
-    let face = Font::MARK.weight(FontWeight::Strong).scaled(frame.scale);
-    let text = fit(input.measure, &format!("was: {}", ghost.name), face, 190.0 * frame.scale).into_owned();
+    let font = Font::MARK.weight(FontWeight::Strong).scaled(geometry.scale);
+    let text = fit(input.measure, &format!("was: {}", abandoned.name), font, 190.0 * geometry.scale).into_owned();
     // Beside the playhead, not under it.
-    let beside = frame.along(input.ruler.own(input.moment)).max(along) + 8.0 * frame.scale;
-    let at = frame.place(beside, end + 4.0 * frame.scale);
-    let width = input.measure.width(&text, face);
-    let ground = Rect::new(at.x - 3.0, at.y - face.size, width + 6.0, face.size + 5.0);
+    let beside = geometry.along(input.time_scale().own(input.moment)).max(along) + 8.0 * geometry.scale;
+    let at = geometry.place(beside, end + 4.0 * geometry.scale);
+    let width = input.measure.width(&text, font);
+    let ground = Rect::new(at.x - 3.0, at.y - font.size, width + 6.0, font.size + 5.0);
     list.rect(ground, 3.0, Some(Fill::Solid(Tone::Canvas)), Some(Stroke::new(Tone::Ink2, 1.0).dash(Dash::Dots)));
-    list.text(Text::new(text, at, face, Tone::Ink1));
+    list.text(Text::new(text, at, font, Tone::Ink1));
 }

@@ -6,7 +6,7 @@ use crate::scene::input::delivery::{FAULTS, delayed, fault, is_held_back};
 use crate::scene::input::geometry::DiagramGeometry;
 use crate::scene::input::scene_input::SceneInput;
 use crate::scene::input::time_scale::TimeScale;
-use crate::scene::symbols::arrow::ArrowState as Line;
+use crate::scene::symbols::arrow::ArrowState;
 use crate::sim::{DeliveryStatus, EventKind, PendingEvent, flags};
 use crate::trace::{MessageRow, NEVER};
 
@@ -16,44 +16,44 @@ const MANY: usize = 400;
 /// The fate of a message that is drawn from one point to another. Where it crosses an earlier one of its link that it
 /// overtook, `crossing` says.
 pub fn fate(
-    frame: &DiagramGeometry,
+    geometry: &DiagramGeometry,
     input: &SceneInput<'_>,
     (serial, row): (u32, &MessageRow),
     crossing: Option<Point>,
-) -> Line {
+) -> ArrowState {
     let ended = input.has_ended(row);
     if row.sent as f32 > input.moment {
         // What is known of the future, and no arrow that arrives where nothing does.
         return match row.fate {
-            DeliveryStatus::Lost | DeliveryStatus::Dropped | DeliveryStatus::Omitted => Line::Lost,
-            DeliveryStatus::Cut => Line::Cut { seam: seam_at(input, row), along: frame.time() },
-            _ => Line::Delivered,
+            DeliveryStatus::Lost | DeliveryStatus::Dropped | DeliveryStatus::Omitted => ArrowState::Lost,
+            DeliveryStatus::Cut => ArrowState::Cut { seam: seam_at(input, row), along: geometry.time() },
+            _ => ArrowState::Delivered,
         };
     }
     if !ended {
         let message = input.world.has_obstacles().then(|| input.world.message(row.id)).flatten();
         return match message {
-            Some(message) if message.held => Line::Held { steps: held_for(input, serial) },
-            Some(message) if message.waits => Line::Buffered { delivered: false },
-            _ => Line::InFlight,
+            Some(message) if message.held => ArrowState::Held { steps: held_for(input, serial) },
+            Some(message) if message.waits => ArrowState::Buffered { delivered: false },
+            _ => ArrowState::InFlight,
         };
     }
     let arrival = || input.recording.row(row.ended);
     match row.fate {
-        DeliveryStatus::Corrupted => Line::Forged,
-        DeliveryStatus::Lost | DeliveryStatus::Dropped | DeliveryStatus::Omitted => Line::Lost,
-        DeliveryStatus::ReceiverDown => Line::ReceiverDown,
-        DeliveryStatus::Cut => Line::Cut { seam: seam_at(input, row), along: frame.time() },
-        _ if row.forged => Line::Forged,
-        DeliveryStatus::Ignored => Line::Ignored,
+        DeliveryStatus::Corrupted => ArrowState::Forged,
+        DeliveryStatus::Lost | DeliveryStatus::Dropped | DeliveryStatus::Omitted => ArrowState::Lost,
+        DeliveryStatus::ReceiverDown => ArrowState::ReceiverDown,
+        DeliveryStatus::Cut => ArrowState::Cut { seam: seam_at(input, row), along: geometry.time() },
+        _ if row.forged => ArrowState::Forged,
+        DeliveryStatus::Ignored => ArrowState::Ignored,
         _ if arrival().is_some_and(|row| row.has(flags::BUFFERED)) => {
-            Line::Buffered { delivered: frame.is_crowded() || !is_held_back(input, row) }
+            ArrowState::Buffered { delivered: geometry.is_crowded() || !is_held_back(input, row) }
         }
-        _ if row.waited => Line::Buffered { delivered: true },
-        _ => match (crossing, original(frame, input, serial, row)) {
-            (Some(crossing), _) => Line::Overtook { crossing },
-            (None, Some(original)) => Line::Delayed { original },
-            (None, None) => Line::Delivered,
+        _ if row.waited => ArrowState::Buffered { delivered: true },
+        _ => match (crossing, original(geometry, input, serial, row)) {
+            (Some(crossing), _) => ArrowState::Overtook { crossing },
+            (None, Some(original)) => ArrowState::Delayed { original },
+            (None, None) => ArrowState::Delivered,
         },
     }
 }
@@ -63,13 +63,13 @@ fn held_for(input: &SceneInput<'_>, serial: u32) -> u32 {
 }
 
 /// Original arrival of a message that was delayed by hand.
-pub fn original(frame: &DiagramGeometry, input: &SceneInput<'_>, serial: u32, row: &MessageRow) -> Option<Point> {
+pub fn original(geometry: &DiagramGeometry, input: &SceneInput<'_>, serial: u32, row: &MessageRow) -> Option<Point> {
     let delayed = delayed(input, serial, row)?;
     let before = input.recording.world_at(delayed.checked_sub(1)?);
     let is_it = |waiting: &PendingEvent| matches!(waiting, PendingEvent::Message(message) if message.serial == serial);
     let due = before.pending().iter().find(|pending| is_it(&pending.what))?.due;
     let event = input.recording.before(due).max(delayed) as f32 + 0.5;
-    Some(frame.point(input.ruler.place(event.min(row.ended as f32 - 0.5), row.id.to), row.id.to.0))
+    Some(geometry.point(input.time_scale().place(event.min(row.ended as f32 - 0.5), row.id.to), row.id.to.0))
 }
 
 /// Part of the way before the first seam that the message meets.
@@ -87,15 +87,15 @@ pub(in crate::scene) fn seam_at(input: &SceneInput<'_>, row: &MessageRow) -> f32
 }
 
 /// Part of the way between two points that the bar of a message keeps before the middle of a seam.
-pub fn before_seam(frame: &DiagramGeometry, from: Point, to: Point) -> f32 {
-    let (way, time) = (to - from, frame.time());
-    6.0 * frame.scale / (way.x * time.y - way.y * time.x).abs().max(1.0)
+pub fn before_seam(geometry: &DiagramGeometry, from: Point, to: Point) -> f32 {
+    let (way, time) = (to - from, geometry.time());
+    6.0 * geometry.scale / (way.x * time.y - way.y * time.x).abs().max(1.0)
 }
 
 /// Target of a message that a seam stops, so that it meets the seam no earlier than the seam is there. Else a message
 /// that was on its way when the link was cut would seem to be stopped by nothing.
 pub fn aimed(
-    frame: &DiagramGeometry,
+    geometry: &DiagramGeometry,
     input: &SceneInput<'_>,
     row: &MessageRow,
     (from, to): (Point, Point),
@@ -106,12 +106,12 @@ pub fn aimed(
     let is_cut = |event: &u32| input.recording.row(*event).is_some_and(|row| row.kind == EventKind::Cut);
     let cut = events[..until].iter().rev().take(FAULTS).copied().find(is_cut);
     let Some(cut) = cut.filter(|cut| *cut > row.sent) else { return to };
-    let part = (seam - before_seam(frame, from, to)).max(0.04);
-    let (stops, begins) = (from.lerp(to, part), frame.along(input.ruler.place(cut as f32 + 0.4, row.id.to)));
-    if frame.along_of(stops) >= begins {
+    let part = (seam - before_seam(geometry, from, to)).max(0.04);
+    let (stops, begins) = (from.lerp(to, part), geometry.along(input.time_scale().place(cut as f32 + 0.4, row.id.to)));
+    if geometry.along_of(stops) >= begins {
         return to;
     }
-    let stops = frame.place(begins, if frame.view.vertical { stops.x } else { stops.y });
+    let stops = geometry.place(begins, if geometry.view.vertical { stops.x } else { stops.y });
     from + (stops - from) * (1.0 / part)
 }
 
@@ -119,9 +119,9 @@ pub fn aimed(
 type OnLink = (u32, u32, u32, Point, Point);
 
 /// Messages that overtook an earlier one of their link, and where the two lines cross.
-pub fn overtakers(frame: &DiagramGeometry, input: &SceneInput<'_>, serials: &[u32]) -> Vec<(u32, Point)> {
+pub fn overtakers(geometry: &DiagramGeometry, input: &SceneInput<'_>, serials: &[u32]) -> Vec<(u32, Point)> {
     let mut found = Vec::new();
-    if frame.is_crowded() || serials.len() > MANY {
+    if geometry.is_crowded() || serials.len() > MANY {
         return found;
     }
     let mut links: Map<(ProcessId, ProcessId), Vec<OnLink>> = Map::new();
@@ -133,7 +133,7 @@ pub fn overtakers(frame: &DiagramGeometry, input: &SceneInput<'_>, serials: &[u3
         if !arrived || !input.has_ended(row) {
             continue;
         }
-        let (from, to) = ends(frame, &input.ruler, row);
+        let (from, to) = ends(geometry, input.time_scale(), row);
         let link = links.get_or_insert_with((row.id.from, row.id.to), Vec::new);
         if let Some(crossing) = link.iter().find_map(|&(nth, _, ended, a, b)| {
             // The earlier one was sent before, and arrived later.
@@ -146,8 +146,8 @@ pub fn overtakers(frame: &DiagramGeometry, input: &SceneInput<'_>, serials: &[u3
     found
 }
 
-fn ends(frame: &DiagramGeometry, ruler: &TimeScale<'_>, row: &MessageRow) -> (Point, Point) {
-    let end = |event: u32, process: ProcessId| frame.point(ruler.place(event as f32, process), process.0);
+fn ends(geometry: &DiagramGeometry, time_scale: &TimeScale<'_>, row: &MessageRow) -> (Point, Point) {
+    let end = |event: u32, process: ProcessId| geometry.point(time_scale.place(event as f32, process), process.0);
     (end(row.sent, row.id.from), end(row.ended, row.id.to))
 }
 

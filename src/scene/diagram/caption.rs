@@ -19,32 +19,32 @@ pub struct EdgeCaption {
 }
 
 /// Writes them one over the other, the first one lowest.
-pub fn write(list: &mut DisplayList, frame: &DiagramGeometry, input: &SceneInput<'_>, captions: &[EdgeCaption]) {
-    let s = frame.scale;
-    let (sign_face, face) = (Font::new(22.0).mono().weight(FontWeight::Strong).scaled(s), Font::BODY.scaled(s));
-    let plot = frame.plot();
-    let (left, right) = (plot.x.max(0.0) + 8.0 * s, frame.width - 8.0 * s);
+pub fn write(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>, captions: &[EdgeCaption]) {
+    let s = geometry.scale;
+    let (sign_font, font) = (Font::new(22.0).mono().weight(FontWeight::Strong).scaled(s), Font::BODY.scaled(s));
+    let plot = geometry.plot();
+    let (left, right) = (plot.x.max(0.0) + 8.0 * s, geometry.width - 8.0 * s);
     // Under the axes whose places are no times stands a footnote.
-    let mut bottom = frame.height - if input.ruler.axis.is_shared() { 4.0 } else { 20.0 } * s;
+    let mut bottom = geometry.height - if input.time_scale().axis.is_shared() { 4.0 } else { 20.0 } * s;
     for caption in captions {
         let room = right - left - 24.0 * s;
-        let sign = input.measure.width(&caption.sign, sign_face);
+        let sign = input.measure.width(&caption.sign, sign_font);
         let gap = if caption.sign.is_empty() || caption.text.is_empty() { 0.0 } else { 10.0 * s };
-        let text = fit(input.measure, &caption.text, face, room - sign - gap);
-        let width = sign + gap + input.measure.width(&text, face) + 20.0 * s;
+        let text = fit(input.measure, &caption.text, font, room - sign - gap);
+        let width = sign + gap + input.measure.width(&text, font) + 20.0 * s;
         let height = if caption.sign.is_empty() { 22.0 } else { 30.0 } * s;
-        let middle = if frame.view.vertical { (left + right) / 2.0 } else { caption.along };
+        let middle = if geometry.view.vertical { (left + right) / 2.0 } else { caption.along };
         let x = (middle - width / 2.0).min(right - width).max(left);
         let plate = Rect::new(x, bottom - height, width, height);
         list.rect(plate, 6.0 * s, Some(Fill::Solid(Tone::Canvas)), Some(Stroke::new(caption.edge, 2.0)));
         let start = pt(x + 10.0 * s, plate.centre().y);
         list.text(Text::new(
             caption.sign.as_str(),
-            start + pt(0.0, sign_face.baseline_offset()),
-            sign_face,
+            start + pt(0.0, sign_font.baseline_offset()),
+            sign_font,
             Tone::Ink0,
         ));
-        list.text(Text::new(text, start + pt(sign + gap, face.baseline_offset()), face, Tone::Ink0));
+        list.text(Text::new(text, start + pt(sign + gap, font.baseline_offset()), font, Tone::Ink0));
         bottom -= height + 4.0 * s;
     }
 }

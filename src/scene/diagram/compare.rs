@@ -35,34 +35,34 @@ pub struct ComparedMoments<'a> {
 /// Draws both halves; `view` is that of either. Returns the geometry of the upper half too, whose places along the axis
 /// are those of the lower.
 pub fn compare(
-    halves: &ComparedMoments<'_>,
+    moments: &ComparedMoments<'_>,
     view: Viewport,
     width: f32,
     height: f32,
 ) -> (DisplayList, DiagramGeometry) {
-    let scale = halves.looks[0].scale;
-    let (title, stamp) = (TITLE * scale, if halves.twin.is_some() { STAMP * scale } else { 0.0 });
+    let scale = moments.looks[0].scale;
+    let (title, stamp) = (TITLE * scale, if moments.twin.is_some() { STAMP * scale } else { 0.0 });
     let half = ((height - 2.0 * title - stamp) / 2.0).max(60.0);
     let tops = [title, title + half + stamp + title];
-    let frame = DiagramGeometry::of(&halves.looks[0], view, width, half);
+    let geometry = DiagramGeometry::of(&moments.looks[0], view, width, half);
     let mut list = DisplayList::new(width, height);
-    if frame.far() < frame.near() + FOLD {
+    if geometry.far() < geometry.near() + FOLD {
         // There is room for no diagram.
         for (side, top) in tops.into_iter().enumerate() {
-            title_line(&mut list, halves, side, Rect::new(0.0, top - title, width, title));
+            title_line(&mut list, moments, side, Rect::new(0.0, top - title, width, title));
         }
-        return (list, frame);
+        return (list, geometry);
     }
-    let pin = frame.along(halves.looks[0].ruler.own(halves.comparison.base as f32)) + 0.5 * view.per_step;
+    let pin = geometry.along(moments.looks[0].time_scale().own(moments.comparison.base as f32)) + 0.5 * view.per_step;
     for (side, top) in tops.into_iter().enumerate() {
-        if let Some((process, _)) = &halves.twin {
-            let band = frame.pitch.min(26.0 * scale);
-            let across = top + frame.across(process.0) - band / 2.0;
+        if let Some((process, _)) = &moments.twin {
+            let band = geometry.pitch.min(26.0 * scale);
+            let across = top + geometry.across(process.0) - band / 2.0;
             list.faded(0.5, |list| list.fill_rect(Rect::new(0.0, across, width, band), Fill::Solid(Tone::Selection)));
         }
-        let mut picture = space_time(&halves.looks[side], view, width, half);
-        marks(&mut picture, &frame, halves, side, pt(0.0, 15.0 * frame.glyph_scale()));
-        fold(&mut picture, &frame, halves, side, pin);
+        let mut picture = space_time(&moments.looks[side], view, width, half);
+        marks(&mut picture, &geometry, moments, side, pt(0.0, 15.0 * geometry.glyph_scale()));
+        fold(&mut picture, &geometry, moments, side, pin);
         if side == 1 {
             picture.hits.retain(|hit| matches!(hit.id, HitTarget::Event(_) | HitTarget::Process(_)));
             for hit in &mut picture.hits {
@@ -72,59 +72,60 @@ pub fn compare(
             }
         }
         list.place(picture, pt(0.0, top));
-        title_line(&mut list, halves, side, Rect::new(0.0, top - title, width, title));
+        title_line(&mut list, moments, side, Rect::new(0.0, top - title, width, title));
     }
-    tops.into_iter().for_each(|top| divide(&mut list, &frame, pin, top));
-    ties(&mut list, &frame, halves, tops);
-    if let Some((_, words)) = &halves.twin {
-        let face = Font::SECONDARY.weight(FontWeight::Strong).scaled(scale);
-        let at = pt(12.0 * scale, tops[0] + half + stamp / 2.0 + face.baseline_offset());
-        let words = fit(halves.looks[0].measure, words, face, width - 24.0 * scale);
+    tops.into_iter().for_each(|top| divide(&mut list, &geometry, pin, top));
+    ties(&mut list, &geometry, moments, tops);
+    if let Some((_, words)) = &moments.twin {
+        let font = Font::SECONDARY.weight(FontWeight::Strong).scaled(scale);
+        let at = pt(12.0 * scale, tops[0] + half + stamp / 2.0 + font.baseline_offset());
+        let words = fit(moments.looks[0].measure, words, font, width - 24.0 * scale);
         list.fill_rect(Rect::new(0.0, tops[0] + half, width, stamp), Fill::Solid(Tone::Raised));
-        list.text(Text::new(words, at, face, Tone::Ink0));
+        list.text(Text::new(words, at, font, Tone::Ink0));
     }
-    (list, frame)
+    (list, geometry)
 }
 
 /// Draws both on the lanes of the first: what only the second has lies beside them, as a ghost does, and what differs has
 /// a rhombus on the side of its run, above for the first and below for the second.
 pub fn overlay(
-    halves: &ComparedMoments<'_>,
+    moments: &ComparedMoments<'_>,
     other: &AbandonedFuture<'_>,
     view: Viewport,
     width: f32,
     height: f32,
 ) -> (DisplayList, DiagramGeometry) {
-    let scale = halves.looks[0].scale;
+    let scale = moments.looks[0].scale;
     let top = 2.0 * TITLE * scale;
     let below = (height - top).max(60.0);
-    let frame = DiagramGeometry::of(&halves.looks[0], view, width, below);
+    let geometry = DiagramGeometry::of(&moments.looks[0], view, width, below);
     let mut list = DisplayList::new(width, height);
-    if frame.far() >= frame.near() + FOLD {
-        let pin = frame.along(halves.looks[0].ruler.own(halves.comparison.base as f32)) + 0.5 * view.per_step;
-        let mut picture = space_time(&halves.looks[0], view, width, below);
-        let (two, seen) = (&halves.looks[1], picture.hits.len());
-        picture.group(ItemGroup::Clip(frame.plot()), |list| {
-            super::abandoned::beside(list, &frame, other, &two.ruler, two.moment);
+    if geometry.far() >= geometry.near() + FOLD {
+        let pin =
+            geometry.along(moments.looks[0].time_scale().own(moments.comparison.base as f32)) + 0.5 * view.per_step;
+        let mut picture = space_time(&moments.looks[0], view, width, below);
+        let (two, seen) = (&moments.looks[1], picture.hits.len());
+        picture.group(ItemGroup::Clip(geometry.plot()), |list| {
+            super::abandoned::beside(list, &geometry, other, two.time_scale(), two.moment);
         });
-        picture.clip_hits(seen, &frame.plot());
-        let aside = pt(0.0, 15.0 * frame.glyph_scale());
-        marks(&mut picture, &frame, halves, 0, aside * -1.0);
-        marks(&mut picture, &frame, halves, 1, super::abandoned::aside(&frame) + aside);
-        fold(&mut picture, &frame, halves, 0, pin);
+        picture.clip_hits(seen, &geometry.plot());
+        let aside = pt(0.0, 15.0 * geometry.glyph_scale());
+        marks(&mut picture, &geometry, moments, 0, aside * -1.0);
+        marks(&mut picture, &geometry, moments, 1, super::abandoned::aside(&geometry) + aside);
+        fold(&mut picture, &geometry, moments, 0, pin);
         list.place(picture, pt(0.0, top));
-        divide(&mut list, &frame, pin, top);
+        divide(&mut list, &geometry, pin, top);
     }
     for side in [0, 1] {
-        title_line(&mut list, halves, side, Rect::new(0.0, side as f32 * TITLE * scale, width, TITLE * scale));
+        title_line(&mut list, moments, side, Rect::new(0.0, side as f32 * TITLE * scale, width, TITLE * scale));
     }
-    (list, frame)
+    (list, geometry)
 }
 
 /// Marks the place where the runs part.
-fn divide(list: &mut DisplayList, frame: &DiagramGeometry, pin: f32, top: f32) {
-    if pin > frame.near() && pin < frame.far() {
-        let (scale, (start, end)) = (frame.scale, frame.extent());
+fn divide(list: &mut DisplayList, geometry: &DiagramGeometry, pin: f32, top: f32) {
+    if pin > geometry.near() && pin < geometry.far() {
+        let (scale, (start, end)) = (geometry.scale, geometry.extent());
         let stroke = Stroke::new(Tone::Ink0, 2.0).dash(Dash::Of(6.0, 4.0));
         list.line(pt(pin, top + start - 10.0 * scale), pt(pin, top + end + 6.0 * scale), stroke);
         diamond(list, pt(pin, top + start - 14.0 * scale), 8.0 * scale, Some("≠"), scale);
@@ -132,50 +133,56 @@ fn divide(list: &mut DisplayList, frame: &DiagramGeometry, pin: f32, top: f32) {
 }
 
 /// "1 main, step 23: B receives …".
-fn title_line(list: &mut DisplayList, halves: &ComparedMoments<'_>, side: ComparedSide, row: Rect) {
-    let input = &halves.looks[side];
+fn title_line(list: &mut DisplayList, moments: &ComparedMoments<'_>, side: ComparedSide, row: Rect) {
+    let input = &moments.looks[side];
     let scale = input.scale;
     list.fill_rect(row, Fill::Solid(Tone::Panel));
-    let (strong, face) = (Font::BODY.weight(FontWeight::Strong).scaled(scale), Font::SECONDARY.scaled(scale));
+    let (strong, font) = (Font::BODY.weight(FontWeight::Strong).scaled(scale), Font::SECONDARY.scaled(scale));
     let baseline = row.y + row.h / 2.0 + strong.baseline_offset();
     diamond(list, pt(20.0 * scale, row.y + row.h / 2.0), 9.0 * scale, Some(NUMBERS[side]), scale);
-    let (name, first) = &halves.titles[side];
+    let (name, first) = &moments.titles[side];
     let name = fit(input.measure, name, strong, row.w * 0.34).into_owned();
     let mut x = 36.0 * scale;
     let after = input.measure.width(&name, strong);
     list.text(Text::new(name, pt(x, baseline), strong, Tone::Ink0));
     x += after + 12.0 * scale;
     let rest = format!("step {}, {}.  {first}", input.event, input.world.now());
-    let rest = fit(input.measure, &rest, face, row.w - x - 12.0 * scale);
-    list.text(Text::new(rest, pt(x, baseline), face, Tone::Ink1));
+    let rest = fit(input.measure, &rest, font, row.w - x - 12.0 * scale);
+    list.text(Text::new(rest, pt(x, baseline), font, Tone::Ink1));
 }
 
 /// Names of the first and the second run. Letters would look like processes.
 pub(in crate::scene) const NUMBERS: [&str; 2] = ["1", "2"];
 
 /// Draws the events that both runs share as one strip before the pin.
-fn fold(list: &mut DisplayList, frame: &DiagramGeometry, halves: &ComparedMoments<'_>, side: ComparedSide, pin: f32) {
-    let right = pin.min(frame.far());
-    let near = frame.near() - 4.0;
+fn fold(
+    list: &mut DisplayList,
+    geometry: &DiagramGeometry,
+    moments: &ComparedMoments<'_>,
+    side: ComparedSide,
+    pin: f32,
+) {
+    let right = pin.min(geometry.far());
+    let near = geometry.near() - 4.0;
     if right <= near {
         return;
     }
-    let (start, end) = frame.extent();
-    let scale = frame.scale;
-    list.fill_rect(Rect::new(near, 0.0, right - near, frame.height), Fill::Solid(Tone::Canvas));
+    let (start, end) = geometry.extent();
+    let scale = geometry.scale;
+    list.fill_rect(Rect::new(near, 0.0, right - near, geometry.height), Fill::Solid(Tone::Canvas));
     let strip = Rect::new(near, start, right - near, end - start);
     list.rect(strip, 4.0, Some(Fill::Solid(Tone::Raised)), None);
     list.faded(0.5, |list| list.fill_rect(strip, Fill::DOTS));
-    for process in ProcessId::all(frame.lanes()) {
-        let across = frame.across(process.0);
+    for process in ProcessId::all(geometry.lanes()) {
+        let across = geometry.across(process.0);
         list.line(pt(near, across), pt(right, across), Stroke::new(Tone::Ink2, 1.0));
     }
-    let base = halves.comparison.base;
+    let base = moments.comparison.base;
     let words = if side == 0 { [format!("0–{base}"), "one run".to_owned()] } else { [String::new(), String::new()] };
     for (line, text) in words.into_iter().enumerate() {
-        let face = Font::MARK.weight(FontWeight::Label).scaled(scale);
+        let font = Font::MARK.weight(FontWeight::Label).scaled(scale);
         let at = pt((near + right) / 2.0, start - (20.0 - 12.0 * line as f32) * scale);
-        list.text(Text::new(text, at, face, Tone::Ink1).middle());
+        list.text(Text::new(text, at, font, Tone::Ink1).middle());
     }
     // Nothing that is covered can be pointed at.
     list.hits.retain(|hit| match hit.shape {
@@ -191,80 +198,80 @@ fn fold(list: &mut DisplayList, frame: &DiagramGeometry, halves: &ComparedMoment
 /// same state again.
 fn marks(
     list: &mut DisplayList,
-    frame: &DiagramGeometry,
-    halves: &ComparedMoments<'_>,
+    geometry: &DiagramGeometry,
+    moments: &ComparedMoments<'_>,
     side: ComparedSide,
     aside: Point,
 ) {
-    let input = &halves.looks[side];
-    let (from, to) = input.ruler.visible(frame);
-    if frame.is_crowded() {
+    let input = &moments.looks[side];
+    let (from, to) = input.time_scale().visible(geometry);
+    if geometry.is_crowded() {
         return;
     }
-    let small = frame.glyph_scale();
-    let words = frame.view.per_step >= LEGIBLE;
-    list.group(ItemGroup::Clip(frame.plot()), |list| {
-        let to = to.min(halves.comparison.last(side));
-        for (event, row) in input.recording.rows(from.max(halves.comparison.base + 1), to) {
-            let Some(process) = row.at_process().filter(|process| process.0 < frame.lanes()) else { continue };
-            let step = input.ruler.own(event as f32);
+    let glyph_scale = geometry.glyph_scale();
+    let words = geometry.view.per_step >= LEGIBLE;
+    list.group(ItemGroup::Clip(geometry.plot()), |list| {
+        let to = to.min(moments.comparison.last(side));
+        for (event, row) in input.recording.rows(from.max(moments.comparison.base + 1), to) {
+            let Some(process) = row.at_process().filter(|process| process.0 < geometry.lanes()) else { continue };
+            let step = input.time_scale().own(event as f32);
             // What is visible goes one event further than the picture, for its arrows; a mark has no place there.
-            if !input.shows(row) || frame.along(step) > frame.far() + 6.0 * frame.scale {
+            if !input.shows(row) || geometry.along(step) > geometry.far() + 6.0 * geometry.scale {
                 continue;
             }
-            let at = frame.point(step, process.0) + aside;
+            let at = geometry.point(step, process.0) + aside;
             let future = event as f32 > input.moment;
             let (opacity, radius) = if future { (0.6, 4.5) } else { (1.0, 6.5) };
             let number = (words && !future).then(|| NUMBERS[side]);
-            list.faded(opacity, |list| match halves.comparison.pairing(side, event) {
+            list.faded(opacity, |list| match moments.comparison.pairing(side, event) {
                 EventMatch::Same(_) => {}
-                EventMatch::Only => diamond(list, at, radius * small.max(0.7), number, small.max(0.8)),
-                EventMatch::Differs(_) => sign(list, at, "≠", small),
-                EventMatch::Again(_) => sign(list, at, "=", small),
+                EventMatch::Only => diamond(list, at, radius * glyph_scale.max(0.7), number, glyph_scale.max(0.8)),
+                EventMatch::Differs(_) => sign(list, at, "≠", glyph_scale),
+                EventMatch::Again(_) => sign(list, at, "=", glyph_scale),
             });
         }
     });
 }
 
-fn sign(list: &mut DisplayList, at: Point, text: &str, small: f32) {
-    let face = Font::BODY.weight(FontWeight::Id).scaled(small.max(0.8));
-    list.text(Text::new(text, pt(at.x, at.y + face.baseline_offset()), face, Tone::Ink0).middle().halo(Tone::Canvas));
+fn sign(list: &mut DisplayList, at: Point, text: &str, glyph_scale: f32) {
+    let font = Font::BODY.weight(FontWeight::Id).scaled(glyph_scale.max(0.8));
+    list.text(Text::new(text, pt(at.x, at.y + font.baseline_offset()), font, Tone::Ink0).middle().halo(Tone::Canvas));
 }
 
 /// Lines between events that have one local history: those of the process that is asked about, and of what is chosen.
-fn ties(list: &mut DisplayList, frame: &DiagramGeometry, halves: &ComparedMoments<'_>, tops: [f32; 2]) {
+fn ties(list: &mut DisplayList, geometry: &DiagramGeometry, moments: &ComparedMoments<'_>, tops: [f32; 2]) {
     let at = |side: ComparedSide, event: u32| {
-        let input = &halves.looks[side];
-        let process = input.recording.row(event)?.at_process().filter(|process| process.0 < frame.lanes())?;
-        let at = frame.point(input.ruler.own(event as f32), process.0);
-        (at.x >= frame.near() && at.x <= frame.far()).then_some(at + pt(0.0, tops[side]))
+        let input = &moments.looks[side];
+        let process = input.recording.row(event)?.at_process().filter(|process| process.0 < geometry.lanes())?;
+        let at = geometry.point(input.time_scale().own(event as f32), process.0);
+        (at.x >= geometry.near() && at.x <= geometry.far()).then_some(at + pt(0.0, tops[side]))
     };
     let mut draw = |one: u32, other: u32, text: &str, bold: bool| {
         let (Some(from), Some(to)) = (at(0, one), at(1, other)) else { return };
         let stroke = Stroke::new(Tone::Ink0, if bold { 1.5 } else { 1.0 }).dash(Dash::Dots);
-        let gap = pt(0.0, 10.0 * frame.scale);
+        let gap = pt(0.0, 10.0 * geometry.scale);
         list.line(from + gap, to - gap, stroke);
-        let face = Font::BODY.weight(FontWeight::Id).scaled(frame.scale);
+        let font = Font::BODY.weight(FontWeight::Id).scaled(geometry.scale);
         // In the gap between the halves, where no lane is.
-        let middle = from.lerp(to, ((tops[1] - 20.0 * frame.scale - from.y) / (to.y - from.y)).clamp(0.1, 0.9));
-        list.text(Text::new(text, pt(middle.x, middle.y), face, Tone::Ink0).middle().halo(Tone::Panel));
+        let middle = from.lerp(to, ((tops[1] - 20.0 * geometry.scale - from.y) / (to.y - from.y)).clamp(0.1, 0.9));
+        list.text(Text::new(text, pt(middle.x, middle.y), font, Tone::Ink0).middle().halo(Tone::Panel));
     };
-    let input = &halves.looks[0];
-    let (from, to) = input.ruler.visible(frame);
-    if let Some((process, _)) = &halves.twin {
-        for (event, row) in input.recording.rows(from.max(halves.comparison.base + 1), to.min(input.event)) {
+    let input = &moments.looks[0];
+    let (from, to) = input.time_scale().visible(geometry);
+    if let Some((process, _)) = &moments.twin {
+        for (event, row) in input.recording.rows(from.max(moments.comparison.base + 1), to.min(input.event)) {
             if process_of(row) != Some(*process) {
                 continue;
             }
-            if let EventMatch::Same(other) = halves.comparison.pairing(0, event)
-                && other <= halves.looks[1].event
+            if let EventMatch::Same(other) = moments.comparison.pairing(0, event)
+                && other <= moments.looks[1].event
             {
                 draw(event, other, "≡", false);
             }
         }
     }
-    if let Some((side, event)) = halves.chosen.filter(|(_, event)| *event > halves.comparison.base) {
-        let pairing = halves.comparison.pairing(side, event);
+    if let Some((side, event)) = moments.chosen.filter(|(_, event)| *event > moments.comparison.base) {
+        let pairing = moments.comparison.pairing(side, event);
         let text = match pairing {
             EventMatch::Same(_) => "≡",
             EventMatch::Again(_) => "=",

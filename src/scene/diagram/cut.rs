@@ -14,7 +14,7 @@ impl CutOverlay {
     /// Place where the line of the cut meets a lane: between the last event inside and the first outside, as near to
     /// the anchor as can be.
     fn place(&self, input: &SceneInput<'_>, process: ProcessId) -> f32 {
-        let at = |moment: f32| input.ruler.place(moment, process);
+        let at = |moment: f32| input.time_scale().place(moment, process);
         let (last, next) = self.lanes.get(process.index()).copied().unwrap_or_default();
         let low = at(last as f32);
         let high = next.map(|next| at(next as f32));
@@ -30,41 +30,46 @@ impl CutOverlay {
 }
 
 /// The line from before the first lane to behind the last one.
-fn points(frame: &DiagramGeometry, input: &SceneInput<'_>, cut: &CutOverlay) -> Vec<Point> {
-    let (start, end) = frame.extent();
-    let along = |process| frame.along(cut.place(input, process));
+fn points(geometry: &DiagramGeometry, input: &SceneInput<'_>, cut: &CutOverlay) -> Vec<Point> {
+    let (start, end) = geometry.extent();
+    let along = |process| geometry.along(cut.place(input, process));
     let lanes = input.lanes();
     let mut points = Vec::with_capacity(lanes.len() + 2);
-    points.extend(lanes.first().map(|first| frame.place(along(*first), start)));
-    points.extend(lanes.iter().map(|process| frame.place(along(*process), frame.across(process.0))));
-    points.extend(lanes.last().map(|last| frame.place(along(*last), end)));
+    points.extend(lanes.first().map(|first| geometry.place(along(*first), start)));
+    points.extend(lanes.iter().map(|process| geometry.place(along(*process), geometry.across(process.0))));
+    points.extend(lanes.last().map(|last| geometry.place(along(*last), end)));
     points
 }
 
 /// Tints what lies on its past side; under everything.
-pub fn tint(list: &mut DisplayList, frame: &DiagramGeometry, input: &SceneInput<'_>, cut: &CutOverlay) {
-    let mut points = points(frame, input, cut);
-    let (start, end) = frame.extent();
-    points.extend([frame.place(frame.near(), end), frame.place(frame.near(), start)]);
+pub fn tint(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>, cut: &CutOverlay) {
+    let mut points = points(geometry, input, cut);
+    let (start, end) = geometry.extent();
+    points.extend([geometry.place(geometry.near(), end), geometry.place(geometry.near(), start)]);
     list.faded(0.08, |list| list.fill_path(Path::polygon(&points), Fill::Solid(cut.tone())));
 }
 
 /// Draws the line, its handles and the signs on messages that it tears; over everything.
-pub fn draw(list: &mut DisplayList, frame: &DiagramGeometry, input: &SceneInput<'_>, cut: &CutOverlay) -> EdgeCaption {
-    let points = points(frame, input, cut);
+pub fn draw(
+    list: &mut DisplayList,
+    geometry: &DiagramGeometry,
+    input: &SceneInput<'_>,
+    cut: &CutOverlay,
+) -> EdgeCaption {
+    let points = points(geometry, input, cut);
     let dash = if cut.torn.is_empty() { Dash::None } else { Dash::Slow };
     list.polyline(points.clone(), Stroke::new(cut.tone(), 3.0).dash(dash).round());
     // Small where steps are narrow, so that events can still be seen between two of them.
-    let (s, radius) = (frame.scale, (frame.view.per_step * 0.33).clamp(4.0, 6.5 * frame.scale));
+    let (s, radius) = (geometry.scale, (geometry.view.per_step * 0.33).clamp(4.0, 6.5 * geometry.scale));
     for serial in &cut.torn {
         if let Some(row) = input.recording.message(*serial) {
-            let at = |event: u32, lane: ProcessId| frame.point(input.ruler.place(event as f32, lane), lane.0);
+            let at = |event: u32, lane: ProcessId| geometry.point(input.time_scale().place(event as f32, lane), lane.0);
             let middle = at(row.sent, row.id.from).lerp(at(row.ended, row.id.to), 0.5);
             badge::back_badge(list, middle, s, Tone::Hue(Hue::Red));
         }
     }
     // Where lanes stand too close for handles there are the keys.
-    for (process, &at) in input.lanes().into_iter().zip(points.iter().skip(1)).filter(|_| !frame.is_crowded()) {
+    for (process, &at) in input.lanes().into_iter().zip(points.iter().skip(1)).filter(|_| !geometry.is_crowded()) {
         let chosen = input.selection == Selection::Process(process);
         let ground = if chosen || input.hover == Some(HitTarget::Handle(u32::from(process.0))) {
             Tone::Selection
@@ -80,7 +85,7 @@ pub fn draw(list: &mut DisplayList, frame: &DiagramGeometry, input: &SceneInput<
     }
     let last = points.last().copied().unwrap_or_default();
     EdgeCaption {
-        along: if frame.view.vertical { last.y } else { last.x },
+        along: if geometry.view.vertical { last.y } else { last.x },
         sign: String::new(),
         text: cut.sentence.clone(),
         edge: cut.tone(),

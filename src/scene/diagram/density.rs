@@ -57,23 +57,23 @@ const EMPTY: Cell = Cell { counts: [0; CLASSES], decision: None };
 type Runs = Vec<(f32, ProcessCondition)>;
 
 /// Draws the lanes between two events.
-pub fn draw(list: &mut DisplayList, frame: &DiagramGeometry, input: &SceneInput<'_>, from: u32, to: u32) {
-    let sight = Sight::of(frame, input, from, to);
-    let mut bundle = MarkBatch::default();
-    for group in 0..sight.groups {
-        sight.lasting(list, group);
+pub fn draw(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>, from: u32, to: u32) {
+    let visible = VisibleColumns::of(geometry, input, from, to);
+    let mut batch = MarkBatch::default();
+    for group in 0..visible.groups {
+        visible.lasting(list, group);
     }
-    sight.bars(&mut bundle);
-    bundle.write(list);
-    for group in 0..sight.groups {
-        sight.decisions(list, group);
+    visible.bars(&mut batch);
+    batch.write(list);
+    for group in 0..visible.groups {
+        visible.decisions(list, group);
     }
-    sight.pins(list, from, to);
+    visible.pins(list, from, to);
 }
 
 /// The columns in sight.
-struct Sight<'a> {
-    frame: &'a DiagramGeometry,
+struct VisibleColumns<'a> {
+    geometry: &'a DiagramGeometry,
     input: &'a SceneInput<'a>,
     groups: usize,
     /// Processes in a group.
@@ -88,16 +88,16 @@ struct Sight<'a> {
     strips: Vec<(f32, f32)>,
 }
 
-impl<'a> Sight<'a> {
-    fn of(frame: &'a DiagramGeometry, input: &'a SceneInput<'a>, from: u32, to: u32) -> Sight<'a> {
+impl<'a> VisibleColumns<'a> {
+    fn of(geometry: &'a DiagramGeometry, input: &'a SceneInput<'a>, from: u32, to: u32) -> VisibleColumns<'a> {
         let density = input.recording.density();
         let (groups, each) = (density.groups(), density.each());
-        let length = (frame.far() - frame.near()).max(1.0);
+        let length = (geometry.far() - geometry.near()).max(1.0);
         let width = COLUMN.max(length * groups as f32 / BARS).max(length / 2_000.0);
         let columns = (length / width).ceil() as usize;
         drop(density);
-        let mut sight = Sight {
-            frame,
+        let mut visible = VisibleColumns {
+            geometry,
             input,
             groups,
             each,
@@ -105,18 +105,18 @@ impl<'a> Sight<'a> {
             columns,
             cells: vec![EMPTY; columns * groups],
             runs: vec![Runs::new(); groups],
-            strips: (0..groups).map(|group| strip(frame, group as u16 * each, each)).collect(),
+            strips: (0..groups).map(|group| strip(geometry, group as u16 * each, each)).collect(),
         };
         if to - from <= ONE_BY_ONE {
-            sight.look_at_each(from, to)
+            visible.count_events(from, to)
         } else {
-            sight.ask_the_index()
+            visible.count_from_index()
         }
-        sight
+        visible
     }
 
     fn column(&self, place: f32) -> Option<usize> {
-        let column = (self.frame.along(place) - self.frame.near()) / self.width;
+        let column = (self.geometry.along(place) - self.geometry.near()) / self.width;
         (column >= 0.0 && column < self.columns as f32).then_some(column as usize)
     }
 
@@ -133,27 +133,27 @@ impl<'a> Sight<'a> {
     /// The first event in each column, and the first behind the last column, on the lane of a process.
     fn edges(&self, process: ProcessId) -> Vec<u32> {
         let edge = |column: usize| {
-            let place = self.frame.place(self.start(column), 0.0);
-            self.input.ruler.edge(process, self.frame.step_at(place))
+            let place = self.geometry.place(self.start(column), 0.0);
+            self.input.time_scale().edge(process, self.geometry.step_at(place))
         };
         (0..=self.columns).map(edge).collect()
     }
 
     fn start(&self, column: usize) -> f32 {
-        self.frame.near() + column as f32 * self.width
+        self.geometry.near() + column as f32 * self.width
     }
 
-    fn look_at_each(&mut self, from: u32, to: u32) {
-        let (recording, ruler) = (self.input.recording, &self.input.ruler);
+    fn count_events(&mut self, from: u32, to: u32) {
+        let (recording, time_scale) = (self.input.recording, self.input.time_scale());
         let density = recording.density();
-        let (near, block) = (self.frame.near(), from / density.grain() * density.grain());
+        let (near, block) = (self.geometry.near(), from / density.grain() * density.grain());
         let mut now: Vec<ProcessCondition> = (0..self.groups).map(|group| density.condition(group, block)).collect();
         // On other axes a column begins elsewhere on each lane.
-        let edges = ruler.axis.is_shared().then(|| self.edges(ProcessId(0)));
+        let edges = time_scale.axis.is_shared().then(|| self.edges(ProcessId(0)));
         let mut passed = 0;
         for (event, tag) in density.tags(block, to + 1) {
             let Some(group) = tag.group() else { continue };
-            let place = || recording.row(event).map(|row| (ruler.place_of(event, row), row));
+            let place = || recording.row(event).map(|row| (time_scale.place_of(event, row), row));
             if tag.changed()
                 && let Some((place, row)) = place()
             {
@@ -163,7 +163,7 @@ impl<'a> Sight<'a> {
                     if self.runs[group].is_empty() {
                         self.changes(group, near, before);
                     }
-                    self.changes(group, self.frame.along(place).max(near), now[group]);
+                    self.changes(group, self.geometry.along(place).max(near), now[group]);
                 }
             }
             if event <= from {
@@ -195,9 +195,9 @@ impl<'a> Sight<'a> {
         }
     }
 
-    fn ask_the_index(&mut self) {
+    fn count_from_index(&mut self) {
         let density = self.input.recording.density();
-        let shared = self.input.ruler.axis.is_shared();
+        let shared = self.input.time_scale().axis.is_shared();
         let mut at = self.edges(ProcessId(0));
         for group in 0..self.groups {
             if !shared && group > 0 {
@@ -220,7 +220,7 @@ impl<'a> Sight<'a> {
     fn area(&self, group: usize, (from, to): (f32, f32), up: f32, high: f32) -> Rect {
         let (across, thick) = self.strips[group];
         let ground = across + thick / 2.0;
-        if self.frame.view.vertical {
+        if self.geometry.view.vertical {
             Rect::new(across - thick / 2.0 + up, from, high, to - from)
         } else {
             Rect::new(from, ground - up - high, to - from, high)
@@ -230,40 +230,44 @@ impl<'a> Sight<'a> {
     /// Position across the lanes, `up` pixels above the ground line of a lane.
     fn above(&self, group: usize, up: f32) -> f32 {
         let (across, thick) = self.strips[group];
-        if self.frame.view.vertical { across - thick / 2.0 + up } else { across + thick / 2.0 - up }
+        if self.geometry.view.vertical { across - thick / 2.0 + up } else { across + thick / 2.0 - up }
     }
 
     /// Place of the playhead on a lane.
     fn head(&self, group: usize) -> f32 {
-        let ruler = &self.input.ruler;
-        self.frame.along(ruler.place(self.input.moment, ProcessId(group as u16 * self.each))) + 0.5
+        let time_scale = self.input.time_scale();
+        self.geometry.along(time_scale.place(self.input.moment, ProcessId(group as u16 * self.each))) + 0.5
     }
 
     /// The lane itself: terms as its ground, then the line, and the rail of a leader.
     fn lasting(&self, list: &mut DisplayList, group: usize) {
-        let (frame, head) = (self.frame, self.head(group));
+        let (geometry, head) = (self.geometry, self.head(group));
         let thick = self.strips[group].1;
         let runs = &self.runs[group];
         for (place, (start, condition)) in runs.iter().enumerate() {
-            let end = runs.get(place + 1).map_or(frame.far(), |(next, _)| *next).min(frame.far());
+            let end = runs.get(place + 1).map_or(geometry.far(), |(next, _)| *next).min(geometry.far());
             if end <= *start {
                 continue;
             }
             let whole = self.area(group, (*start, end), 0.0, thick);
             if condition.badge > 0 && self.each == 1 && condition.status == ProcessStatus::Up {
-                let (family, hatched) = tint_of(condition.badge);
-                list.fill_rect(whole, Fill::Solid(Tone::Wash(family)));
+                let (hue, hatched) = tint_of(condition.badge);
+                list.fill_rect(whole, Fill::Solid(Tone::Wash(hue)));
                 if hatched {
-                    list.faded(0.25, |list| list.fill_rect(whole, Fill::hatched(family)));
+                    list.faded(0.25, |list| list.fill_rect(whole, Fill::hatched(hue)));
                 }
             }
             let fresh = place > 0 && runs[place - 1].1.badge != condition.badge;
-            if fresh && condition.badge > 0 && end - start > 26.0 * frame.scale && frame.pitch > 36.0 * frame.scale {
-                let face = Font::MARK.mono().weight(FontWeight::Strong).scaled(frame.scale);
-                let at =
-                    frame.place(start + 3.0, self.above(group, -8.0 * frame.scale)) + pt(0.0, face.baseline_offset());
+            if fresh
+                && condition.badge > 0
+                && end - start > 26.0 * geometry.scale
+                && geometry.pitch > 36.0 * geometry.scale
+            {
+                let font = Font::MARK.mono().weight(FontWeight::Strong).scaled(geometry.scale);
+                let at = geometry.place(start + 3.0, self.above(group, -8.0 * geometry.scale))
+                    + pt(0.0, font.baseline_offset());
                 let text = format!("{}{}", badge_letter(self.input), condition.badge);
-                list.text(Text::new(text, at, face, Tone::Ink0).halo(Tone::Canvas));
+                list.text(Text::new(text, at, font, Tone::Ink0).halo(Tone::Canvas));
             }
             let middle = head.max(*start).min(end);
             for (from, to, opacity) in [(*start, middle, 1.0), (middle, end, NOT_YET)] {
@@ -271,19 +275,19 @@ impl<'a> Sight<'a> {
                     list.faded(opacity, |list| self.condition(list, group, (from, to), *condition));
                 }
             }
-            let (across, kind) = (self.above(group, thick + 9.0 * frame.scale), GlyphKind::Crown);
-            if condition.role == RoleStyle::Leader && end - start > 14.0 && frame.pitch > 24.0 {
-                let at = frame.place(start.max(frame.near() + 8.0), across);
-                list.glyph(Glyph::new(kind, at, Tone::Hue(Hue::Amber)).size(13.0 * frame.scale));
+            let (across, kind) = (self.above(group, thick + 9.0 * geometry.scale), GlyphKind::Crown);
+            if condition.role == RoleStyle::Leader && end - start > 14.0 && geometry.pitch > 24.0 {
+                let at = geometry.place(start.max(geometry.near() + 8.0), across);
+                list.glyph(Glyph::new(kind, at, Tone::Hue(Hue::Amber)).size(13.0 * geometry.scale));
             }
         }
     }
 
     fn condition(&self, list: &mut DisplayList, group: usize, (from, to): (f32, f32), condition: ProcessCondition) {
-        let (frame, thick) = (self.frame, self.strips[group].1);
+        let (geometry, thick) = (self.geometry, self.strips[group].1);
         let line = |list: &mut DisplayList, up: f32, stroke| {
             let across = self.above(group, up);
-            list.line(frame.place(from, across), frame.place(to, across), stroke);
+            list.line(geometry.place(from, across), geometry.place(to, across), stroke);
         };
         let band = self.area(group, (from, to), 0.0, thick);
         match condition.status {
@@ -312,7 +316,7 @@ impl<'a> Sight<'a> {
     }
 
     /// The counts: how high a bar is says how many, on a scale of doublings.
-    fn bars(&self, bundle: &mut MarkBatch) {
+    fn bars(&self, batch: &mut MarkBatch) {
         let shown = |class: EventClass| class != EventClass::Below || !self.input.folded;
         let total = |counts: &ClassCounts| -> u32 {
             FILLS.iter().filter(|(class, ..)| shown(*class)).map(|(class, ..)| counts[*class as usize]).sum()
@@ -324,14 +328,14 @@ impl<'a> Sight<'a> {
             let (thick, head) = (self.strips[group].1, self.head(group));
             // Bars of one class that meet, as high as each other, are one.
             let mut open: [Option<(f32, f32, f32, f32)>; FILLS.len()] = [None; FILLS.len()];
-            let close = |bundle: &mut MarkBatch, place: usize, bar: Option<(f32, f32, f32, f32)>| {
+            let close = |batch: &mut MarkBatch, place: usize, bar: Option<(f32, f32, f32, f32)>| {
                 let Some((start, end, up, high)) = bar else { return };
                 let (_, ground, fill) = FILLS[place];
                 let middle = head.max(start).min(end);
                 for (from, to, opacity) in [(start, middle, 1.0), (middle, end, NOT_YET)] {
                     if from < to {
                         let rect = self.area(group, (from, to), up, high);
-                        bundle.area(opacity, rect, ground, fill);
+                        batch.area(opacity, rect, ground, fill);
                     }
                 }
             };
@@ -340,7 +344,7 @@ impl<'a> Sight<'a> {
                 let all = total(counts);
                 let height = thick * libm::log2f(1.0 + all as f32) * scale;
                 let start = self.start(column);
-                let end = (start + self.width).min(self.frame.far());
+                let end = (start + self.width).min(self.geometry.far());
                 let mut up = 0.0;
                 for (place, (class, ..)) in FILLS.iter().enumerate() {
                     let count = if shown(*class) { counts[*class as usize] } else { 0 };
@@ -349,7 +353,7 @@ impl<'a> Sight<'a> {
                     match &mut open[place] {
                         Some((_, until, at, tall)) if *at == up && *tall == high => *until = end,
                         bar => {
-                            close(bundle, place, bar.take());
+                            close(batch, place, bar.take());
                             *bar = (high > 0.0).then_some((start, end, up, high));
                         }
                     }
@@ -357,17 +361,17 @@ impl<'a> Sight<'a> {
                 }
             }
             for (place, bar) in open.into_iter().enumerate() {
-                close(bundle, place, bar);
+                close(batch, place, bar);
             }
         }
     }
 
     /// A star where decisions begin, and a line as long as they go on.
     fn decisions(&self, list: &mut DisplayList, group: usize) {
-        let (frame, input, thick) = (self.frame, self.input, self.strips[group].1);
+        let (geometry, input, thick) = (self.geometry, self.input, self.strips[group].1);
         let across = self.above(group, thick * 0.5);
-        let size = (frame.pitch * f32::from(self.each) * 0.5).max(7.0).min(13.0 * frame.scale);
-        let near = |column: usize| frame.near() + (column as f32 + 0.5) * self.width;
+        let size = (geometry.pitch * f32::from(self.each) * 0.5).max(7.0).min(13.0 * geometry.scale);
+        let near = |column: usize| geometry.near() + (column as f32 + 0.5) * self.width;
         let cells = &self.cells[group * self.columns..(group + 1) * self.columns];
         let decided = |cell: &Cell| cell.counts[EventClass::Decision as usize] > 0;
         let gap = (size * 1.2 / self.width).ceil() as usize;
@@ -379,21 +383,25 @@ impl<'a> Sight<'a> {
                 last += next + 1;
             }
             let along = match cells[first].decision {
-                Some(event) => frame.along(self.input.ruler.own(event as f32)),
+                Some(event) => geometry.along(self.input.time_scale().own(event as f32)),
                 None => near(first),
             };
             let green = Tone::Hue(Hue::Green);
             let opacity = if along > self.head(group) { 0.6 } else { 1.0 };
             list.faded(opacity, |list| {
                 if last > first {
-                    list.line(frame.place(along, across), frame.place(near(last), across), Stroke::new(green, 2.0));
+                    list.line(
+                        geometry.place(along, across),
+                        geometry.place(near(last), across),
+                        Stroke::new(green, 2.0),
+                    );
                 }
-                list.glyph(Glyph::new(GlyphKind::Star, frame.place(along, across), green).size(size));
+                list.glyph(Glyph::new(GlyphKind::Star, geometry.place(along, across), green).size(size));
             });
             let known = |event: &u32| input.recording.row(*event).is_some_and(|row| self.is_known(*event, row));
             if let Some(event) = cells[first].decision.filter(known) {
                 let label = sentence::event_label(self.input, event);
-                list.hit(HitShape::Circle(frame.place(along, across), size / 2.0), HitTarget::Event(event), label);
+                list.hit(HitShape::Circle(geometry.place(along, across), size / 2.0), HitTarget::Event(event), label);
             }
             column = last + 1;
         }
@@ -401,25 +409,25 @@ impl<'a> Sight<'a> {
 
     /// Has the process through whose eyes we look heard of this event?
     fn is_known(&self, event: u32, row: &EventRow) -> bool {
-        let Some(eyes) = self.input.eyes.as_deref() else { return true };
-        row.at_process().and_then(|process| eyes.of(process)).is_some_and(|heard| event <= heard.event)
+        let Some(viewpoint) = self.input.viewpoint() else { return true };
+        row.at_process().and_then(|process| viewpoint.of(process)).is_some_and(|heard| event <= heard.event)
     }
 
     /// Draws the marks that no zoom hides. Pins of one kind on one lane that would cover each other share one.
     fn pins(&self, list: &mut DisplayList, from: u32, to: u32) {
-        let (frame, input) = (self.frame, self.input);
-        let top = frame.extent().0;
-        let lanes = usize::from(frame.lanes());
+        let (geometry, input) = (self.geometry, self.input);
+        let top = geometry.extent().0;
+        let lanes = usize::from(geometry.lanes());
         let mut taken = vec![f32::NEG_INFINITY; (lanes + 1) * PINS];
         let density = input.recording.density();
         for &event in density.rare(from.saturating_sub(1), to) {
             let Some(row) = input.recording.row(event).filter(|row| self.is_known(event, row)) else { continue };
             let process = row.at_process().filter(|process| usize::from(process.0) < lanes);
-            let along = frame.along(match process {
-                Some(_) => input.ruler.place_of(event, row),
-                None => input.ruler.own(event as f32),
+            let along = geometry.along(match process {
+                Some(_) => input.time_scale().place_of(event, row),
+                None => input.time_scale().own(event as f32),
             });
-            if along < frame.near() - APART || along > frame.far() + APART {
+            if along < geometry.near() - APART || along > geometry.far() + APART {
                 continue;
             }
             let lane = process.map_or(lanes, |process| process.index());
@@ -431,20 +439,20 @@ impl<'a> Sight<'a> {
                 *free = along;
                 let opacity = if event as f32 > input.moment { 0.6 } else { 1.0 };
                 if kind == GlyphKind::Violation {
-                    let (start, end) = frame.extent();
+                    let (start, end) = geometry.extent();
                     let line = Stroke::new(tone, 2.0);
-                    list.line(frame.place(along, start), frame.place(along, end), line);
-                    let at = frame.place(along, start - 4.0 * frame.scale);
-                    list.glyph(Glyph::new(kind, at, tone).size(18.0 * frame.scale));
+                    list.line(geometry.place(along, start), geometry.place(along, end), line);
+                    let at = geometry.place(along, start - 4.0 * geometry.scale);
+                    list.glyph(Glyph::new(kind, at, tone).size(18.0 * geometry.scale));
                     list.hit(HitShape::Circle(at, 9.0), HitTarget::Event(event), sentence::event_label(input, event));
                     continue;
                 }
-                let ground = process.map_or(top, |process| frame.across(process.0));
-                let size = (frame.pitch * 0.8).max(8.0).min(13.0 * frame.scale);
+                let ground = process.map_or(top, |process| geometry.across(process.0));
+                let size = (geometry.pitch * 0.8).max(8.0).min(13.0 * geometry.scale);
                 let at = match kind {
                     // Beside what was done.
-                    GlyphKind::UserTab => frame.place(along, ground) - pt(size * 0.45, size * 0.45),
-                    _ => frame.place(along, ground),
+                    GlyphKind::UserTab => geometry.place(along, ground) - pt(size * 0.45, size * 0.45),
+                    _ => geometry.place(along, ground),
                 };
                 list.faded(opacity, |list| list.glyph(Glyph::new(kind, at, tone).size(size)));
                 list.hit(
@@ -458,10 +466,10 @@ impl<'a> Sight<'a> {
 }
 
 /// The middle of so many lanes, and how thick their strip is.
-fn strip(frame: &DiagramGeometry, first: u16, lanes: u16) -> (f32, f32) {
-    let last = (first + lanes - 1).min(frame.lanes().saturating_sub(1));
-    let across = (frame.across(first) + frame.across(last)) / 2.0;
-    (across, (frame.pitch * f32::from(lanes) * 0.62).clamp(1.5, 30.0 * frame.scale))
+fn strip(geometry: &DiagramGeometry, first: u16, lanes: u16) -> (f32, f32) {
+    let last = (first + lanes - 1).min(geometry.lanes().saturating_sub(1));
+    let across = (geometry.across(first) + geometry.across(last)) / 2.0;
+    (across, (geometry.pitch * f32::from(lanes) * 0.62).clamp(1.5, 30.0 * geometry.scale))
 }
 
 /// Kinds of pins.

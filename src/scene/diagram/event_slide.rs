@@ -11,37 +11,37 @@ use crate::scene::input::scene_input::SceneInput;
 /// The lane over which it may be moved, with a bar at each end; where it came from; what holds it up.
 pub fn draw(
     list: &mut DisplayList,
-    frame: &DiagramGeometry,
+    geometry: &DiagramGeometry,
     input: &SceneInput<'_>,
     slide: &EventSlide,
 ) -> EdgeCaption {
     let MovedEvent { event, process, to } = slide.shift;
-    let (s, lane) = (frame.scale, process.0);
-    let across = frame.across(lane) + (14.0 * s).min(frame.pitch * 0.4);
-    let within = |place: f32| frame.along(place).max(frame.near() - 20.0).min(frame.far() + 20.0);
+    let (s, lane) = (geometry.scale, process.0);
+    let across = geometry.across(lane) + (14.0 * s).min(geometry.pitch * 0.4);
+    let within = |place: f32| geometry.along(place).max(geometry.near() - 20.0).min(geometry.far() + 20.0);
     let (first, last) = (within(slide.room.0 as f32), within(slide.room.1 as f32));
     let (line, bar) = (Stroke::new(Tone::Focus, 1.5), 5.0 * s);
-    list.line(frame.place(first, across), frame.place(last, across), line);
+    list.line(geometry.place(first, across), geometry.place(last, across), line);
     for end in [first, last] {
-        list.line(frame.place(end, across - bar), frame.place(end, across + bar), Stroke::new(Tone::Focus, 3.0));
+        list.line(geometry.place(end, across - bar), geometry.place(end, across + bar), Stroke::new(Tone::Focus, 3.0));
     }
-    let origin = frame.point(event as f32, lane);
+    let origin = geometry.point(event as f32, lane);
     if to != event {
         list.circle(origin, 7.0 * s, None, Some(Stroke::new(Tone::Ink1, 1.25).dash(Dash::Dots)));
     }
-    let along = frame.along(to as f32);
+    let along = geometry.along(to as f32);
     if let Some(by) = slide.blocked {
         let by_lane = input.recording.row(by).and_then(|row| row.at_process()).unwrap_or(process);
-        let at = frame.point(input.ruler.place(by as f32, by_lane), by_lane.0);
+        let at = geometry.point(input.time_scale().place(by as f32, by_lane), by_lane.0);
         let red = Stroke::new(Tone::Hue(Hue::Red), 4.0);
         if by_lane == process {
-            list.line(at, frame.place(along, frame.across(lane)), red);
+            list.line(at, geometry.place(along, geometry.across(lane)), red);
         }
-        list.circle(at, 12.0 * frame.glyph_scale(), None, Some(Stroke { width: 2.5, ..red }));
+        list.circle(at, 12.0 * geometry.glyph_scale(), None, Some(Stroke { width: 2.5, ..red }));
     }
     let edge = if slide.blocked.is_some() { Tone::Hue(Hue::Red) } else { Tone::Focus };
     EdgeCaption {
-        along: along.max(frame.near()).min(frame.far()),
+        along: along.max(geometry.near()).min(geometry.far()),
         sign: String::new(),
         text: slide.sentence.clone(),
         edge,

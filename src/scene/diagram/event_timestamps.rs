@@ -13,14 +13,14 @@ use crate::sim::EventRow;
 const WRITTEN: u16 = 8;
 /// Wishes for the stamp of an event beside its mark.
 pub fn stamp(
-    frame: &DiagramGeometry,
+    geometry: &DiagramGeometry,
     input: &SceneInput<'_>,
     (event, row): (u32, &EventRow),
     at: Point,
     labels: &mut LabelLayout<'_>,
 ) {
-    let Some((stamp, book)) = input.stamps else { return };
-    let (recording, down) = (input.recording, frame.view.vertical);
+    let Some((stamp, cache)) = input.stamps else { return };
+    let (recording, down) = (input.recording, geometry.view.vertical);
     let Some(point) = recording.causal_order().point(event) else { return };
     if stamp == TimestampKind::Physical {
         let shows = recording.clock(event, point.process).0 / MILLISECOND;
@@ -32,9 +32,9 @@ pub fn stamp(
         TimestampKind::None | TimestampKind::Physical => None,
         TimestampKind::Lamport => Some(Timestamp::Lamport(row.lamport.into())),
         TimestampKind::Vector => {
-            book.borrow_mut().read(recording, event).map(|of| Timestamp::Vector(of.vector.clone()))
+            cache.borrow_mut().read(recording, event).map(|of| Timestamp::Vector(of.vector.clone()))
         }
-        TimestampKind::Hybrid => book.borrow_mut().read(recording, event).map(|of| Timestamp::Hybrid(of.hybrid)),
+        TimestampKind::Hybrid => cache.borrow_mut().read(recording, event).map(|of| Timestamp::Hybrid(of.hybrid)),
     };
     match timestamp {
         None => {}
@@ -46,7 +46,7 @@ pub fn stamp(
             labels.stamp(format!("V{}", vector.of(point.process)), at, down);
         }
         Some(Timestamp::Vector(vector)) => {
-            let written = frame.view.per_step >= 40.0 * frame.scale;
+            let written = geometry.view.per_step >= 40.0 * geometry.scale;
             labels.columns(vector.0, point.process.index(), written, at, down);
         }
     }

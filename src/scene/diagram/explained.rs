@@ -13,31 +13,31 @@ const BESIDE: f32 = 0.3;
 
 /// Lights these events in a finished diagram, in their order from 1 on, and the messages that lead from one to a later one.
 pub fn light(list: &mut DisplayList, input: &SceneInput<'_>, view: Viewport, events: &[u32]) {
-    let frame = DiagramGeometry::of(input, view, list.width, list.height);
-    if events.is_empty() || !frame.has_room() {
+    let geometry = DiagramGeometry::of(input, view, list.width, list.height);
+    if events.is_empty() || !geometry.has_room() {
         return;
     }
-    let scale = frame.scale;
+    let scale = geometry.scale;
     let at = |event: u32| -> Option<Point> {
         let process = input.recording.row(event)?.at_process()?;
-        Some(frame.point(input.ruler.place(event as f32, process), process.0))
+        Some(geometry.point(input.time_scale().place(event as f32, process), process.0))
     };
     list.items.insert(0, DrawItem::Push(ItemGroup::Opacity(BESIDE)));
     list.items.push(DrawItem::Pop);
     // Names and lifelines stay: without them the numbers would stand nowhere.
     let mut names = DisplayList::new(list.width, list.height);
-    lanes::names(&mut names, &frame, input);
+    lanes::names(&mut names, &geometry, input);
     list.items.append(&mut names.items);
-    list.items.push(DrawItem::Push(ItemGroup::Clip(frame.plot())));
+    list.items.push(DrawItem::Push(ItemGroup::Clip(geometry.plot())));
     for process in input.lanes() {
-        let across = frame.across(process.0);
-        let (from, to) = (frame.place(frame.near(), across), frame.place(frame.far(), across));
+        let across = geometry.across(process.0);
+        let (from, to) = (geometry.place(geometry.near(), across), geometry.place(geometry.far(), across));
         list.line(from, to, Stroke::new(Tone::Ink0, 1.5 * scale));
     }
     for message in ways(input, events) {
         let Some(row) = input.recording.message(message) else { continue };
-        let from = frame.point(input.ruler.place(row.sent as f32, row.id.from), row.id.from.0);
-        let to = frame.point(input.ruler.place(row.ended as f32, row.id.to), row.id.to.0);
+        let from = geometry.point(input.time_scale().place(row.sent as f32, row.id.from), row.id.from.0);
+        let to = geometry.point(input.time_scale().place(row.ended as f32, row.id.to), row.id.to.0);
         let (along, side) = ((to - from).unit(), (to - from).unit().perp());
         let tip = to - along * (if events.contains(&row.ended) { 12.0 } else { 4.0 } * scale);
         list.line(from, tip, Stroke::new(Tone::Hue(Hue::Blue), 3.0 * scale));
@@ -49,8 +49,8 @@ pub fn light(list: &mut DisplayList, input: &SceneInput<'_>, view: Viewport, eve
     for (number, event) in (1..).zip(events) {
         let Some(at) = at(*event) else { continue };
         list.circle(at, 11.0 * scale, Some(Fill::Solid(Tone::Selection)), Some(Stroke::new(Tone::Ink0, 2.0 * scale)));
-        let face = Font::BODY.weight(FontWeight::Strong).scaled(scale);
-        list.text(Text::new(number.to_string(), at + pt(0.0, face.baseline_offset()), face, Tone::Ink0).middle());
+        let font = Font::BODY.weight(FontWeight::Strong).scaled(scale);
+        list.text(Text::new(number.to_string(), at + pt(0.0, font.baseline_offset()), font, Tone::Ink0).middle());
     }
     list.items.push(DrawItem::Pop);
 }

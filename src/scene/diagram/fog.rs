@@ -11,44 +11,46 @@ use crate::scene::words::sentence;
 use crate::trace::MessageRow;
 
 /// Covers what lies beyond the last that was heard of each process.
-pub fn draw_fog(list: &mut DisplayList, frame: &DiagramGeometry, input: &SceneInput<'_>) {
-    let Some(eyes) = input.eyes.as_deref() else { return };
-    let half = (frame.pitch / 2.0).min(26.0 * frame.scale);
+pub fn draw_fog(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>) {
+    let Some(viewpoint) = input.viewpoint() else { return };
+    let half = (geometry.pitch / 2.0).min(26.0 * geometry.scale);
     for process in ProcessId::all(input.count()) {
-        let own = process == eyes.process;
-        let from = match eyes.of(process) {
-            Some(heard) => input.ruler.place(heard.event as f32, process) + if own { 0.55 } else { 0.45 },
-            None => frame.view.first - 1.0,
+        let own = process == viewpoint.process;
+        let from = match viewpoint.of(process) {
+            Some(heard) => input.time_scale().place(heard.event as f32, process) + if own { 0.55 } else { 0.45 },
+            None => geometry.view.first - 1.0,
         };
-        let far = frame.step_at(frame.place(frame.far() + 12.0 * frame.scale, 0.0));
-        let across = frame.across(process.0);
-        let band = frame.span(from, far, across - half, 2.0 * half);
+        let far = geometry.step_at(geometry.place(geometry.far() + 12.0 * geometry.scale, 0.0));
+        let across = geometry.across(process.0);
+        let band = geometry.span(from, far, across - half, 2.0 * half);
         if band.w <= 0.0 || band.h <= 0.0 {
             continue;
         }
         list.fill_rect(band, Fill::Solid(Tone::Canvas));
         list.faded(0.5, |list| list.fill_rect(band, Fill::DOTS));
         // The edge of what is known.
-        if eyes.of(process).is_some() && !own {
-            let at = frame.along(from);
-            let (a, b) = (frame.place(at, across - half * 0.7), frame.place(at, across + half * 0.7));
+        if viewpoint.of(process).is_some() && !own {
+            let at = geometry.along(from);
+            let (a, b) = (geometry.place(at, across - half * 0.7), geometry.place(at, across + half * 0.7));
             list.line(a, b, Stroke::new(Tone::Ink2, 1.0).dash(Dash::Dots));
         }
     }
 }
 
 /// The age of what is known of each process, at the edge of the fog.
-pub fn ages(frame: &DiagramGeometry, input: &SceneInput<'_>) -> Vec<(Point, String)> {
-    let Some(eyes) = input.eyes.as_deref().filter(|_| frame.pitch > 24.0 * frame.scale) else { return Vec::new() };
-    let others = ProcessId::all(input.count()).filter(|other| *other != eyes.process);
-    let at = |other: ProcessId| {
-        let along = eyes
-            .of(other)
-            .map_or(frame.near() + 8.0, |heard| frame.along(input.ruler.place(heard.event as f32, other) + 0.6));
-        let along = along.max(frame.near() + 4.0);
-        frame.place(along, frame.across(other.0))
+pub fn ages(geometry: &DiagramGeometry, input: &SceneInput<'_>) -> Vec<(Point, String)> {
+    let Some(viewpoint) = input.viewpoint().filter(|_| geometry.pitch > 24.0 * geometry.scale) else {
+        return Vec::new();
     };
-    others.map(|other| (at(other), age(eyes, other))).collect()
+    let others = ProcessId::all(input.count()).filter(|other| *other != viewpoint.process);
+    let at = |other: ProcessId| {
+        let along = viewpoint.of(other).map_or(geometry.near() + 8.0, |heard| {
+            geometry.along(input.time_scale().place(heard.event as f32, other) + 0.6)
+        });
+        let along = along.max(geometry.near() + 4.0);
+        geometry.place(along, geometry.across(other.0))
+    };
+    others.map(|other| (at(other), age(viewpoint, other))).collect()
 }
 
 /// A message of which only the sending is known: it leaves, and where it goes is fog.

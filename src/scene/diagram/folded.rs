@@ -8,23 +8,23 @@ use crate::scene::input::geometry::DiagramGeometry;
 use crate::scene::input::scene_input::SceneInput;
 
 /// A pale band over the lanes for each run in sight, and how many events it is.
-pub fn draw(list: &mut DisplayList, frame: &DiagramGeometry, input: &SceneInput<'_>, from: u32, to: u32) {
-    let Some(folds) = input.ruler.folds.as_deref() else { return };
-    let (start, end) = frame.extent();
-    let s = frame.scale;
-    let face = Font::MARK.scaled(s);
+pub fn draw(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>, from: u32, to: u32) {
+    let Some(folds) = input.time_scale().folds.as_deref() else { return };
+    let (start, end) = geometry.extent();
+    let s = geometry.scale;
+    let font = Font::MARK.scaled(s);
     let begin = folds.runs.partition_point(|run| run.last < from);
     for run in folds.runs[begin..].iter().take_while(|run| run.first <= to) {
         let (a, b) = (folds.place(run.first) - 0.3, folds.place(run.last) + 0.3);
-        let band = frame.span(a, b, start, end - start);
+        let band = geometry.span(a, b, start, end - start);
         list.fill_rect(band, Fill::Solid(Tone::Raised));
         let count = format!("×{}", run.last - run.first + 1);
-        let middle = frame.along((a + b) / 2.0);
-        let at = frame.place(middle, start - 8.0 * s);
-        let width = input.measure.width(&count, face) + 6.0 * s;
+        let middle = geometry.along((a + b) / 2.0);
+        let at = geometry.place(middle, start - 8.0 * s);
+        let width = input.measure.width(&count, font) + 6.0 * s;
         let pill = Rect::centred(at, width, 14.0 * s);
         list.rect(pill, 7.0 * s, Some(Fill::Solid(Tone::Canvas)), Some(Stroke::new(Tone::Ink2, 1.0)));
-        list.text(Text::new(count, at + pt(0.0, face.baseline_offset()), face, Tone::Ink0).middle());
+        list.text(Text::new(count, at + pt(0.0, font.baseline_offset()), font, Tone::Ink0).middle());
         let says = format!(
             "Steps {} to {}: {} events of single processes and heartbeats, folded. Click to unfold.",
             run.first,

@@ -64,8 +64,8 @@ fn arrived(row: &MessageRow) -> bool {
 }
 
 /// Draws those that end at an event between two others.
-pub fn draw(list: &mut DisplayList, frame: &DiagramGeometry, input: &SceneInput<'_>, from: u32, to: u32) {
-    if input.order.is_usual() || input.eyes.is_some() {
+pub fn draw(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>, from: u32, to: u32) {
+    if input.order.is_usual() || input.viewpoint().is_some() {
         return;
     }
     for (event, row) in input.recording.rows(from, to) {
@@ -79,9 +79,9 @@ pub fn draw(list: &mut DisplayList, frame: &DiagramGeometry, input: &SceneInput<
         for (source, serial) in path.sources {
             let Some(first) = input.recording.message(serial).filter(|_| serial != NO_MESSAGE) else { continue };
             let presence = if event as f32 > input.moment { ArrowPresence::Future } else { ArrowPresence::Full };
-            let a = frame.point(input.ruler.place(first.sent as f32, source), source.0);
-            let b = frame.point(input.ruler.place(event as f32, last.id.to), last.id.to.0);
-            edge(list, frame, (a, b), presence);
+            let a = geometry.point(input.time_scale().place(first.sent as f32, source), source.0);
+            let b = geometry.point(input.time_scale().place(event as f32, last.id.to), last.id.to.0);
+            edge(list, geometry, (a, b), presence);
             let says = format!(
                 "Through {}: what {source} sent at step {} could have influenced what {} received at step {event}.",
                 names.join(", "),
@@ -93,8 +93,8 @@ pub fn draw(list: &mut DisplayList, frame: &DiagramGeometry, input: &SceneInput<
     }
 }
 
-fn edge(list: &mut DisplayList, frame: &DiagramGeometry, (a, b): (Point, Point), presence: ArrowPresence) {
-    let s = frame.glyph_scale();
+fn edge(list: &mut DisplayList, geometry: &DiagramGeometry, (a, b): (Point, Point), presence: ArrowPresence) {
+    let s = geometry.glyph_scale();
     let along = (b - a).unit();
     let tip = b - along * (5.0 * s);
     let (back, side) = (tip - along * (7.0 * s), along.perp() * (3.4 * s));

@@ -22,7 +22,7 @@ pub enum LabelKind {
 }
 
 /// Word and the points beside which it may stand, the best first.
-struct Wish {
+struct PendingLabel {
     kind: LabelKind,
     text: String,
     /// Before the text and struck through: what it was.
@@ -40,7 +40,7 @@ fn columns(list: &mut DisplayList, area: Rect, values: &[u32], own: usize, (writ
     let wide = area.w / values.len().max(1) as f32;
     let most = values.iter().copied().max().unwrap_or(1).max(1);
     let (foot, room) = (area.bottom(), 9.0 * s);
-    let face = Font::new(9.5).mono().scaled(s);
+    let font = Font::new(9.5).mono().scaled(s);
     list.rect(area.inflate(1.0), 2.0, Some(Fill::Solid(Tone::Canvas)), None);
     for (place, value) in values.iter().enumerate() {
         let x = area.x + wide * place as f32;
@@ -48,8 +48,8 @@ fn columns(list: &mut DisplayList, area: Rect, values: &[u32], own: usize, (writ
         let tone = if place == own { Tone::Hue(Hue::Blue) } else { Tone::Ink2 };
         list.fill_rect(Rect::new(x + 1.0, foot - high, wide - 2.0, high), Fill::Solid(tone));
         if written {
-            let at = pt(x + wide / 2.0, area.y + 6.0 * s + face.baseline_offset());
-            list.text(Text::new(value.to_string(), at, face, Tone::Ink0).middle());
+            let at = pt(x + wide / 2.0, area.y + 6.0 * s + font.baseline_offset());
+            list.text(Text::new(value.to_string(), at, font, Tone::Ink0).middle());
         }
         if place == own {
             list.rect(Rect::new(x, area.y, wide, area.h), 1.5, None, Some(Stroke::new(Tone::Ink0, 1.0)));
@@ -63,12 +63,12 @@ pub struct LabelLayout<'a> {
     /// Area that labels must stay in.
     bounds: Rect,
     placer: LabelPlacer,
-    wishes: Vec<Wish>,
+    pending: Vec<PendingLabel>,
 }
 
 impl<'a> LabelLayout<'a> {
     pub fn new(input: &'a SceneInput<'a>, bounds: Rect) -> LabelLayout<'a> {
-        LabelLayout { input, bounds, placer: LabelPlacer::new(1.0), wishes: Vec::new() }
+        LabelLayout { input, bounds, placer: LabelPlacer::new(1.0), pending: Vec::new() }
     }
 
     /// Keeps words off a mark.
@@ -89,26 +89,31 @@ impl<'a> LabelLayout<'a> {
     /// To the right of a point, under or over it, or to its left.
     pub fn beside(&mut self, kind: LabelKind, text: String, at: Point) {
         let rows = [0.0, 14.0, -14.0].map(|shift| shift * self.input.scale);
-        self.wish(kind, (String::new(), text), at, 10.0, &rows, false);
+        self.add_label(kind, (String::new(), text), at, 10.0, &rows, false);
     }
 
     /// Writes beside a point a text that was replaced, struck through, and the text in its place.
     pub fn instead(&mut self, was: String, is: String, at: Point) {
         let rows = [0.0, 14.0, -14.0].map(|shift| shift * self.input.scale);
-        self.wish(LabelKind::Loss, (was, is), at, 10.0, &rows, false);
+        self.add_label(LabelKind::Loss, (was, is), at, 10.0, &rows, false);
     }
 
     /// At a distance over a point or under it: words that belong to a lane with rails and washes of its own.
     pub fn off_lane(&mut self, kind: LabelKind, text: String, at: Point, rows: [f32; 2]) {
-        self.wish(kind, (String::new(), text), at, 3.0, &rows, true);
+        self.add_label(kind, (String::new(), text), at, 3.0, &rows, true);
     }
 
     /// Under a point or over it, or beside it where time runs down.
     pub fn stamp(&mut self, text: String, at: Point, down: bool) {
-        let face = self.face(LabelKind::Stamp);
-        let size = (self.input.measure.width(&text, face), face.size * 1.1);
+        let font = self.font(LabelKind::Stamp);
+        let size = (self.input.measure.width(&text, font), font.size * 1.1);
         let was = String::new();
-        self.around(Wish { kind: LabelKind::Stamp, text, was, columns: None, places: Vec::new() }, at, size, down);
+        self.around(
+            PendingLabel { kind: LabelKind::Stamp, text, was, columns: None, places: Vec::new() },
+            at,
+            size,
+            down,
+        );
     }
 
     /// A vector clock as small columns, the own one boxed; `written`: with the numbers on them.
@@ -130,11 +135,11 @@ impl<'a> LabelLayout<'a> {
         let wide = if written { 3.0 + 5.6 * digits as f32 } else { COLUMN };
         let size = (values.len() as f32 * wide * s, if written { 21.0 } else { 13.0 } * s);
         let (text, was, columns) = (String::new(), String::new(), Some((values, own, written)));
-        let wish = Wish { kind: LabelKind::Stamp, text, was, columns, places: Vec::new() };
-        self.around(wish, at, size, down);
+        let label = PendingLabel { kind: LabelKind::Stamp, text, was, columns, places: Vec::new() };
+        self.around(label, at, size, down);
     }
 
-    fn around(&mut self, wish: Wish, at: Point, (w, h): (f32, f32), down: bool) {
+    fn around(&mut self, label: PendingLabel, at: Point, (w, h): (f32, f32), down: bool) {
         let s = self.input.scale;
         let off = 10.0 * s + h / 2.0;
         let aside = 11.0 * s + w / 2.0;
@@ -145,21 +150,21 @@ impl<'a> LabelLayout<'a> {
         let areas = centres.map(|by| Rect::centred(at + by, w, h));
         let Rect { x, y, w, h } = self.bounds;
         let inside = |area: &Rect| area.x >= x && area.right() <= x + w && area.y >= y && area.bottom() <= y + h;
-        self.wishes.push(Wish { places: areas.into_iter().filter(inside).collect(), ..wish });
+        self.pending.push(PendingLabel { places: areas.into_iter().filter(inside).collect(), ..label });
     }
 
-    fn face(&self, kind: LabelKind) -> Font {
-        let face = match kind {
+    fn font(&self, kind: LabelKind) -> Font {
+        let font = match kind {
             LabelKind::Lane => Font::MARK.mono().weight(FontWeight::Strong),
             LabelKind::Message | LabelKind::Stamp => Font::MARK.mono(),
             LabelKind::Act | LabelKind::Loss => Font::MARK.weight(FontWeight::Label),
         };
-        face.scaled(self.input.scale)
+        font.scaled(self.input.scale)
     }
 
     /// Places in rows at these distances under the point, at its right and at its left; `by_row`: both sides of one row
     /// before the next row.
-    fn wish(
+    fn add_label(
         &mut self,
         kind: LabelKind,
         (was, text): (String, String),
@@ -168,8 +173,8 @@ impl<'a> LabelLayout<'a> {
         rows: &[f32],
         by_row: bool,
     ) {
-        let face = self.face(kind);
-        let width = self.input.measure.width(&text, face) + self.advance(&was, face);
+        let font = self.font(kind);
+        let width = self.input.measure.width(&text, font) + self.advance(&was, font);
         let gap = gap * self.input.scale;
         let Rect { x, y, w, h } = self.bounds;
         let mut places = Vec::new();
@@ -177,43 +182,43 @@ impl<'a> LabelLayout<'a> {
             let (row, left) =
                 if by_row { (rows[turn / 2], turn % 2 == 1) } else { (rows[turn % rows.len()], turn >= rows.len()) };
             let start = if left { at.x - gap - width } else { at.x + gap };
-            let area = Rect::new(start, at.y + row - face.size * 0.55, width, face.size * 1.1);
+            let area = Rect::new(start, at.y + row - font.size * 0.55, width, font.size * 1.1);
             let inside = area.x >= x && area.right() <= x + w && area.y >= y && area.bottom() <= y + h;
             if inside {
                 places.push(area);
             }
         }
-        self.wishes.push(Wish { kind, text, was, columns: None, places });
+        self.pending.push(PendingLabel { kind, text, was, columns: None, places });
     }
 
     /// Width of the old text before the new one.
-    fn advance(&self, was: &str, face: Font) -> f32 {
-        if was.is_empty() { 0.0 } else { self.input.measure.width(was, face) + 5.0 * self.input.scale }
+    fn advance(&self, was: &str, font: Font) -> f32 {
+        if was.is_empty() { 0.0 } else { self.input.measure.width(was, font) + 5.0 * self.input.scale }
     }
 
     /// Writes what there is room for.
     pub fn write(mut self, list: &mut DisplayList) {
-        let wishes = std::mem::take(&mut self.wishes);
+        let pending = std::mem::take(&mut self.pending);
         for kind in [LabelKind::Act, LabelKind::Loss, LabelKind::Lane, LabelKind::Message, LabelKind::Stamp] {
-            for wish in wishes.iter().filter(|wish| wish.kind == kind) {
-                let Some(place) = self.placer.place_clear(&wish.places) else { continue };
-                let face = self.face(kind);
+            for label in pending.iter().filter(|label| label.kind == kind) {
+                let Some(place) = self.placer.place_clear(&label.places) else { continue };
+                let font = self.font(kind);
                 let tone = match kind {
                     LabelKind::Loss => Tone::TextHue(Hue::Red),
                     LabelKind::Lane | LabelKind::Stamp => Tone::Ink0,
                     LabelKind::Act | LabelKind::Message => Tone::Ink1,
                 };
-                let area = wish.places[place];
-                if let Some((values, own, written)) = &wish.columns {
+                let area = label.places[place];
+                if let Some((values, own, written)) = &label.columns {
                     columns(list, area, values, *own, (*written, self.input.scale));
                     continue;
                 }
-                let mut at = pt(area.x, area.centre().y + face.baseline_offset());
-                if !wish.was.is_empty() {
-                    list.text(Text::new(wish.was.as_str(), at, face, Tone::Ink1).halo(Tone::Canvas).strike());
-                    at.x += self.advance(&wish.was, face);
+                let mut at = pt(area.x, area.centre().y + font.baseline_offset());
+                if !label.was.is_empty() {
+                    list.text(Text::new(label.was.as_str(), at, font, Tone::Ink1).halo(Tone::Canvas).strike());
+                    at.x += self.advance(&label.was, font);
                 }
-                list.text(Text::new(wish.text.as_str(), at, face, tone).halo(Tone::Canvas));
+                list.text(Text::new(label.text.as_str(), at, font, tone).halo(Tone::Canvas));
             }
         }
     }

@@ -11,58 +11,58 @@ use crate::scene::input::scene_input::{SceneInput, Selection};
 use crate::scene::words::short::rough;
 
 /// The names of the lanes, their groups while the network is cut, and the ground that the pointer can hit.
-pub fn names(list: &mut DisplayList, frame: &DiagramGeometry, input: &SceneInput<'_>) {
+pub fn names(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>) {
     let last = ProcessId(input.count().saturating_sub(1)).to_string();
-    let room = if frame.view.vertical { input.measure.width(&last, Font::MARK) + 5.0 } else { 14.0 };
-    let sparse = (room * frame.scale / frame.pitch).ceil().max(1.0) as u16;
+    let room = if geometry.view.vertical { input.measure.width(&last, Font::MARK) + 5.0 } else { 14.0 };
+    let sparse = (room * geometry.scale / geometry.pitch).ceil().max(1.0) as u16;
     let lanes = input.lanes();
-    brackets(list, frame, input, &lanes);
+    brackets(list, geometry, input, &lanes);
     for (place, &process) in lanes.iter().enumerate() {
-        let across = frame.across(process.0);
-        let thickness = frame.pitch.clamp(2.0, 40.0 * frame.scale);
-        let lane = if frame.view.vertical {
-            Rect::new(across - thickness / 2.0, 0.0, thickness, frame.height)
+        let across = geometry.across(process.0);
+        let thickness = geometry.pitch.clamp(2.0, 40.0 * geometry.scale);
+        let lane = if geometry.view.vertical {
+            Rect::new(across - thickness / 2.0, 0.0, thickness, geometry.height)
         } else {
-            Rect::new(0.0, across - thickness / 2.0, frame.width, thickness)
+            Rect::new(0.0, across - thickness / 2.0, geometry.width, thickness)
         };
-        let label = if frame.is_crowded() { String::new() } else { format!("process {process}") };
+        let label = if geometry.is_crowded() { String::new() } else { format!("process {process}") };
         list.hit(HitShape::Rect(lane), HitTarget::Lane(process.0), label);
         if place % usize::from(sparse) != 0 {
             continue;
         }
         let chosen = input.selection == Selection::Process(process);
-        let face = if sparse > 1 { Font::MARK } else { Font::LANE }.scaled(frame.scale);
-        let middle = frame.place(if frame.view.vertical { 15.0 } else { 40.0 } * frame.scale, across);
-        let name = Rect::centred(middle, 30.0 * frame.scale, 24.0 * frame.scale);
+        let font = if sparse > 1 { Font::MARK } else { Font::LANE }.scaled(geometry.scale);
+        let middle = geometry.place(if geometry.view.vertical { 15.0 } else { 40.0 } * geometry.scale, across);
+        let name = Rect::centred(middle, 30.0 * geometry.scale, 24.0 * geometry.scale);
         if chosen {
-            list.rect(name, 6.0 * frame.scale, Some(Fill::Solid(Tone::Selection)), None);
+            list.rect(name, 6.0 * geometry.scale, Some(Fill::Solid(Tone::Selection)), None);
         }
         let crashed = input.world.host(process).is_some_and(|host| host.state.is_none());
         let tone = if crashed { Tone::Ink2 } else { Tone::Ink0 };
         let written = process.to_string();
-        let room = if frame.view.vertical { frame.pitch - 4.0 } else { 58.0 * frame.scale };
-        let (face, written) = fit_name(input.measure, &written, face, room);
+        let room = if geometry.view.vertical { geometry.pitch - 4.0 } else { 58.0 * geometry.scale };
+        let (font, written) = fit_name(input.measure, &written, font, room);
         // A long name ends before its lane begins.
-        let end = middle.x + input.measure.width(&written, face) / 2.0;
-        let beyond = if frame.view.vertical { 0.0 } else { (end - 62.0 * frame.scale).max(0.0) };
-        let at = middle + pt(-beyond, face.baseline_offset());
-        list.text(Text::new(written, at, face, tone).middle());
+        let end = middle.x + input.measure.width(&written, font) / 2.0;
+        let beyond = if geometry.view.vertical { 0.0 } else { (end - 62.0 * geometry.scale).max(0.0) };
+        let at = middle + pt(-beyond, font.baseline_offset());
+        list.text(Text::new(written, at, font, tone).middle());
         list.hit(HitShape::Rect(name), HitTarget::Process(process.0), format!("process {process}"));
-        if let Some((text, badge)) = skew(frame, input, process) {
-            let (face, middle) = (skewed(frame), badge.centre());
-            list.rect(badge, 3.0 * frame.scale, Some(Fill::Solid(Tone::Raised)), None);
-            list.text(Text::new(text, middle + pt(0.0, face.baseline_offset()), face, Tone::Ink0).middle());
+        if let Some((text, badge)) = skew(geometry, input, process) {
+            let (font, middle) = (skew_font(geometry), badge.centre());
+            list.rect(badge, 3.0 * geometry.scale, Some(Fill::Solid(Tone::Raised)), None);
+            list.text(Text::new(text, middle + pt(0.0, font.baseline_offset()), font, Tone::Ink0).middle());
         }
     }
 }
 
-fn skewed(frame: &DiagramGeometry) -> Font {
-    Font::new(9.5).mono().scaled(frame.scale)
+fn skew_font(geometry: &DiagramGeometry) -> Font {
+    Font::new(9.5).mono().scaled(geometry.scale)
 }
 
 /// Error of a process's clock, and the place of that text under the name of the process; `None` if the clock is right.
-pub fn skew(frame: &DiagramGeometry, input: &SceneInput<'_>, process: ProcessId) -> Option<(String, Rect)> {
-    let has_room = frame.pitch >= 36.0 * frame.scale && input.eyes.is_none();
+pub fn skew(geometry: &DiagramGeometry, input: &SceneInput<'_>, process: ProcessId) -> Option<(String, Rect)> {
+    let has_room = geometry.pitch >= 36.0 * geometry.scale && input.viewpoint().is_none();
     let clock = input.world.clock(process).filter(|_| has_room)?;
     let truth = input.world.true_time();
     let apart = clock.0.abs_diff(truth.0);
@@ -70,43 +70,43 @@ pub fn skew(frame: &DiagramGeometry, input: &SceneInput<'_>, process: ProcessId)
         return None;
     }
     let text = format!("{}{}", if clock > truth { "+" } else { "−" }, rough(apart));
-    let s = frame.scale;
-    let width = input.measure.width(&text, skewed(frame)) + 6.0 * s;
-    let at = frame.place(if frame.view.vertical { 31.0 } else { 0.0 } * s, frame.across(process.0));
-    let middle = if frame.view.vertical { at } else { pt(2.0 * s + width / 2.0, at.y + 19.0 * s) };
+    let s = geometry.scale;
+    let width = input.measure.width(&text, skew_font(geometry)) + 6.0 * s;
+    let at = geometry.place(if geometry.view.vertical { 31.0 } else { 0.0 } * s, geometry.across(process.0));
+    let middle = if geometry.view.vertical { at } else { pt(2.0 * s + width / 2.0, at.y + 19.0 * s) };
     Some((text, Rect::centred(middle, width, 13.0 * s)))
 }
 
 /// A bracket beside neighbouring lanes of one group while links are cut, and its letter.
-fn brackets(list: &mut DisplayList, frame: &DiagramGeometry, input: &SceneInput<'_>, lanes: &[ProcessId]) {
+fn brackets(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>, lanes: &[ProcessId]) {
     let groups = groups(input);
-    if groups.is_empty() || frame.is_crowded() || input.eyes.is_some() {
+    if groups.is_empty() || geometry.is_crowded() || input.viewpoint().is_some() {
         return;
     }
-    let s = frame.scale;
+    let s = geometry.scale;
     let letter = |process: &ProcessId| groups.get(process.index()).copied().unwrap_or("");
-    let face = Font::SECONDARY.scaled(s);
+    let font = Font::SECONDARY.scaled(s);
     let mut from = 0;
     while let Some(first) = lanes.get(from) {
         let same = lanes[from..].iter().take_while(|lane| letter(lane) == letter(first)).count();
-        let (start, end) = (frame.lane(from as u16), frame.lane((from + same - 1) as u16));
+        let (start, end) = (geometry.lane(from as u16), geometry.lane((from + same - 1) as u16));
         let middle = start.midpoint(end);
         from += same;
-        if frame.view.vertical {
+        if geometry.view.vertical {
             // Between two names, or beside the only one.
-            let across = if same == 1 { start + 18.0 * s } else { start + frame.pitch / 2.0 };
+            let across = if same == 1 { start + 18.0 * s } else { start + geometry.pitch / 2.0 };
             list.text(
-                Text::new(letter(first), pt(across, 15.0 * s + face.baseline_offset()), face, Tone::Ink1).middle(),
+                Text::new(letter(first), pt(across, 15.0 * s + font.baseline_offset()), font, Tone::Ink1).middle(),
             );
             continue;
         }
-        let (x, half, gap) = (18.0 * s, (16.0 * s).min(frame.pitch * 0.4), 9.0 * s);
+        let (x, half, gap) = (18.0 * s, (16.0 * s).min(geometry.pitch * 0.4), 9.0 * s);
         let stroke = Stroke::new(Tone::Ink2, 1.0);
         let (top, bottom) = (start - half, end + half);
         let hooks = [(top, middle - gap), (bottom, middle + gap)];
         for (outer, inner) in hooks {
             list.polyline(vec![pt(x + 4.0 * s, outer), pt(x, outer), pt(x, inner)], stroke);
         }
-        list.text(Text::new(letter(first), pt(x, middle + face.baseline_offset()), face, Tone::Ink1).middle());
+        list.text(Text::new(letter(first), pt(x, middle + font.baseline_offset()), font, Tone::Ink1).middle());
     }
 }

@@ -69,39 +69,39 @@ pub struct LaneLabel {
 /// Draws every lane between two events, and says which labels it wants.
 pub fn draw(
     list: &mut DisplayList,
-    frame: &DiagramGeometry,
+    geometry: &DiagramGeometry,
     input: &SceneInput<'_>,
     (from, to): (u32, u32),
     words: &mut LabelLayout<'_>,
 ) -> Vec<LaneLabel> {
-    if frame.is_crowded() {
-        crowd(list, frame, input, from, to);
+    if geometry.is_crowded() {
+        crowd(list, geometry, input, from, to);
         return Vec::new();
     }
     let worlds = changes(input, from, to);
     let letter = badge_letter(input);
     let mut labels = Vec::new();
-    let wordy = frame.pitch > 30.0 * frame.scale && frame.view.per_step >= 7.0;
+    let wordy = geometry.pitch > 30.0 * geometry.scale && geometry.view.per_step >= 7.0;
     for process in input.lanes() {
         let stretches = stretches(input, process, &worlds, to);
-        let place = |moment| input.ruler.place(moment, process);
+        let place = |moment| input.time_scale().place(moment, process);
         for stretch in &stretches {
-            wash(list, frame, process, &stretch.placed(place));
+            wash(list, geometry, process, &stretch.placed(place));
         }
         for stretch in &stretches {
             for (from, to, future) in split(stretch, input.moment) {
                 let part = Stretch { from, to, ..*stretch }.placed(place);
                 list.faded(if future { NOT_YET } else { 1.0 }, |list| {
-                    lifeline(list, frame, process, &part, future);
-                    rail(list, frame, process, &part);
+                    lifeline(list, geometry, process, &part, future);
+                    rail(list, geometry, process, &part);
                 });
             }
             let begun = stretch.from <= input.moment;
             let placed = stretch.placed(place);
-            list.faded(if begun { 1.0 } else { NOT_YET }, |list| rail_signs(list, frame, process, &placed, words));
-            let along = frame.along(place(stretch.from)).max(frame.near());
-            let known = input.eyes.as_ref().is_none_or(|eyes| !eyes.is_blank(process));
-            if known && wordy && along <= frame.far() && stretch.from <= input.moment {
+            list.faded(if begun { 1.0 } else { NOT_YET }, |list| rail_signs(list, geometry, process, &placed, words));
+            let along = geometry.along(place(stretch.from)).max(geometry.near());
+            let known = input.viewpoint().is_none_or(|viewpoint| !viewpoint.is_blank(process));
+            if known && wordy && along <= geometry.far() && stretch.from <= input.moment {
                 let badge = stretch.fresh_badge && stretch.badge > 0;
                 let texts = [
                     badge.then(|| format!("{letter}{}", stretch.badge)),
@@ -111,7 +111,7 @@ pub fn draw(
             }
         }
     }
-    seams(list, frame, input, &worlds, to);
+    seams(list, geometry, input, &worlds, to);
     labels
 }
 
@@ -155,7 +155,7 @@ fn stretches(
             to: to as f32 + 0.7,
             status: host.status(),
             percent: host.percent,
-            byzantine: input.eyes.is_none() && host.is_byzantine(),
+            byzantine: input.viewpoint().is_none() && host.is_byzantine(),
             role: world.style(process),
             superseded: input.is_superseded(world, process),
             badge,
@@ -205,40 +205,41 @@ fn split(stretch: &Stretch, moment: f32) -> impl Iterator<Item = (f32, f32, bool
     [(stretch.from, middle, false), (middle, stretch.to, true)].into_iter().filter(|(from, to, _)| from < to)
 }
 
-fn wash(list: &mut DisplayList, frame: &DiagramGeometry, process: ProcessId, stretch: &Stretch) {
+fn wash(list: &mut DisplayList, geometry: &DiagramGeometry, process: ProcessId, stretch: &Stretch) {
     if stretch.badge == 0 {
         return;
     }
-    let thickness = (frame.pitch - 12.0 * frame.scale).clamp(4.0, 40.0 * frame.scale);
-    let rect = frame.span(stretch.from, stretch.to, frame.across(process.0) - thickness / 2.0, thickness);
-    let (family, hatched) = tint_of(stretch.badge);
-    list.fill_rect(rect, Fill::Solid(Tone::Wash(family)));
+    let thickness = (geometry.pitch - 12.0 * geometry.scale).clamp(4.0, 40.0 * geometry.scale);
+    let rect = geometry.span(stretch.from, stretch.to, geometry.across(process.0) - thickness / 2.0, thickness);
+    let (hue, hatched) = tint_of(stretch.badge);
+    list.fill_rect(rect, Fill::Solid(Tone::Wash(hue)));
     if hatched {
-        list.faded(0.25, |list| list.fill_rect(rect, Fill::hatched(family)));
+        list.faded(0.25, |list| list.fill_rect(rect, Fill::hatched(hue)));
     }
 }
 
-fn lifeline(list: &mut DisplayList, frame: &DiagramGeometry, process: ProcessId, stretch: &Stretch, future: bool) {
-    let across = frame.across(process.0);
-    let (from, to) = (frame.along(stretch.from).max(frame.near()), frame.along(stretch.to).min(frame.far()));
+fn lifeline(list: &mut DisplayList, geometry: &DiagramGeometry, process: ProcessId, stretch: &Stretch, future: bool) {
+    let across = geometry.across(process.0);
+    let (from, to) =
+        (geometry.along(stretch.from).max(geometry.near()), geometry.along(stretch.to).min(geometry.far()));
     if from >= to {
         return;
     }
-    let (a, b) = (frame.place(from, across), frame.place(to, across));
-    let width = (2.0 * frame.glyph_scale() / frame.scale).clamp(0.6, 2.0);
+    let (a, b) = (geometry.place(from, across), geometry.place(to, across));
+    let width = (2.0 * geometry.glyph_scale() / geometry.scale).clamp(0.6, 2.0);
     match stretch.status {
         ProcessStatus::Crashed => {
-            let thick = (10.0 * frame.scale).min(frame.pitch * 0.5);
-            let band = frame.span(stretch.from, stretch.to, across - thick / 2.0, thick);
+            let thick = (10.0 * geometry.scale).min(geometry.pitch * 0.5);
+            let band = geometry.span(stretch.from, stretch.to, across - thick / 2.0, thick);
             list.faded(0.6, |list| list.fill_rect(band, Fill::CROSS));
             list.line(a, b, Stroke::new(Tone::Ink2, 1.0).dash(Dash::Absent));
         }
         ProcessStatus::Paused => {
-            let thick = (10.0 * frame.scale).min(frame.pitch * 0.5);
-            let band = frame.span(stretch.from, stretch.to, across - thick / 2.0, thick);
+            let thick = (10.0 * geometry.scale).min(geometry.pitch * 0.5);
+            let band = geometry.span(stretch.from, stretch.to, across - thick / 2.0, thick);
             list.faded(0.6, |list| list.fill_rect(band, Fill::Hatch(Hatch::Diagonal, Tone::Hue(Hue::Amber))));
             for side in [-2.0, 2.0] {
-                let shift = frame.place(0.0, side * frame.scale);
+                let shift = geometry.place(0.0, side * geometry.scale);
                 list.line(a + shift, b + shift, Stroke::new(Tone::Ink0, 1.25));
             }
         }
@@ -252,7 +253,7 @@ fn lifeline(list: &mut DisplayList, frame: &DiagramGeometry, process: ProcessId,
             let width = if dash == Dash::CatchUp { 2.0 * width } else { width };
             let stroke = Stroke::new(Tone::Ink0, width).dash(dash);
             match stretch.byzantine {
-                true => list.stroke_path(wave(a, b, 2.5 * frame.glyph_scale(), 4.0), stroke),
+                true => list.stroke_path(wave(a, b, 2.5 * geometry.glyph_scale(), 4.0), stroke),
                 false => list.line(a, b, stroke),
             }
         }
@@ -261,13 +262,13 @@ fn lifeline(list: &mut DisplayList, frame: &DiagramGeometry, process: ProcessId,
 
 /// Draws lanes that are too close for rails and bands: the line itself tells the condition. It is read from the rows of
 /// the events, so that nothing is replayed; and lines that look alike are drawn together.
-fn crowd(list: &mut DisplayList, frame: &DiagramGeometry, input: &SceneInput<'_>, from: u32, to: u32) {
+fn crowd(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>, from: u32, to: u32) {
     use crate::sim::flags::{CRASHED, ROLE};
     let world = input.recording.world_at(from);
     let condition =
         |process| (world.host(process).map_or(ProcessStatus::Up, |host| host.status()), world.style(process));
     let mut lanes: Vec<_> = ProcessId::all(input.count()).map(|process| (from as f32, condition(process))).collect();
-    let mut bundle = MarkBatch::default();
+    let mut batch = MarkBatch::default();
     // The last line before the playhead, and beyond it: where lanes stand closer than lines are wide, one is enough for
     // neighbours in the same state.
     let mut last = [(f32::NAN, 0.0, 0.0, Stroke::new(Tone::Ink0, 0.0)); 2];
@@ -275,20 +276,20 @@ fn crowd(list: &mut DisplayList, frame: &DiagramGeometry, input: &SceneInput<'_>
         if input.is_hidden(process) {
             return;
         }
-        let across = frame.across(process.0);
+        let across = geometry.across(process.0);
         let middle = input.moment.max(start).min(end);
         for (start, end, future) in [(start, middle, false), (middle, end, true)] {
-            let along = |moment| frame.along(input.ruler.place(moment, process));
-            let (a, b) = (along(start).max(frame.near()), along(end).min(frame.far()));
+            let along = |moment| geometry.along(input.time_scale().place(moment, process));
+            let (a, b) = (along(start).max(geometry.near()), along(end).min(geometry.far()));
             if start < end && a < b {
-                let stroke = thin_stroke(frame, status, role, future);
+                let stroke = thin_stroke(geometry, status, role, future);
                 let opacity = if future { NOT_YET } else { 1.0 };
                 let before = &mut last[usize::from(future)];
                 if (across - before.0).abs() < COVERED && (a, b, stroke) == (before.1, before.2, before.3) {
                     continue;
                 }
                 *before = (across, a, b, stroke);
-                bundle.line(opacity, frame.place(a, across), frame.place(b, across), stroke);
+                batch.line(opacity, geometry.place(a, across), geometry.place(b, across), stroke);
             }
         }
     };
@@ -312,16 +313,16 @@ fn crowd(list: &mut DisplayList, frame: &DiagramGeometry, input: &SceneInput<'_>
     for (process, (start, condition)) in ProcessId::all(input.count()).zip(lanes) {
         draw(process, start, to as f32 + 0.7, condition);
     }
-    bundle.write(list);
+    batch.write(list);
 }
 
 /// Width of the line of a process with a role, where lanes are too close for rails.
-pub fn breadth(frame: &DiagramGeometry) -> f32 {
-    (frame.pitch * 0.55).clamp(1.0, 5.0)
+pub fn breadth(geometry: &DiagramGeometry) -> f32 {
+    (geometry.pitch * 0.55).clamp(1.0, 5.0)
 }
 
-fn thin_stroke(frame: &DiagramGeometry, status: ProcessStatus, role: RoleStyle, future: bool) -> Stroke {
-    let broad = breadth(frame);
+fn thin_stroke(geometry: &DiagramGeometry, status: ProcessStatus, role: RoleStyle, future: bool) -> Stroke {
+    let broad = breadth(geometry);
     let (tone, width) = match (status, role) {
         (ProcessStatus::Crashed, _) => (Tone::Hue(Hue::Red), 0.75),
         (ProcessStatus::Paused, _) => (Tone::Hue(Hue::Amber), broad * 0.7),
@@ -338,17 +339,18 @@ fn thin_stroke(frame: &DiagramGeometry, status: ProcessStatus, role: RoleStyle, 
 }
 
 /// Leading, wanting to lead, being in the critical section: a rail beside the lifeline.
-fn rail(list: &mut DisplayList, frame: &DiagramGeometry, process: ProcessId, stretch: &Stretch) {
+fn rail(list: &mut DisplayList, geometry: &DiagramGeometry, process: ProcessId, stretch: &Stretch) {
     if stretch.status == ProcessStatus::Crashed {
         return;
     }
-    let offset = (9.0 * frame.scale).min(frame.pitch * 0.3);
-    let (from, to) = (frame.along(stretch.from).max(frame.near()), frame.along(stretch.to).min(frame.far()));
+    let offset = (9.0 * geometry.scale).min(geometry.pitch * 0.3);
+    let (from, to) =
+        (geometry.along(stretch.from).max(geometry.near()), geometry.along(stretch.to).min(geometry.far()));
     if from >= to {
         return;
     }
-    let beside = frame.across(process.0) - offset;
-    let (a, b) = (frame.place(from, beside), frame.place(to, beside));
+    let beside = geometry.across(process.0) - offset;
+    let (a, b) = (geometry.place(from, beside), geometry.place(to, beside));
     let amber = Stroke::new(Tone::Hue(Hue::Amber), 3.0);
     let magenta = Stroke::new(Tone::Hue(Hue::Magenta), 3.0);
     match stretch.role {
@@ -357,7 +359,8 @@ fn rail(list: &mut DisplayList, frame: &DiagramGeometry, process: ProcessId, str
         RoleStyle::Coordinator => list.line(a, b, Stroke::new(Tone::Hue(Hue::Slate), 1.25)),
         RoleStyle::Candidate => list.line(a, b, magenta.dash(Dash::Candidate)),
         RoleStyle::Holder => {
-            let (a, b) = (frame.place(from, frame.across(process.0)), frame.place(to, frame.across(process.0)));
+            let (a, b) =
+                (geometry.place(from, geometry.across(process.0)), geometry.place(to, geometry.across(process.0)));
             list.line(a, b, Stroke::new(Tone::Hue(Hue::Magenta), 6.0));
         }
         RoleStyle::Informed => list.line(a, b, Stroke::new(Tone::Hue(Hue::Green), 3.0)),
@@ -369,7 +372,7 @@ fn rail(list: &mut DisplayList, frame: &DiagramGeometry, process: ProcessId, str
 /// Writes the text of a rail at its start, and on a long one again and again.
 fn rail_signs(
     list: &mut DisplayList,
-    frame: &DiagramGeometry,
+    geometry: &DiagramGeometry,
     process: ProcessId,
     stretch: &Stretch,
     words: &mut LabelLayout<'_>,
@@ -377,7 +380,7 @@ fn rail_signs(
     if stretch.status == ProcessStatus::Crashed {
         return;
     }
-    let beside = frame.across(process.0) - (9.0 * frame.scale).min(frame.pitch * 0.3);
+    let beside = geometry.across(process.0) - (9.0 * geometry.scale).min(geometry.pitch * 0.3);
     let kind = match stretch.role {
         RoleStyle::Leader if stretch.superseded => GlyphKind::CrownHollow,
         RoleStyle::Leader => GlyphKind::Crown,
@@ -385,19 +388,19 @@ fn rail_signs(
         _ => return,
     };
     let mut sign = |along: f32| {
-        let at = frame.place(along, beside - 9.0 * frame.scale);
-        list.glyph(Glyph::new(kind, at, kind.tone()).size(16.0 * frame.scale));
-        words.block(at, 15.0 * frame.scale);
+        let at = geometry.place(along, beside - 9.0 * geometry.scale);
+        list.glyph(Glyph::new(kind, at, kind.tone()).size(16.0 * geometry.scale));
+        words.block(at, 15.0 * geometry.scale);
     };
-    let (start, to) = (frame.along(stretch.from), frame.along(stretch.to).min(frame.far()));
-    if to <= frame.near() {
+    let (start, to) = (geometry.along(stretch.from), geometry.along(stretch.to).min(geometry.far()));
+    if to <= geometry.near() {
         return;
     }
-    if stretch.fresh_role && start >= frame.near() - 24.0 {
-        sign(start.max(frame.near() + 8.0));
+    if stretch.fresh_role && start >= geometry.near() - 24.0 {
+        sign(start.max(geometry.near() + 8.0));
     }
-    let every = REPEAT * frame.view.per_step;
-    let mut next = start + ((frame.near() - start) / every).floor().max(0.0) * every + every;
+    let every = REPEAT * geometry.view.per_step;
+    let mut next = start + ((geometry.near() - start) / every).floor().max(0.0) * every + every;
     while kind != GlyphKind::Hand && next < to - 20.0 {
         sign(next);
         next += every;
@@ -407,7 +410,7 @@ fn rail_signs(
 /// A seam lies between two neighbouring lanes while the link between their processes is cut.
 fn seams(
     list: &mut DisplayList,
-    frame: &DiagramGeometry,
+    geometry: &DiagramGeometry,
     input: &SceneInput<'_>,
     worlds: &[(u32, std::rc::Rc<World>)],
     to: u32,
@@ -415,9 +418,9 @@ fn seams(
     for (lane, pair) in (1..).zip(input.lanes().windows(2)) {
         let &[before, after] = pair else { continue };
         // Between the two lanes, so also along them.
-        let place = |moment| input.ruler.place(moment, before).midpoint(input.ruler.place(moment, after));
-        let along = |moment| frame.along(place(moment));
-        let across = frame.lane(lane) - frame.pitch / 2.0;
+        let place = |moment| input.time_scale().place(moment, before).midpoint(input.time_scale().place(moment, after));
+        let along = |moment| geometry.along(place(moment));
+        let across = geometry.lane(lane) - geometry.pitch / 2.0;
         let changes = broken(input, (before, after), worlds, to);
         for (place, (event, state)) in changes.iter().enumerate() {
             let until = changes.get(place + 1).map_or(to as f32 + 0.7, |(event, _)| *event as f32);
@@ -426,10 +429,10 @@ fn seams(
             }
             let middle = input.moment.max(*event as f32).min(until);
             for (start, end, opacity) in [(*event as f32, middle, 1.0), (middle, until, NOT_YET)] {
-                let (a, b) = (along(start).max(frame.near()), along(end).min(frame.far()));
+                let (a, b) = (along(start).max(geometry.near()), along(end).min(geometry.far()));
                 if a < b {
-                    let ends = (frame.place(a, across), frame.place(b, across));
-                    list.faded(opacity, |list| one_seam(list, frame, ends, *state));
+                    let ends = (geometry.place(a, across), geometry.place(b, across));
+                    list.faded(opacity, |list| one_seam(list, geometry, ends, *state));
                 }
             }
         }
@@ -437,13 +440,13 @@ fn seams(
 }
 
 /// A seam; where only one direction is cut, arrows go through it in the other.
-fn one_seam(list: &mut DisplayList, frame: &DiagramGeometry, (a, b): (Point, Point), (there, back): (bool, bool)) {
-    seam(list, a, b, frame.scale);
+fn one_seam(list: &mut DisplayList, geometry: &DiagramGeometry, (a, b): (Point, Point), (there, back): (bool, bool)) {
+    seam(list, a, b, geometry.scale);
     if there == back {
         return;
     }
-    let s = frame.scale;
-    let open = frame.place(0.0, if there { -1.0 } else { 1.0 });
+    let s = geometry.scale;
+    let open = geometry.place(0.0, if there { -1.0 } else { 1.0 });
     let (length, along) = (a.distance(b), (b - a).unit());
     let mut at = (14.0 * s).min(length / 2.0);
     while at < length {

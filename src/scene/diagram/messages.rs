@@ -9,7 +9,7 @@ use crate::scene::draw::path::{Point, pt};
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::input::geometry::{DetailLevel, DiagramGeometry};
 use crate::scene::input::scene_input::{SceneInput, Selection, family_of, verdict_of};
-use crate::scene::symbols::arrow::{ArrowEmphasis, ArrowPresence, ArrowSpec, ArrowState as Line, arrow};
+use crate::scene::symbols::arrow::{ArrowEmphasis, ArrowPresence, ArrowSpec, ArrowState, arrow};
 use crate::scene::symbols::batch::MarkBatch;
 use crate::scene::symbols::mark::{BESIDE, reach};
 use crate::scene::words::{forged, sentence};
@@ -22,47 +22,47 @@ const DENSE: f32 = 4.0;
 /// Draws one message. `overtakers`: messages that overtook another one, each with the point where the lines cross.
 pub(super) fn draw(
     list: &mut DisplayList,
-    frame: &DiagramGeometry,
+    geometry: &DiagramGeometry,
     input: &SceneInput<'_>,
     serial: u32,
     row: &MessageRow,
     (overtakers, level): (&[(u32, Point)], DetailLevel),
-    (labels, bundle): (&mut LabelLayout<'_>, &mut MarkBatch),
+    (labels, batch): (&mut LabelLayout<'_>, &mut MarkBatch),
 ) {
     let (sent, moment) = (row.sent as f32, input.moment);
-    let (start, end) = (input.ruler.place(sent, row.id.from), input.ruler.end_of(input, serial, row));
+    let (start, end) = (input.time_scale().place(sent, row.id.from), input.time_scale().end_of(input, serial, row));
     // A clock may be so wrong that the other end is days off: the arrow leaves the picture on that lane.
-    let (near, far) = frame.window();
-    let within = |place: f32| place.clamp(near - frame.steps(), far + frame.steps());
-    let (from, to) = (frame.point(within(start), row.id.from.0), frame.point(within(end), row.id.to.0));
+    let (near, far) = geometry.window();
+    let within = |place: f32| place.clamp(near - geometry.steps(), far + geometry.steps());
+    let (from, to) = (geometry.point(within(start), row.id.from.0), geometry.point(within(end), row.id.to.0));
     let kinds = input.recording.algorithm().kinds();
     if input.is_end_unknown(row) {
-        let towards = frame.point(start + 3.0, row.id.to.0);
-        return fog::draw_departure(list, input, serial, row, (from, towards), frame.glyph_scale());
+        let towards = geometry.point(start + 3.0, row.id.to.0);
+        return fog::draw_departure(list, input, serial, row, (from, towards), geometry.glyph_scale());
     }
     let selected = input.selection == Selection::Message(serial);
     let hovered = input.hover == Some(HitTarget::Message(serial)) || input.is_copy_of_selected(serial, row);
     let ended = input.has_ended(row);
-    let progress = input.ruler.progress(input, serial, row);
-    let small = frame.glyph_scale();
+    let progress = input.time_scale().progress(input, serial, row);
+    let glyph_scale = geometry.glyph_scale();
     let crossing = || overtakers.iter().find(|(other, _)| *other == serial).map(|(_, at)| *at);
-    let fate = arrow_states::fate(frame, input, (serial, row), crossing());
+    let fate = arrow_states::fate(geometry, input, (serial, row), crossing());
     let to = match fate {
-        Line::Cut { seam, .. } => arrow_states::aimed(frame, input, row, (from, to), seam),
+        ArrowState::Cut { seam, .. } => arrow_states::aimed(geometry, input, row, (from, to), seam),
         _ => to,
     };
     let progress = match fate {
-        Line::Lost => LOST_AT,
-        Line::Cut { seam, .. } => (seam - arrow_states::before_seam(frame, from, to)).max(0.04),
+        ArrowState::Lost => LOST_AT,
+        ArrowState::Cut { seam, .. } => (seam - arrow_states::before_seam(geometry, from, to)).max(0.04),
         // What is still to be sent is drawn with the whole of its way.
         _ if sent > moment => 1.0,
         _ => progress.max(0.04),
     };
     // Copies lie beside each other.
-    let aside = (to - from).unit().perp() * (5.0 * small * f32::from(row.id.copy));
+    let aside = (to - from).unit().perp() * (5.0 * glyph_scale * f32::from(row.id.copy));
     let from = from + aside;
-    if frame.is_crowded() || level < DetailLevel::Marks {
-        return thin_message(list, frame, input, (serial, row), (from, to), progress, bundle);
+    if geometry.is_crowded() || level < DetailLevel::Marks {
+        return thin_message(list, geometry, input, (serial, row), (from, to), progress, batch);
     }
     let emphasis = input.message_emphasis(row);
     let presence = match emphasis {
@@ -71,38 +71,38 @@ pub(super) fn draw(
         _ => ArrowPresence::Full,
     };
     let spec = ArrowSpec {
-        from_reach: if row.sent == 0 { 0.0 } else { end_reach(frame, input, row.sent) },
-        to_reach: if row.ended == NEVER || !ended { 4.0 * small } else { end_reach(frame, input, row.ended) },
-        verdict: verdict_of(row.sign).filter(|_| frame.view.per_step >= 8.0 && small > 0.6),
+        from_reach: if row.sent == 0 { 0.0 } else { end_reach(geometry, input, row.sent) },
+        to_reach: if row.ended == NEVER || !ended { 4.0 * glyph_scale } else { end_reach(geometry, input, row.ended) },
+        verdict: verdict_of(row.sign).filter(|_| geometry.view.per_step >= 8.0 && glyph_scale > 0.6),
         fate,
         progress,
-        original: if ended { None } else { arrow_states::original(frame, input, serial, row) },
+        original: if ended { None } else { arrow_states::original(geometry, input, serial, row) },
         presence,
         emphasis: emphasis.unwrap_or_default(),
-        scale: small.max(0.45),
+        scale: glyph_scale.max(0.45),
         ..ArrowSpec::new(from, to, family_of(kinds, row))
     };
     if selected || hovered {
         let width = if selected { 9.0 } else { 7.0 };
         let tone = if selected { Tone::Selection } else { Tone::Raised };
-        list.line(from, spec_end(&spec, ended), Stroke::new(tone, width * small).round());
+        list.line(from, spec_end(&spec, ended), Stroke::new(tone, width * glyph_scale).round());
     }
     arrow(list, &spec);
     labels.avoid(from, if ended { spec.end() } else { to });
     if sent <= moment {
-        label(frame, input, (serial, row), &spec, selected || hovered || level == DetailLevel::Words, labels);
+        label(geometry, input, (serial, row), &spec, selected || hovered || level == DetailLevel::Words, labels);
     }
     let visible_end = match fate {
-        Line::Cut { .. } | Line::Lost => spec.end(),
+        ArrowState::Cut { .. } | ArrowState::Lost => spec.end(),
         _ if ended || sent > moment => to,
         _ => from.lerp(to, progress),
     };
     list.hit(HitShape::Segment(from, visible_end), HitTarget::Message(serial), "");
-    timeline::backwards(list, frame, input, (serial, row), (from, visible_end), labels);
+    timeline::backwards(list, geometry, input, (serial, row), (from, visible_end), labels);
     if !ended && sent <= moment {
         // The token is the thing to grab, so it is a target of its own above the line.
         list.hit(
-            HitShape::Circle(visible_end, 9.0 * small),
+            HitShape::Circle(visible_end, 9.0 * glyph_scale),
             HitTarget::Message(serial),
             sentence::message(input, serial),
         );
@@ -111,7 +111,7 @@ pub(super) fn draw(
 
 /// Adds the labels of a message that has been sent. A loss or a forgery has one even if none `is_wanted`.
 fn label(
-    frame: &DiagramGeometry,
+    geometry: &DiagramGeometry,
     input: &SceneInput<'_>,
     (serial, row): (u32, &MessageRow),
     spec: &ArrowSpec<'_>,
@@ -126,10 +126,10 @@ fn label(
     let lost = (matches!(row.fate, DeliveryStatus::Lost | DeliveryStatus::Dropped | DeliveryStatus::Omitted) || at_end)
         && input.has_ended(row);
     let told = forged::is_told(input, serial, row);
-    if (lost || told || is_wanted) && frame.pitch > 24.0 {
+    if (lost || told || is_wanted) && geometry.pitch > 24.0 {
         let at = match fate {
             // In the middle of what there is of it.
-            Line::Cut { .. } => from.lerp(spec.end(), 0.5),
+            ArrowState::Cut { .. } => from.lerp(spec.end(), 0.5),
             _ => from.lerp(to, if lost { LOST_AT } else { 0.5 }),
         };
         let short = input.recording.algorithm().kinds().get(usize::from(row.kind)).map_or("", |kind| kind.short);
@@ -154,21 +154,21 @@ fn spec_end(spec: &ArrowSpec<'_>, ended: bool) -> Point {
 }
 
 /// Distance that an arrow must keep from the mark at one of its ends.
-fn end_reach(frame: &DiagramGeometry, input: &SceneInput<'_>, event: u32) -> f32 {
+fn end_reach(geometry: &DiagramGeometry, input: &SceneInput<'_>, event: u32) -> f32 {
     let Some(row) = input.recording.row(event) else { return 0.0 };
-    let glyph = glyph_of(row, pt(0.0, 0.0), Tone::Ink0).size(16.0 * frame.glyph_scale());
-    reach(&glyph, state_of(input, event), frame.glyph_scale())
+    let glyph = glyph_of(row, pt(0.0, 0.0), Tone::Ink0).size(16.0 * geometry.glyph_scale());
+    reach(&glyph, state_of(input, event), geometry.glyph_scale())
 }
 
 /// A message where lanes stand too close for arrows: a thin line, and a dot where it is.
 fn thin_message(
     list: &mut DisplayList,
-    frame: &DiagramGeometry,
+    geometry: &DiagramGeometry,
     input: &SceneInput<'_>,
     (serial, row): (u32, &MessageRow),
     (from, to): (Point, Point),
     progress: f32,
-    bundle: &mut MarkBatch,
+    batch: &mut MarkBatch,
 ) {
     let kinds = input.recording.algorithm().kinds();
     let family = family_of(kinds, row);
@@ -191,39 +191,39 @@ fn thin_message(
         Some(ArrowEmphasis::Offending) => (1.0, Tone::Hue(Hue::Red)),
         Some(emphasis) => (opacity, emphasis.tone().unwrap_or(family.tone())),
     };
-    let side = frame.time() * TAB;
-    let token = |bundle: &mut MarkBatch, radius: f32| match carried {
-        None => bundle.ring(2.0 * BESIDE, here, radius, tone),
+    let side = geometry.time() * TAB;
+    let token = |batch: &mut MarkBatch, radius: f32| match carried {
+        None => batch.ring(2.0 * BESIDE, here, radius, tone),
         Some(ArrowEmphasis::Past) => {
-            bundle.tab(here, side * -1.0, radius, tone);
-            bundle.token(1.0, here, radius, family, tone);
+            batch.tab(here, side * -1.0, radius, tone);
+            batch.token(1.0, here, radius, family, tone);
         }
         Some(ArrowEmphasis::Future) => {
-            bundle.tab(here, side, radius, tone);
-            bundle.token(1.0, here, radius, family, tone);
+            batch.tab(here, side, radius, tone);
+            batch.token(1.0, here, radius, family, tone);
         }
-        Some(_) => bundle.token(1.0, here, radius, family, tone),
+        Some(_) => batch.token(1.0, here, radius, family, tone),
     };
     // Where steps stand too close for arrows, hundreds of lines would hide each other: only where messages are is shown.
     let torn = carried == Some(ArrowEmphasis::Offending);
-    let lines = chosen || torn || frame.view.per_step >= DENSE;
+    let lines = chosen || torn || geometry.view.per_step >= DENSE;
     let width = if chosen || torn { 2.0 } else { 0.75 };
     if lines {
-        bundle.line(opacity, from, here, Stroke::new(tone, width));
+        batch.line(opacity, from, here, Stroke::new(tone, width));
     }
     if lost && row.fate == DeliveryStatus::Cut {
         // As with an arrow, a bar along the seam.
-        let half = frame.time() * (3.0 * frame.scale);
-        bundle.line(if sent { opacity.max(0.8) } else { opacity }, here - half, here + half, Stroke::new(tone, 1.75));
+        let half = geometry.time() * (3.0 * geometry.scale);
+        batch.line(if sent { opacity.max(0.8) } else { opacity }, here - half, here + half, Stroke::new(tone, 1.75));
     } else if lost {
-        bundle.dot(if sent { 1.0 } else { opacity }, here, 1.8, Fill::Solid(Tone::Hue(Hue::Red)));
+        batch.dot(if sent { 1.0 } else { opacity }, here, 1.8, Fill::Solid(Tone::Hue(Hue::Red)));
     }
     if sent && !ended {
         if lines {
-            bundle.line(0.4, here, to, Stroke::new(tone, 0.75).dash(Dash::Flight));
-            token(bundle, 2.2);
+            batch.line(0.4, here, to, Stroke::new(tone, 0.75).dash(Dash::Flight));
+            token(batch, 2.2);
         } else {
-            token(bundle, 1.6);
+            token(batch, 1.6);
         }
         list.hit(HitShape::Circle(here, 4.0), HitTarget::Message(serial), "");
     }

@@ -14,13 +14,14 @@ use crate::scene::input::geometry::DiagramGeometry;
 use crate::scene::input::scene_input::SceneInput;
 
 /// Draws the way under the marks: broad as if with a highlighter, and in it the lanes that it follows.
-pub fn way(list: &mut DisplayList, frame: &DiagramGeometry, input: &SceneInput<'_>, pair: &PairOverlay) {
-    let s = frame.glyph_scale();
-    let at = |event: u32, process: ProcessId| frame.point(input.ruler.place(event as f32, process), process.0);
+pub fn way(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>, pair: &PairOverlay) {
+    let s = geometry.glyph_scale();
+    let at =
+        |event: u32, process: ProcessId| geometry.point(input.time_scale().place(event as f32, process), process.0);
     let visible = |from: u32, to: u32, process: ProcessId, other: ProcessId| {
-        let along = |event, process| frame.along(input.ruler.place(event as f32, process));
+        let along = |event, process| geometry.along(input.time_scale().place(event as f32, process));
         let (a, b) = (along(from, process), along(to, other));
-        a.max(b) >= frame.near() && a.min(b) <= frame.far()
+        a.max(b) >= geometry.near() && a.min(b) <= geometry.far()
     };
     let (broad, line) = (Stroke::new(Tone::Selection, 12.0 * s.max(0.6)).round(), Stroke::new(Tone::Ink0, 4.0));
     let stays: Vec<_> = pair.stays().into_iter().filter(|(who, from, to)| visible(*from, *to, *who, *who)).collect();
@@ -35,7 +36,7 @@ pub fn way(list: &mut DisplayList, frame: &DiagramGeometry, input: &SceneInput<'
         list.line(*from, *to, line);
     }
     // Elsewhere the arrows themselves are 4 px wide.
-    for (from, to) in hops.iter().filter(|_| frame.is_crowded()) {
+    for (from, to) in hops.iter().filter(|_| geometry.is_crowded()) {
         list.line(*from, *to, line);
     }
 }
@@ -43,20 +44,21 @@ pub fn way(list: &mut DisplayList, frame: &DiagramGeometry, input: &SceneInput<'
 /// Marks the two events, or where beyond the edge they are, and says how they stand to each other.
 pub fn draw(
     list: &mut DisplayList,
-    frame: &DiagramGeometry,
+    geometry: &DiagramGeometry,
     input: &SceneInput<'_>,
     pair: &PairOverlay,
     labels: &mut LabelLayout<'_>,
 ) -> Option<EdgeCaption> {
-    let pinned = end(list, frame, input, pair.pinned, true, labels);
-    if let Some(place) = pinned.filter(|_| frame.pitch > 24.0) {
-        labels.beside(LabelKind::Act, "pinned".to_owned(), frame.point(place, lane(input, pair.pinned)));
+    let pinned = end(list, geometry, input, pair.pinned, true, labels);
+    if let Some(place) = pinned.filter(|_| geometry.pitch > 24.0) {
+        labels.beside(LabelKind::Act, "pinned".to_owned(), geometry.point(place, lane(input, pair.pinned)));
     }
     if pair.sign.is_empty() {
         return None;
     }
-    end(list, frame, input, pair.other, false, labels);
-    let along = |event: u32| frame.along(input.ruler.own(event as f32)).max(frame.near()).min(frame.far());
+    end(list, geometry, input, pair.other, false, labels);
+    let along =
+        |event: u32| geometry.along(input.time_scale().own(event as f32)).max(geometry.near()).min(geometry.far());
     Some(EdgeCaption {
         along: along(pair.pinned).midpoint(along(pair.other)),
         sign: format!("{} {} {}", pair.pinned, pair.sign, pair.other),
@@ -72,30 +74,30 @@ fn lane(input: &SceneInput<'_>, event: u32) -> u16 {
 /// A ring about the pinned event; an arrow at the edge for an event that lies beyond it. Its place when it can be seen.
 fn end(
     list: &mut DisplayList,
-    frame: &DiagramGeometry,
+    geometry: &DiagramGeometry,
     input: &SceneInput<'_>,
     event: u32,
     ring: bool,
     labels: &mut LabelLayout<'_>,
 ) -> Option<f32> {
-    let (place, lane) = (input.ruler.own(event as f32), lane(input, event));
-    let (along, s) = (frame.along(place), frame.scale);
-    let before = along < frame.near();
-    if !before && along <= frame.far() {
-        let radius = 12.0 * frame.glyph_scale().max(0.5 * s);
+    let (place, lane) = (input.time_scale().own(event as f32), lane(input, event));
+    let (along, s) = (geometry.along(place), geometry.scale);
+    let before = along < geometry.near();
+    if !before && along <= geometry.far() {
+        let radius = 12.0 * geometry.glyph_scale().max(0.5 * s);
         for radius in [radius, radius + 3.5 * s].into_iter().filter(|_| ring) {
-            list.circle(frame.point(place, lane), radius, None, Some(Stroke::new(Tone::Ink0, 1.5)));
+            list.circle(geometry.point(place, lane), radius, None, Some(Stroke::new(Tone::Ink0, 1.5)));
         }
         return Some(place);
     }
     // An arrowhead along the axis, and the number of the step.
-    let (edge, way) = if before { (frame.near() + 4.0 * s, 1.0) } else { (frame.far() + 2.0 * s, -1.0) };
-    let corner = |back: f32, aside: f32| frame.place(edge + way * back * s, frame.across(lane) + aside * s);
+    let (edge, way) = if before { (geometry.near() + 4.0 * s, 1.0) } else { (geometry.far() + 2.0 * s, -1.0) };
+    let corner = |back: f32, aside: f32| geometry.place(edge + way * back * s, geometry.across(lane) + aside * s);
     list.fill_path(Path::polygon(&[corner(0.0, 0.0), corner(11.0, -7.0), corner(11.0, 7.0)]), Fill::Solid(Tone::Ink0));
-    let face = Font::SECONDARY.weight(FontWeight::Strong).scaled(s);
+    let font = Font::SECONDARY.weight(FontWeight::Strong).scaled(s);
     let text = if ring { format!("pinned {event}") } else { event.to_string() };
-    let (at, width) = (corner(15.0, 0.0), input.measure.width(&text, face));
-    let at = match (frame.view.vertical, before) {
+    let (at, width) = (corner(15.0, 0.0), input.measure.width(&text, font));
+    let at = match (geometry.view.vertical, before) {
         (true, _) => at + pt(-width / 2.0, if before { 8.0 * s } else { 0.0 }),
         (false, true) => at,
         (false, false) => at - pt(width, 0.0),
@@ -104,6 +106,6 @@ fn end(
     let plate = Rect::new(at.x - 3.0 * s, at.y - 9.0 * s, width + 6.0 * s, 18.0 * s);
     list.rect(plate, 4.0 * s, Some(Fill::Solid(Tone::Canvas)), None);
     labels.keep_off(plate);
-    list.text(Text::new(text, at + pt(0.0, face.baseline_offset()), face, Tone::Ink0));
+    list.text(Text::new(text, at + pt(0.0, font.baseline_offset()), font, Tone::Ink0));
     None
 }

@@ -20,30 +20,30 @@ pub const ALL: f32 = 34.0;
 /// Draws the signs of an event at its place.
 pub fn signs(
     list: &mut DisplayList,
-    frame: &DiagramGeometry,
+    geometry: &DiagramGeometry,
     input: &SceneInput<'_>,
     (event, row): (u32, &EventRow),
     glyph: &Glyph,
     labels: &mut LabelLayout<'_>,
 ) {
-    let (s, at) = (frame.glyph_scale(), glyph.centre);
-    let room = frame.view.per_step;
-    let off = |along: f32, across: f32| at + frame.place(along * s, across * s);
+    let (s, at) = (geometry.glyph_scale(), glyph.centre);
+    let room = geometry.view.per_step;
+    let off = |along: f32, across: f32| at + geometry.place(along * s, across * s);
     let mut sign = |kind: GlyphKind, at: Point, tone: Tone, size: f32| {
         list.glyph(Glyph::new(kind, at, tone).size(size * s));
         labels.block(at, size * s);
     };
-    if room >= NOTES && frame.pitch > 30.0 * frame.scale {
+    if room >= NOTES && geometry.pitch > 30.0 * geometry.scale {
         if row.has(flags::STORED) {
             sign(GlyphKind::Disk, off(0.0, 13.0), Tone::Hue(Hue::Slate), 13.0);
         }
         // Beside the first mark at the edge there is no room for it.
-        let within = frame.along_of(at) - 15.0 * s >= frame.near() - 4.0;
+        let within = geometry.along_of(at) - 15.0 * s >= geometry.near() - 4.0;
         if row.mark == Some(IndicationKind::Note) && within {
             sign(GlyphKind::Change, off(-9.0, -13.0), Tone::Ink0, 12.0);
         }
     }
-    if room >= ALL && frame.pitch > 30.0 * frame.scale {
+    if room >= ALL && geometry.pitch > 30.0 * geometry.scale {
         let timer = match row.flags & (flags::TIMER_SET | flags::TIMER_CANCELLED) {
             0 => None,
             flags::TIMER_CANCELLED => Some(GlyphKind::TimerCancelled),
@@ -61,7 +61,7 @@ pub fn signs(
     for (peer, away) in [(received, false), (first.map(|sent| sent.id.to), true)] {
         let Some(peer) = peer.filter(|peer| peer.0 < input.count() && *peer != row.process) else { continue };
         if room >= ALL || (room >= 8.0 && input.is_hidden(peer)) {
-            wedge(list, frame, (at, row.process), peer, away, glyph.tone);
+            wedge(list, geometry, (at, row.process), peer, away, glyph.tone);
         }
     }
 }
@@ -79,15 +79,15 @@ fn reason(input: &SceneInput<'_>, (event, row): (u32, &EventRow), at: Point, lab
 /// A wedge on the side of the other's lane: outward for what was sent, inward for what was received.
 fn wedge(
     list: &mut DisplayList,
-    frame: &DiagramGeometry,
+    geometry: &DiagramGeometry,
     (at, own): (Point, ProcessId),
     peer: ProcessId,
     away: bool,
     tone: Tone,
 ) {
-    let s = frame.glyph_scale();
-    let side = if frame.across(peer.0) < frame.across(own.0) { -1.0 } else { 1.0 };
+    let s = geometry.glyph_scale();
+    let side = if geometry.across(peer.0) < geometry.across(own.0) { -1.0 } else { 1.0 };
     let (tip, base) = if away { (10.0, 5.2) } else { (4.2, 9.0) };
-    let point = |along: f32, across: f32| at + frame.place(along * s, across * side * s);
+    let point = |along: f32, across: f32| at + geometry.place(along * s, across * side * s);
     list.fill_path(Path::polygon(&[point(-3.2, base), point(3.2, base), point(0.0, tip)]), Fill::Solid(tone));
 }

@@ -28,235 +28,236 @@ use crate::trace::density::{is_decision, is_rare};
 
 /// Draws the diagram of this moment at this size.
 pub fn space_time(input: &SceneInput<'_>, view: Viewport, width: f32, height: f32) -> DisplayList {
-    let frame = DiagramGeometry::of(input, view, width, height);
+    let geometry = DiagramGeometry::of(input, view, width, height);
     let mut list = DisplayList::new(width, height);
-    if !frame.has_room() {
+    if !geometry.has_room() {
         return list;
     }
-    let (from, to) = input.ruler.visible(&frame);
-    lanes::names(&mut list, &frame, input);
-    let mut labels = LabelLayout::new(input, words(&frame));
+    let (from, to) = input.time_scale().visible(&geometry);
+    lanes::names(&mut list, &geometry, input);
+    let mut labels = LabelLayout::new(input, words(&geometry));
     if view.vertical {
         // Words may come close to the names of the lanes, and to how far their clocks are off.
-        let skews = input.lanes().into_iter().filter_map(|process| lanes::skew(&frame, input, process));
+        let skews = input.lanes().into_iter().filter_map(|process| lanes::skew(&geometry, input, process));
         skews.for_each(|(_, badge)| labels.keep_off(badge));
     }
     let seen = list.hits.len();
-    list.items.push(DrawItem::Push(ItemGroup::Clip(frame.plot())));
-    let level = frame.level(input.ruler.apart(from, to));
+    list.items.push(DrawItem::Push(ItemGroup::Clip(geometry.plot())));
+    let level = geometry.level(input.time_scale().apart(from, to));
     let mut of_lanes = Vec::new();
     if level == DetailLevel::Density {
-        density::draw(&mut list, &frame, input, from, to);
-        fog::draw_fog(&mut list, &frame, input);
+        density::draw(&mut list, &geometry, input, from, to);
+        fog::draw_fog(&mut list, &geometry, input);
     } else {
-        of_lanes = lanes::draw(&mut list, &frame, input, (from, to), &mut labels);
-        folded::draw(&mut list, &frame, input, from, to);
-        fog::draw_fog(&mut list, &frame, input);
-        timeline::ticks(&mut list, &frame, input, from, to);
-        abandoned::ghost(&mut list, &frame, input);
+        of_lanes = lanes::draw(&mut list, &geometry, input, (from, to), &mut labels);
+        folded::draw(&mut list, &geometry, input, from, to);
+        fog::draw_fog(&mut list, &geometry, input);
+        timeline::ticks(&mut list, &geometry, input, from, to);
+        abandoned::ghost(&mut list, &geometry, input);
     }
     let causal = input.causal.clone().unwrap_or_default();
     if let Some(cut) = &causal.cut {
-        cut::tint(&mut list, &frame, input, cut);
+        cut::tint(&mut list, &geometry, input, cut);
     }
     if let Some(pair) = &causal.pair {
-        pair::way(&mut list, &frame, input, pair);
+        pair::way(&mut list, &geometry, input, pair);
     }
-    timeline::now(&mut list, &frame, input, &mut labels);
+    timeline::now(&mut list, &geometry, input, &mut labels);
     if level == DetailLevel::Density {
-        chosen(&mut list, &frame, input, &mut labels);
+        chosen(&mut list, &geometry, input, &mut labels);
     } else {
-        marks(&mut list, &frame, input, (from, to), level, &mut labels);
+        marks(&mut list, &geometry, input, (from, to), level, &mut labels);
     }
     for label in of_lanes {
-        let at = frame.place(label.along, frame.across(label.process.0));
+        let at = geometry.place(label.along, geometry.across(label.process.0));
         // Under the lane, or over its rail.
-        labels.off_lane(labels::LabelKind::Lane, label.text, at, [13.0 * frame.scale, -20.0 * frame.scale]);
+        labels.off_lane(labels::LabelKind::Lane, label.text, at, [13.0 * geometry.scale, -20.0 * geometry.scale]);
     }
-    spans::edited(&mut list, &frame, input, &mut labels);
-    for (at, age) in fog::ages(&frame, input) {
-        labels.off_lane(labels::LabelKind::Lane, age, at, [13.0 * frame.scale, -20.0 * frame.scale]);
+    spans::edited(&mut list, &geometry, input, &mut labels);
+    for (at, age) in fog::ages(&geometry, input) {
+        labels.off_lane(labels::LabelKind::Lane, age, at, [13.0 * geometry.scale, -20.0 * geometry.scale]);
     }
-    let slide = causal.slide.as_ref().map(|slide| event_slide::draw(&mut list, &frame, input, slide));
-    let cut = causal.cut.as_ref().map(|cut| cut::draw(&mut list, &frame, input, cut));
-    let pair = causal.pair.as_ref().and_then(|pair| pair::draw(&mut list, &frame, input, pair, &mut labels));
+    let slide = causal.slide.as_ref().map(|slide| event_slide::draw(&mut list, &geometry, input, slide));
+    let cut = causal.cut.as_ref().map(|cut| cut::draw(&mut list, &geometry, input, cut));
+    let pair = causal.pair.as_ref().and_then(|pair| pair::draw(&mut list, &geometry, input, pair, &mut labels));
     labels.write(&mut list);
     list.items.push(DrawItem::Pop);
-    list.clip_hits(seen, &frame.plot());
-    timeline::draw(&mut list, &frame, input, from, to);
+    list.clip_hits(seen, &geometry.plot());
+    timeline::draw(&mut list, &geometry, input, from, to);
     let captions: Vec<_> = [slide, cut, pair].into_iter().flatten().collect();
-    caption::write(&mut list, &frame, input, &captions);
+    caption::write(&mut list, &geometry, input, &captions);
     list
 }
 
 /// Messages, and over them events.
 fn marks(
     list: &mut DisplayList,
-    frame: &DiagramGeometry,
+    geometry: &DiagramGeometry,
     input: &SceneInput<'_>,
     (from, to): (u32, u32),
     level: DetailLevel,
     labels: &mut LabelLayout<'_>,
 ) {
-    let mut bundle = MarkBatch::default();
+    let mut batch = MarkBatch::default();
     let serials = input.messages_between(from, to);
-    let overtakers = arrow_states::overtakers(frame, input, &serials);
+    let overtakers = arrow_states::overtakers(geometry, input, &serials);
     for serial in serials {
         if let Some(row) = input.recording.message(serial) {
-            messages::draw(list, frame, input, serial, row, (&overtakers, level), (labels, &mut bundle));
+            messages::draw(list, geometry, input, serial, row, (&overtakers, level), (labels, &mut batch));
         }
     }
-    bundle.write(list);
-    hidden_lanes::draw(list, frame, input, from, to);
-    let mut bundle = MarkBatch::default();
-    let folded = |event| input.ruler.folds.as_ref().is_some_and(|folds| folds.is_folded(event));
+    batch.write(list);
+    hidden_lanes::draw(list, geometry, input, from, to);
+    let mut batch = MarkBatch::default();
+    let folded = |event| input.time_scale().folds.as_ref().is_some_and(|folds| folds.is_folded(event));
     for (event, row) in input.recording.rows(from, to).filter(|(event, row)| input.shows(row) && !folded(*event)) {
-        draw_event(list, frame, input, event, row, level, (labels, &mut bundle));
+        draw_event(list, geometry, input, event, row, level, (labels, &mut batch));
     }
-    bundle.write(list);
+    batch.write(list);
 }
 
 /// Draws the selected mark and the one under the pointer, where all other events are only counted.
-fn chosen(list: &mut DisplayList, frame: &DiagramGeometry, input: &SceneInput<'_>, labels: &mut LabelLayout<'_>) {
-    let mut bundle = MarkBatch::default();
+fn chosen(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>, labels: &mut LabelLayout<'_>) {
+    let mut batch = MarkBatch::default();
     let ids = [input.hover, input.selection.hit()];
     for id in ids.into_iter().flatten() {
         match id {
             HitTarget::Message(serial) => {
                 if let Some(row) = input.recording.message(serial) {
-                    messages::draw(list, frame, input, serial, row, (&[], DetailLevel::Ticks), (labels, &mut bundle));
+                    messages::draw(list, geometry, input, serial, row, (&[], DetailLevel::Ticks), (labels, &mut batch));
                 }
             }
             HitTarget::Event(event) => {
                 let row = input.recording.row(event).filter(|_| event != input.event || input.hover == Some(id));
                 if let Some(row) = row {
-                    draw_event(list, frame, input, event, row, DetailLevel::Ticks, (labels, &mut bundle));
+                    draw_event(list, geometry, input, event, row, DetailLevel::Ticks, (labels, &mut batch));
                 }
             }
             _ => {}
         }
     }
-    bundle.write(list);
+    batch.write(list);
 }
 
 /// Area in which words may stand.
-fn words(frame: &DiagramGeometry) -> Rect {
-    let plot = frame.plot();
-    let axis = if frame.view.vertical { 44.0 * frame.scale } else { 0.0 };
+fn words(geometry: &DiagramGeometry) -> Rect {
+    let plot = geometry.plot();
+    let axis = if geometry.view.vertical { 44.0 * geometry.scale } else { 0.0 };
     Rect { x: plot.x + axis, w: plot.w - axis, ..plot }
 }
 
 fn draw_event(
     list: &mut DisplayList,
-    frame: &DiagramGeometry,
+    geometry: &DiagramGeometry,
     input: &SceneInput<'_>,
     event: u32,
     row: &EventRow,
     level: DetailLevel,
-    (labels, bundle): (&mut LabelLayout<'_>, &mut MarkBatch),
+    (labels, batch): (&mut LabelLayout<'_>, &mut MarkBatch),
 ) {
-    let place = input.ruler.own(event as f32);
-    let along = frame.along(place);
+    let place = input.time_scale().own(event as f32);
+    let along = geometry.along(place);
     if row.has(flags::VIOLATION) && event as f32 <= input.moment {
-        violation(list, frame, along);
+        violation(list, geometry, along);
     }
-    let small = frame.glyph_scale();
+    let glyph_scale = geometry.glyph_scale();
     let on_a_lane = |process: &ProcessId| process.0 < input.count() && !input.is_hidden(*process);
     let Some(process) = row.at_process().filter(on_a_lane) else {
         if matches!(row.kind, EventKind::Cut | EventKind::Heal) && event > 0 {
-            network_event(list, frame, input, event, row, labels);
+            network_event(list, geometry, input, event, row, labels);
         }
         return;
     };
     if row.kind.is_done() && row.peer != NO_PROCESS {
-        return fault_on_link(list, frame, input, event, row, labels);
+        return fault_on_link(list, geometry, input, event, row, labels);
     }
-    let at = frame.point(place, process.0);
+    let at = geometry.point(place, process.0);
     let kinds = input.recording.algorithm().kinds();
     let sent = (row.message != NO_MESSAGE).then(|| input.recording.message(row.message)).flatten();
     let tone = sent.map_or(Tone::Hue(Hue::Slate), |message| family_of(kinds, message).tone());
     let glyph = glyph_of(row, at, tone);
     let state = state_of(input, event);
-    if frame.is_crowded() {
-        return thin_event(list, frame, input, (event, row), glyph, bundle);
+    if geometry.is_crowded() {
+        return thin_event(list, geometry, input, (event, row), glyph, batch);
     }
     let matters =
         is_rare(row) || is_decision(row) || matches!(row.mark, Some(IndicationKind::Enter | IndicationKind::Leave));
     if level < DetailLevel::Marks && !matters && !matches!(state, MarkState::Selected | MarkState::Hovered) {
-        return tick(list, frame, input, event, glyph, bundle);
+        return tick(list, geometry, input, event, glyph, batch);
     }
-    labels.block(at, 11.0 * small);
+    labels.block(at, 11.0 * glyph_scale);
     if input.tied.is_some() && !input.is_tied(event) {
         // Here stands which of two runs has it.
-        labels.block(at + pt(0.0, 15.0 * small), 16.0 * small.max(0.7));
+        labels.block(at + pt(0.0, 15.0 * glyph_scale), 16.0 * glyph_scale.max(0.7));
     }
     if event as f32 <= input.moment {
-        signs(list, frame, input, (event, row), &glyph, labels);
-        stamp(frame, input, (event, row), at, labels);
+        signs(list, geometry, input, (event, row), &glyph, labels);
+        stamp(geometry, input, (event, row), at, labels);
     }
     // Nothing that matters may get lost when lanes stand close.
     let weighty = row.is_interesting();
-    let size = glyph.size * if weighty { small.max(0.55) } else { small };
+    let size = glyph.size * if weighty { glyph_scale.max(0.55) } else { glyph_scale };
     match event as f32 > input.moment {
-        true => promised(list, glyph.size(size), state, small, frame.time()),
-        false => mark(list, glyph.size(size), state, small, frame.time()),
+        true => promised(list, glyph.size(size), state, glyph_scale, geometry.time()),
+        false => mark(list, glyph.size(size), state, glyph_scale, geometry.time()),
     }
     if row.has(flags::CRASHED) {
-        let cross = at + frame.time() * (8.0 * small);
-        list.glyph(Glyph::new(GlyphKind::Crash, cross, Tone::Hue(Hue::Red)).size(16.0 * small));
+        let cross = at + geometry.time() * (8.0 * glyph_scale);
+        list.glyph(Glyph::new(GlyphKind::Crash, cross, Tone::Hue(Hue::Red)).size(16.0 * glyph_scale));
     }
     if row.has(flags::USER) {
-        let tab = at - pt(5.0, 5.0) * small;
-        list.glyph(Glyph::new(GlyphKind::UserTab, tab, Tone::Ink0).size(16.0 * small));
+        let tab = at - pt(5.0, 5.0) * glyph_scale;
+        list.glyph(Glyph::new(GlyphKind::UserTab, tab, Tone::Ink0).size(16.0 * glyph_scale));
     }
-    if let Some(text) = recorded::beside(input.recording, row).filter(|text| !text.is_empty() && frame.pitch > 24.0) {
-        if frame.view.vertical {
+    if let Some(text) = recorded::beside(input.recording, row).filter(|text| !text.is_empty() && geometry.pitch > 24.0)
+    {
+        if geometry.view.vertical {
             labels.beside(labels::LabelKind::Act, text, at);
         } else {
-            labels.off_lane(labels::LabelKind::Act, text, at, [-14.0 * frame.scale, 14.0 * frame.scale]);
+            labels.off_lane(labels::LabelKind::Act, text, at, [-14.0 * geometry.scale, 14.0 * geometry.scale]);
         }
     }
-    if row.kind == EventKind::Request && frame.pitch > 24.0 && event as f32 <= input.moment {
+    if row.kind == EventKind::Request && geometry.pitch > 24.0 && event as f32 <= input.moment {
         let text = sentence::request(input, event);
-        if frame.view.vertical {
+        if geometry.view.vertical {
             labels.beside(labels::LabelKind::Act, text, at);
         } else {
             // Over the rail of the lane, or under its wash.
-            labels.off_lane(labels::LabelKind::Act, text, at, [-23.0 * frame.scale, 14.0 * frame.scale]);
+            labels.off_lane(labels::LabelKind::Act, text, at, [-23.0 * geometry.scale, 14.0 * geometry.scale]);
         }
     }
-    list.hit(HitShape::Circle(at, 8.0 * small), HitTarget::Event(event), sentence::event_label(input, event));
+    list.hit(HitShape::Circle(at, 8.0 * glyph_scale), HitTarget::Event(event), sentence::event_label(input, event));
 }
 
 /// An event where there is no room for glyphs.
 fn tick(
     list: &mut DisplayList,
-    frame: &DiagramGeometry,
+    geometry: &DiagramGeometry,
     input: &SceneInput<'_>,
     event: u32,
     glyph: Glyph,
-    bundle: &mut MarkBatch,
+    batch: &mut MarkBatch,
 ) {
     let beyond = if event as f32 > input.moment { NOT_YET } else { 1.0 };
-    let half = frame.place(0.0, (6.0 * frame.scale).min(frame.pitch * 0.3));
+    let half = geometry.place(0.0, (6.0 * geometry.scale).min(geometry.pitch * 0.3));
     let (opacity, tone, width) = match state_of(input, event) {
         MarkState::Concurrent => (beyond * BESIDE, glyph.tone, 1.25),
         MarkState::Past => (1.0, Tone::Hue(Hue::Blue), 2.5),
         MarkState::Future => (1.0, Tone::Hue(Hue::Amber), 2.5),
         _ => (beyond, glyph.tone, 1.5),
     };
-    bundle.line(opacity, glyph.centre - half, glyph.centre + half, Stroke::new(tone, width));
+    batch.line(opacity, glyph.centre - half, glyph.centre + half, Stroke::new(tone, width));
     list.hit(HitShape::Circle(glyph.centre, 3.0), HitTarget::Event(event), "");
 }
 
 /// An event where lanes stand too close for marks: only what changes much has one, the rest is a dot.
 fn thin_event(
     list: &mut DisplayList,
-    frame: &DiagramGeometry,
+    geometry: &DiagramGeometry,
     input: &SceneInput<'_>,
     (event, row): (u32, &EventRow),
     glyph: Glyph,
-    bundle: &mut MarkBatch,
+    batch: &mut MarkBatch,
 ) {
     let at = glyph.centre;
     let shown = matches!(row.kind, EventKind::Crash | EventKind::Recover)
@@ -273,19 +274,19 @@ fn thin_event(
         MarkState::Future => (1.0, Tone::Hue(Hue::Amber)),
         _ => (beyond, glyph.tone),
     };
-    let side = frame.time() * (TAB + lanes::breadth(frame) / 2.0);
+    let side = geometry.time() * (TAB + lanes::breadth(geometry) / 2.0);
     match state {
-        MarkState::Past => bundle.tab(at, side * -1.0, radius, tone),
-        MarkState::Future => bundle.tab(at, side, radius, tone),
+        MarkState::Past => batch.tab(at, side * -1.0, radius, tone),
+        MarkState::Future => batch.tab(at, side, radius, tone),
         _ => {}
     }
     if shown || row.has(flags::CRASHED) {
         let kind = if row.has(flags::CRASHED) { GlyphKind::Crash } else { glyph.kind };
         list.faded(opacity, |list| list.glyph(Glyph { kind, ..glyph }.size(9.0)));
     } else if state == MarkState::Concurrent {
-        bundle.ring(beyond * 2.0 * BESIDE, at, radius + 0.6, tone);
+        batch.ring(beyond * 2.0 * BESIDE, at, radius + 0.6, tone);
     } else {
-        bundle.dot(opacity, at, radius, Fill::Solid(tone));
+        batch.dot(opacity, at, radius, Fill::Solid(tone));
     }
     list.hit(HitShape::Circle(at, 3.0), HitTarget::Event(event), "");
 }
@@ -294,53 +295,57 @@ fn thin_event(
 /// message or the seam.
 fn fault_on_link(
     list: &mut DisplayList,
-    frame: &DiagramGeometry,
+    geometry: &DiagramGeometry,
     input: &SceneInput<'_>,
     event: u32,
     row: &EventRow,
     labels: &mut LabelLayout<'_>,
 ) {
-    let at = frame.point(input.ruler.own(event as f32), row.process.0);
+    let at = geometry.point(input.time_scale().own(event as f32), row.process.0);
     let kind = fault_icon(row.kind);
-    let small = frame.glyph_scale();
-    let glyph = Glyph::new(kind, at - frame.place(0.0, 12.0 * small), Tone::Ink0).size(14.0 * small);
-    mark(list, glyph, state_of(input, event), small, frame.time());
+    let glyph_scale = geometry.glyph_scale();
+    let glyph = Glyph::new(kind, at - geometry.place(0.0, 12.0 * glyph_scale), Tone::Ink0).size(14.0 * glyph_scale);
+    mark(list, glyph, state_of(input, event), glyph_scale, geometry.time());
     if row.has(flags::USER) {
-        let tab = glyph.centre - pt(6.0, 6.0) * small;
-        list.glyph(Glyph::new(GlyphKind::UserTab, tab, Tone::Ink0).size(14.0 * small));
+        let tab = glyph.centre - pt(6.0, 6.0) * glyph_scale;
+        list.glyph(Glyph::new(GlyphKind::UserTab, tab, Tone::Ink0).size(14.0 * glyph_scale));
     }
     if matches!(row.kind, EventKind::Cut | EventKind::Heal) {
         let text = if row.kind == EventKind::Cut { "cut" } else { "heal" };
         labels.beside(labels::LabelKind::Act, text.to_owned(), glyph.centre);
     }
-    list.hit(HitShape::Circle(glyph.centre, 8.0 * small), HitTarget::Event(event), sentence::event_label(input, event));
+    list.hit(
+        HitShape::Circle(glyph.centre, 8.0 * glyph_scale),
+        HitTarget::Event(event),
+        sentence::event_label(input, event),
+    );
 }
 
 /// A group was isolated or everything healed: a flag at the edge of the lanes.
 fn network_event(
     list: &mut DisplayList,
-    frame: &DiagramGeometry,
+    geometry: &DiagramGeometry,
     input: &SceneInput<'_>,
     event: u32,
     row: &EventRow,
     labels: &mut LabelLayout<'_>,
 ) {
-    let ((start, end), s) = (frame.extent(), frame.scale);
+    let ((start, end), s) = (geometry.extent(), geometry.scale);
     let lanes = input.lanes();
     // On some axes the lanes are not in one place when it happens: it runs through the place of each.
-    let along = |lane: ProcessId| frame.along(input.ruler.place(event as f32, lane));
+    let along = |lane: ProcessId| geometry.along(input.time_scale().place(event as f32, lane));
     let (Some(&first), Some(&last)) = (lanes.first(), lanes.last()) else { return };
-    let at = frame.place(along(first), start);
-    let apart = if input.ruler.is_shared() { &[] } else { &*lanes };
+    let at = geometry.place(along(first), start);
+    let apart = if input.time_scale().is_shared() { &[] } else { &*lanes };
     let mut through = vec![at];
-    through.extend(apart.iter().map(|lane| frame.place(along(*lane), frame.across(lane.0))));
-    through.push(frame.place(along(last), end));
+    through.extend(apart.iter().map(|lane| geometry.place(along(*lane), geometry.across(lane.0))));
+    through.push(geometry.place(along(last), end));
     let future = event as f32 > input.moment;
     list.faded(if future { 0.44 } else { 1.0 }, |list| {
         list.polyline(through, Stroke::new(Tone::Ink1, 1.0).dash(Dash::Dots));
         let kind = if row.kind == EventKind::Cut { GlyphKind::IconKnife } else { GlyphKind::IconTick };
         let state = state_of(input, event);
-        mark(list, Glyph::new(kind, at, Tone::Ink0).size(14.0 * s), state, s, frame.time());
+        mark(list, Glyph::new(kind, at, Tone::Ink0).size(14.0 * s), state, s, geometry.time());
         if row.has(flags::USER) {
             list.glyph(Glyph::new(GlyphKind::UserTab, at - pt(6.0, 6.0) * s, Tone::Ink0).size(14.0 * s));
         }
@@ -353,9 +358,9 @@ fn network_event(
 }
 
 /// A pin through all lanes.
-fn violation(list: &mut DisplayList, frame: &DiagramGeometry, along: f32) {
-    let (start, end) = frame.extent();
-    list.line(frame.place(along, start), frame.place(along, end), Stroke::new(Tone::Hue(Hue::Red), 2.0));
-    let at = frame.place(along, start - 4.0 * frame.scale);
-    list.glyph(Glyph::new(GlyphKind::Violation, at, Tone::Hue(Hue::Red)).size(18.0 * frame.scale));
+fn violation(list: &mut DisplayList, geometry: &DiagramGeometry, along: f32) {
+    let (start, end) = geometry.extent();
+    list.line(geometry.place(along, start), geometry.place(along, end), Stroke::new(Tone::Hue(Hue::Red), 2.0));
+    let at = geometry.place(along, start - 4.0 * geometry.scale);
+    list.glyph(Glyph::new(GlyphKind::Violation, at, Tone::Hue(Hue::Red)).size(18.0 * geometry.scale));
 }

@@ -64,27 +64,32 @@ pub fn broken(
 }
 
 /// A thin bracket along the lanes' edge over what was changed by hand.
-pub fn edited(list: &mut DisplayList, frame: &DiagramGeometry, input: &SceneInput<'_>, labels: &mut LabelLayout<'_>) {
-    if input.eyes.is_some() {
+pub fn edited(
+    list: &mut DisplayList,
+    geometry: &DiagramGeometry,
+    input: &SceneInput<'_>,
+    labels: &mut LabelLayout<'_>,
+) {
+    if input.viewpoint().is_some() {
         return;
     }
     let decisions = input.recording.decisions();
     let (Some(first), Some(last)) = (decisions.first(), decisions.last()) else { return };
-    let s = frame.scale;
-    let along = |after: u32| frame.along(input.ruler.own((after + 1).min(input.recording.last()) as f32));
+    let s = geometry.scale;
+    let along = |after: u32| geometry.along(input.time_scale().own((after + 1).min(input.recording.last()) as f32));
     let (start, end) = (along(first.after), along(last.after));
     let end = end.max(start + 12.0 * s);
-    if end < frame.near() || start > frame.far() {
+    if end < geometry.near() || start > geometry.far() {
         return;
     }
-    let edge = if frame.view.vertical { 48.0 } else { 38.0 } * s;
-    let ends = [start.max(frame.near()), end.min(frame.far())];
+    let edge = if geometry.view.vertical { 48.0 } else { 38.0 } * s;
+    let ends = [start.max(geometry.near()), end.min(geometry.far())];
     let points = [(ends[0], 5.0), (ends[0], 0.0), (ends[1], 0.0), (ends[1], 5.0)];
-    let points = points.map(|(along, in_by)| frame.place(along, edge + in_by * s)).to_vec();
+    let points = points.map(|(along, in_by)| geometry.place(along, edge + in_by * s)).to_vec();
     list.polyline(points, Stroke::new(Tone::Ink0, 1.25));
-    if start >= frame.near() {
-        let corner = frame.place(start, edge);
-        let tab = [corner, corner + frame.place(6.0 * s, 0.0), corner + frame.place(0.0, 6.0 * s)];
+    if start >= geometry.near() {
+        let corner = geometry.place(start, edge);
+        let tab = [corner, corner + geometry.place(6.0 * s, 0.0), corner + geometry.place(0.0, 6.0 * s)];
         list.fill_path(Path::polygon(&tab), Fill::Solid(Tone::Ink0));
         labels.beside(LabelKind::Act, "changed here".to_owned(), corner + pt(0.0, 2.0 * s));
     }

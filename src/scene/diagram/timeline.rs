@@ -18,11 +18,11 @@ use crate::trace::MessageRow;
 const MAX_TICKS: u64 = 300;
 
 /// Draws the time axis, its footnote and the playhead.
-pub fn draw(list: &mut DisplayList, frame: &DiagramGeometry, input: &SceneInput<'_>, from: u32, to: u32) {
-    axis(list, frame, input, from, to);
-    footnote(list, frame, input);
-    playhead(list, frame, input);
-    strays(list, frame, input);
+pub fn draw(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>, from: u32, to: u32) {
+    axis(list, geometry, input, from, to);
+    footnote(list, geometry, input);
+    playhead(list, geometry, input);
+    offscreen_clocks(list, geometry, input);
 }
 
 /// Is the axis one of milliseconds?
@@ -31,16 +31,16 @@ fn is_timed(axis: TimeAxis) -> bool {
 }
 
 /// Microseconds, or the count that an axis shows, from one number to the next, so that they can be read.
-fn every(frame: &DiagramGeometry, input: &SceneInput<'_>) -> u64 {
-    let room = 52.0 / frame.view.per_step;
-    if !is_timed(input.ruler.axis) {
-        return rounder(room as u64).max(5);
+fn every(geometry: &DiagramGeometry, input: &SceneInput<'_>) -> u64 {
+    let room = 52.0 / geometry.view.per_step;
+    if !is_timed(input.time_scale().axis) {
+        return next_round_number(room as u64).max(5);
     }
-    rounder((room * input.ruler.micros as f32) as u64)
+    next_round_number((room * input.time_scale().micros as f32) as u64)
 }
 
 /// The least round number that is greater.
-fn rounder(least: u64) -> u64 {
+fn next_round_number(least: u64) -> u64 {
     let below = round(least);
     [1, 2, 3].into_iter().map(|times| round(below * times)).find(|every| *every > least).unwrap_or(below * 10)
 }
@@ -54,81 +54,83 @@ fn milliseconds(micros: u64) -> String {
     }
 }
 
-fn axis(list: &mut DisplayList, frame: &DiagramGeometry, input: &SceneInput<'_>, from: u32, to: u32) {
-    let (ruler, vertical) = (&input.ruler, frame.view.vertical);
-    let face = Font::MARK.scaled(frame.scale);
-    let edge = if vertical { 44.0 } else { 16.0 } * frame.scale;
-    let timed = is_timed(ruler.axis);
-    let every = every(frame, input);
-    let unit = ruler.axis.unit();
-    let name = pt(8.0, 16.0) * frame.scale;
-    list.text(Text::new(unit, name + pt(0.0, face.baseline_offset()), face, Tone::Ink1));
-    let size = (input.measure.width(unit, face) + 4.0, 16.0 * frame.scale);
+fn axis(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>, from: u32, to: u32) {
+    let (time_scale, vertical) = (input.time_scale(), geometry.view.vertical);
+    let font = Font::MARK.scaled(geometry.scale);
+    let edge = if vertical { 44.0 } else { 16.0 } * geometry.scale;
+    let timed = is_timed(time_scale.axis);
+    let every = every(geometry, input);
+    let unit = time_scale.axis.unit();
+    let name = pt(8.0, 16.0) * geometry.scale;
+    list.text(Text::new(unit, name + pt(0.0, font.baseline_offset()), font, Tone::Ink1));
+    let size = (input.measure.width(unit, font) + 4.0, 16.0 * geometry.scale);
     let area = Rect::new(name.x - 2.0, name.y - size.1 / 2.0, size.0, size.1);
-    list.hit(HitShape::Rect(area), HitTarget::Unit, format!("{} Click to change it.", ruler.axis.sentence()));
-    let (near, far) = (frame.near(), frame.far());
-    let head = ruler.own(input.moment);
-    let (start, end) = frame.window();
+    list.hit(HitShape::Rect(area), HitTarget::Unit, format!("{} Click to change it.", time_scale.axis.sentence()));
+    let (near, far) = (geometry.near(), geometry.far());
+    let head = time_scale.own(input.moment);
+    let (start, end) = geometry.window();
     // Between numbers, a tick for each count, or five.
     let (minor, unit) = match timed {
-        true => ((every / 5).max(1), ruler.micros as f32),
-        false if frame.view.per_step < 8.0 => (every, 1.0),
+        true => ((every / 5).max(1), time_scale.micros as f32),
+        false if geometry.view.per_step < 8.0 => (every, 1.0),
         false => (1, 1.0),
     };
-    let (first, last) = match ruler.axis {
+    let (first, last) = match time_scale.axis {
         TimeAxis::Step => (u64::from(from) / minor, u64::from(to) / minor),
         axis => {
-            let limit = if axis == TimeAxis::Logical { end.min(ruler.end()) } else { end };
-            let count = |place: f32| ((place.max(0.0) * unit) as u64 + ruler.base) / minor;
+            let limit = if axis == TimeAxis::Logical { end.min(time_scale.end()) } else { end };
+            let count = |place: f32| ((place.max(0.0) * unit) as u64 + time_scale.base) / minor;
             (count(start), count(limit))
         }
     };
     // Numbers keep off the one at the playhead.
-    let shown = input.measure.width(&number(input), face.weight(FontWeight::Strong)) / 2.0;
-    let beside = if vertical { 18.0 } else { shown.max(10.0) + 16.0 } * frame.scale;
+    let shown = input.measure.width(&number(input), font.weight(FontWeight::Strong)) / 2.0;
+    let beside = if vertical { 18.0 } else { shown.max(10.0) + 16.0 } * geometry.scale;
     for tick in first..=last {
         let value = tick * minor;
-        let folded = ruler.folds.as_ref().is_some_and(|folds| folds.is_folded(value as u32));
-        let place = match ruler.axis {
+        let folded = time_scale.folds.as_ref().is_some_and(|folds| folds.is_folded(value as u32));
+        let place = match time_scale.axis {
             TimeAxis::Step if folded => continue,
-            TimeAxis::Step if ruler.folds.is_some() || ruler.columns.is_some() => ruler.own(value as f32),
-            _ => (value as f32 - ruler.base as f32) / unit,
+            TimeAxis::Step if time_scale.folds.is_some() || time_scale.columns.is_some() => {
+                time_scale.own(value as f32)
+            }
+            _ => (value as f32 - time_scale.base as f32) / unit,
         };
-        let along = frame.along(place);
+        let along = geometry.along(place);
         let numbered = value % every == 0;
         if along < near || along > far {
             continue;
         }
         let numbered = numbered && (value > 0 || timed);
-        let length = if numbered { 6.0 } else { 4.0 } * frame.scale;
-        let tick = edge + if vertical { -8.0 } else { 10.0 } * frame.scale;
-        list.line(frame.place(along, tick), frame.place(along, tick + length), Stroke::new(Tone::Hairline, 1.0));
-        if numbered && (head - place).abs() * frame.view.per_step > beside {
+        let length = if numbered { 6.0 } else { 4.0 } * geometry.scale;
+        let tick = edge + if vertical { -8.0 } else { 10.0 } * geometry.scale;
+        list.line(geometry.place(along, tick), geometry.place(along, tick + length), Stroke::new(Tone::Hairline, 1.0));
+        if numbered && (head - place).abs() * geometry.view.per_step > beside {
             let anchor = if vertical { Anchor::End } else { Anchor::Middle };
             let at = if vertical {
-                pt(edge - 12.0, along + face.baseline_offset())
+                pt(edge - 12.0, along + font.baseline_offset())
             } else {
-                pt(along, edge + face.baseline_offset())
+                pt(along, edge + font.baseline_offset())
             };
             let number = if timed { milliseconds(value) } else { value.to_string() };
-            list.text(Text::new(number, at, face, Tone::Ink1).anchor(anchor));
+            list.text(Text::new(number, at, font, Tone::Ink1).anchor(anchor));
         }
     }
     let band = if vertical {
         Rect::new(0.0, near, edge, far - near)
     } else {
-        Rect::new(near, 0.0, far - near, 34.0 * frame.scale)
+        Rect::new(near, 0.0, far - near, 34.0 * geometry.scale)
     };
     list.hit(HitShape::Rect(band), HitTarget::Axis, "time axis");
 }
 
 /// On lanes that stand by their own clocks: where true time passes, so that it shows which clock runs fast.
-pub fn ticks(list: &mut DisplayList, frame: &DiagramGeometry, input: &SceneInput<'_>, from: u32, to: u32) {
-    let (ruler, recording) = (&input.ruler, input.recording);
-    if ruler.axis != TimeAxis::Local || frame.is_crowded() {
+pub fn ticks(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>, from: u32, to: u32) {
+    let (time_scale, recording) = (input.time_scale(), input.recording);
+    if time_scale.axis != TimeAxis::Local || geometry.is_crowded() {
         return;
     }
-    let every = every(frame, input);
+    let every = every(geometry, input);
     let at = |event| recording.row(event).map_or(0, |row| row.at.0);
     for tick in at(from).div_ceil(every)..=(at(to) / every).min(at(from) / every + MAX_TICKS) {
         let time = tick * every;
@@ -137,10 +139,10 @@ pub fn ticks(list: &mut DisplayList, frame: &DiagramGeometry, input: &SceneInput
         let span = at(event + 1).saturating_sub(at(event)).max(1) as f32;
         let moment = event as f32 + (time.saturating_sub(at(event)) as f32 / span).min(1.0);
         for process in input.lanes() {
-            let along = frame.along(ruler.place(moment, process));
-            if along >= frame.near() && along <= frame.far() {
-                let (across, half) = (frame.across(process.0), (6.0 * frame.scale).min(frame.pitch * 0.3));
-                let ends = (frame.place(along, across - half), frame.place(along, across + half));
+            let along = geometry.along(time_scale.place(moment, process));
+            if along >= geometry.near() && along <= geometry.far() {
+                let (across, half) = (geometry.across(process.0), (6.0 * geometry.scale).min(geometry.pitch * 0.3));
+                let ends = (geometry.place(along, across - half), geometry.place(along, across + half));
                 list.line(ends.0, ends.1, Stroke::new(Tone::Ink2, 1.0));
             }
         }
@@ -148,115 +150,123 @@ pub fn ticks(list: &mut DisplayList, frame: &DiagramGeometry, input: &SceneInput
 }
 
 /// Writes the footnote of a time axis that could be misread.
-fn footnote(list: &mut DisplayList, frame: &DiagramGeometry, input: &SceneInput<'_>) {
-    let text = match input.ruler.axis {
+fn footnote(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>) {
+    let text = match input.time_scale().axis {
         TimeAxis::Step | TimeAxis::Real => return,
-        TimeAxis::Logical if frame.view.vertical => "same row = same depth, not same time".to_owned(),
+        TimeAxis::Logical if geometry.view.vertical => "same row = same depth, not same time".to_owned(),
         TimeAxis::Logical => "same column = same depth, not same time".to_owned(),
         TimeAxis::Local => {
-            let every = milliseconds(every(frame, input));
+            let every = milliseconds(every(geometry, input));
             format!("each lane by its own clock; one tick on it is {every} ms of true time")
         }
     };
-    let face = Font::MARK.scaled(frame.scale);
-    let at = pt(if frame.view.vertical { 8.0 * frame.scale } else { frame.near() }, frame.height - 6.0 * frame.scale);
-    list.text(Text::new(text, at, face, Tone::Ink1).halo(Tone::Canvas));
+    let font = Font::MARK.scaled(geometry.scale);
+    let at = pt(
+        if geometry.view.vertical { 8.0 * geometry.scale } else { geometry.near() },
+        geometry.height - 6.0 * geometry.scale,
+    );
+    list.text(Text::new(text, at, font, Tone::Ink1).halo(Tone::Canvas));
 }
 
 /// Lanes whose clock shows so different a time that they have no place in the picture say how far off they are.
-fn strays(list: &mut DisplayList, frame: &DiagramGeometry, input: &SceneInput<'_>) {
-    if input.ruler.axis != TimeAxis::Local || frame.is_crowded() || input.eyes.is_some() {
+fn offscreen_clocks(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>) {
+    if input.time_scale().axis != TimeAxis::Local || geometry.is_crowded() || input.viewpoint().is_some() {
         return;
     }
     let here = input.acting_process().filter(|process| process.0 < input.count());
     let Some(here) = here.and_then(|process| input.world.clock(process)) else { return };
-    let face = Font::MARK.weight(FontWeight::Label).scaled(frame.scale);
+    let font = Font::MARK.weight(FontWeight::Label).scaled(geometry.scale);
     for process in input.lanes() {
-        let along = frame.along(input.ruler.place(input.moment, process));
+        let along = geometry.along(input.time_scale().place(input.moment, process));
         let Some(clock) = input.world.clock(process) else { continue };
-        let (behind, ahead) = (along < frame.near(), along > frame.far());
+        let (behind, ahead) = (along < geometry.near(), along > geometry.far());
         if !behind && !ahead {
             continue;
         }
         let apart = rough(clock.0.abs_diff(here.0));
-        let far = if ahead { frame.far() } else { frame.near() };
-        let across = frame.across(process.0);
-        let (text, at, anchor) = match (frame.view.vertical, ahead) {
-            (true, true) => (format!("{apart} ahead ↓"), pt(across, far - 16.0 * frame.scale), Anchor::Middle),
-            (true, false) => (format!("↑ {apart} behind"), pt(across, far + 14.0 * frame.scale), Anchor::Middle),
+        let far = if ahead { geometry.far() } else { geometry.near() };
+        let across = geometry.across(process.0);
+        let (text, at, anchor) = match (geometry.view.vertical, ahead) {
+            (true, true) => (format!("{apart} ahead ↓"), pt(across, far - 16.0 * geometry.scale), Anchor::Middle),
+            (true, false) => (format!("↑ {apart} behind"), pt(across, far + 14.0 * geometry.scale), Anchor::Middle),
             (false, true) => {
-                (format!("{process}: {apart} ahead →"), pt(far, across + face.baseline_offset()), Anchor::End)
+                (format!("{process}: {apart} ahead →"), pt(far, across + font.baseline_offset()), Anchor::End)
             }
             (false, false) => {
-                (format!("← {process}: {apart} behind"), pt(far, across + face.baseline_offset()), Anchor::Start)
+                (format!("← {process}: {apart} behind"), pt(far, across + font.baseline_offset()), Anchor::Start)
             }
         };
-        list.text(Text::new(text, at, face, Tone::Ink1).anchor(anchor).halo(Tone::Canvas));
+        list.text(Text::new(text, at, font, Tone::Ink1).anchor(anchor).halo(Tone::Canvas));
     }
 }
 
 /// The number at the playhead, in what the axis counts.
 fn number(input: &SceneInput<'_>) -> String {
-    match input.ruler.axis {
+    match input.time_scale().axis {
         TimeAxis::Step => input.event.to_string(),
         TimeAxis::Real => milliseconds(input.world.now().0),
-        TimeAxis::Logical => (input.ruler.own(input.event as f32) as u32).to_string(),
+        TimeAxis::Logical => (input.time_scale().own(input.event as f32) as u32).to_string(),
         TimeAxis::Local => {
-            let own = input.ruler.own(input.event as f32) * input.ruler.micros as f32;
-            milliseconds(input.ruler.base + own.max(0.0) as u64)
+            let own = input.time_scale().own(input.event as f32) * input.time_scale().micros as f32;
+            milliseconds(input.time_scale().base + own.max(0.0) as u64)
         }
     }
 }
 
 /// Place of the playhead along the axis, if it is in sight.
-fn head(frame: &DiagramGeometry, input: &SceneInput<'_>) -> Option<f32> {
-    let along = frame.along(input.ruler.own(input.moment));
-    (along >= frame.near() - 1.0 && along <= frame.far() + 12.0).then_some(along)
+fn head(geometry: &DiagramGeometry, input: &SceneInput<'_>) -> Option<f32> {
+    let along = geometry.along(input.time_scale().own(input.moment));
+    (along >= geometry.near() - 1.0 && along <= geometry.far() + 12.0).then_some(along)
 }
 
 /// The line of the playhead. Marks and words lie over it: it must not cross out what a message says.
-pub fn now(list: &mut DisplayList, frame: &DiagramGeometry, input: &SceneInput<'_>, labels: &mut LabelLayout<'_>) {
-    let Some(along) = head(frame, input) else { return };
-    if !input.ruler.is_shared() {
-        return frontier(list, frame, input, along);
+pub fn now(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>, labels: &mut LabelLayout<'_>) {
+    let Some(along) = head(geometry, input) else { return };
+    if !input.time_scale().is_shared() {
+        return frontier(list, geometry, input, along);
     }
-    let end = if frame.view.vertical { frame.width } else { frame.height };
-    let (from, to) = (frame.place(along, 20.0 * frame.scale), frame.place(along, end));
+    let end = if geometry.view.vertical { geometry.width } else { geometry.height };
+    let (from, to) = (geometry.place(along, 20.0 * geometry.scale), geometry.place(along, end));
     list.line(from, to, Stroke::new(Tone::Ink0, 2.0));
     labels.avoid(from, to);
 }
 
-fn playhead(list: &mut DisplayList, frame: &DiagramGeometry, input: &SceneInput<'_>) {
-    let Some(along) = head(frame, input) else { return };
-    let s = frame.scale;
-    let head = frame.place(along, 16.0 * s);
-    let face = Font::SECONDARY.weight(FontWeight::Strong).scaled(s);
+fn playhead(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>) {
+    let Some(along) = head(geometry, input) else { return };
+    let s = geometry.scale;
+    let head = geometry.place(along, 16.0 * s);
+    let font = Font::SECONDARY.weight(FontWeight::Strong).scaled(s);
     let number = number(input);
-    let (w, h) = ((input.measure.width(&number, face) + 10.0 * s).max(32.0 * s), 20.0 * s);
+    let (w, h) = ((input.measure.width(&number, font) + 10.0 * s).max(32.0 * s), 20.0 * s);
     // A long number begins at the edge where time runs down.
-    let head = if frame.view.vertical { pt(head.x.max(w / 2.0), head.y) } else { head };
+    let head = if geometry.view.vertical { pt(head.x.max(w / 2.0), head.y) } else { head };
     let rect = Rect::centred(head, w, h);
     list.rect(rect, 4.0 * s, Some(Fill::Solid(Tone::Ink0)), None);
     let (tip, wide) = (6.0 * s, 5.0 * s);
-    let nose = if frame.view.vertical {
+    let nose = if geometry.view.vertical {
         [pt(rect.right(), head.y - wide), pt(rect.right(), head.y + wide), pt(rect.right() + tip, head.y)]
     } else {
         [pt(head.x - wide, rect.bottom()), pt(head.x + wide, rect.bottom()), pt(head.x, rect.bottom() + tip)]
     };
     list.fill_path(Path::polygon(&nose), Fill::Solid(Tone::Ink0));
-    list.text(Text::new(number, head + pt(0.0, face.baseline_offset()), face, Tone::Canvas).middle());
+    list.text(Text::new(number, head + pt(0.0, font.baseline_offset()), font, Tone::Canvas).middle());
     list.hit(HitShape::Rect(rect), HitTarget::Playhead, format!("step {}", input.event));
 }
 
 /// Draws the playhead where a moment is not one place for all lanes: the place of each lane, and a line from the axis
 /// down to the newest event.
-fn frontier(list: &mut DisplayList, frame: &DiagramGeometry, input: &SceneInput<'_>, along: f32) {
+fn frontier(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>, along: f32) {
     let lane = input.acting_process().filter(|process| process.0 < input.count());
-    let across = lane.map_or(frame.extent().1, |process| frame.across(process.0));
-    list.line(frame.place(along, 20.0 * frame.scale), frame.place(along, across), Stroke::new(Tone::Ink0, 2.0));
+    let across = lane.map_or(geometry.extent().1, |process| geometry.across(process.0));
+    list.line(
+        geometry.place(along, 20.0 * geometry.scale),
+        geometry.place(along, across),
+        Stroke::new(Tone::Ink0, 2.0),
+    );
     let reached = |process: ProcessId| {
-        let along = frame.along(input.ruler.place(input.moment, process)).max(frame.near()).min(frame.far());
-        frame.place(along, frame.across(process.0))
+        let along =
+            geometry.along(input.time_scale().place(input.moment, process)).max(geometry.near()).min(geometry.far());
+        geometry.place(along, geometry.across(process.0))
     };
     let points = input.lanes().into_iter().map(reached).collect();
     list.polyline(points, Stroke::new(Tone::Ink1, 1.25).dash(Dash::Dots));
@@ -265,17 +275,17 @@ fn frontier(list: &mut DisplayList, frame: &DiagramGeometry, input: &SceneInput<
 /// A message that was received, by the clock of its receiver, before it was sent, by that of its sender, says so.
 pub fn backwards(
     list: &mut DisplayList,
-    frame: &DiagramGeometry,
+    geometry: &DiagramGeometry,
     input: &SceneInput<'_>,
     (serial, row): (u32, &MessageRow),
     (from, to): (Point, Point),
     labels: &mut LabelLayout<'_>,
 ) {
-    let back = if frame.view.vertical { from.y - to.y } else { from.x - to.x };
-    if input.ruler.axis != TimeAxis::Local || !input.has_ended(row) || back <= 0.0 {
+    let back = if geometry.view.vertical { from.y - to.y } else { from.x - to.x };
+    if input.time_scale().axis != TimeAxis::Local || !input.has_ended(row) || back <= 0.0 {
         return;
     }
-    let (at, s) = (from.lerp(to, 0.5), frame.glyph_scale().max(0.6));
+    let (at, s) = (from.lerp(to, 0.5), geometry.glyph_scale().max(0.6));
     back_badge(list, at, s, Tone::Ink0);
     labels.block(at, 18.0 * s);
     let clock = |event, process| input.recording.clock(event, process);
@@ -296,7 +306,7 @@ mod tests {
     #[test]
     fn numbers_have_the_room_that_they_need_and_not_much_more() {
         for least in 0..12_000 {
-            let every = rounder(least);
+            let every = next_round_number(least);
             assert!(every > least && 2 * every <= 5 * (least + 1), "{every} where {least} is too near");
             assert_eq!(round(every), every, "{every} is no round number");
         }

@@ -129,11 +129,11 @@ mod tests {
     use crate::scene::input::geometry::Viewport;
 
     fn pictured(vertical: bool) -> (DisplayList, DiagramGeometry) {
-        let frame = DiagramGeometry::new(Viewport { first: 4.0, per_step: 20.0, vertical }, 600.0, 500.0, 4, 1.0);
+        let geometry = DiagramGeometry::new(Viewport { first: 4.0, per_step: 20.0, vertical }, 600.0, 500.0, 4, 1.0);
         let mut list = DisplayList::new(600.0, 500.0);
-        list.line(frame.point(5.0, 0), frame.point(9.0, 3), Stroke::new(Tone::Ink0, 1.0));
-        list.text(Text::new("A", frame.point(6.0, 1), Font::LANE, Tone::Ink0));
-        (list, frame)
+        list.line(geometry.point(5.0, 0), geometry.point(9.0, 3), Stroke::new(Tone::Ink0, 1.0));
+        list.text(Text::new("A", geometry.point(6.0, 1), Font::LANE, Tone::Ink0));
+        (list, geometry)
     }
 
     #[test]

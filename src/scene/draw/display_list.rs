@@ -231,6 +231,7 @@ impl Glyph {
 pub struct Text {
     pub text: String,
     pub at: Point,
+    /// Font of the text.
     pub face: Font,
     pub tone: Tone,
     pub anchor: Anchor,
@@ -241,8 +242,8 @@ pub struct Text {
 }
 
 impl Text {
-    pub fn new(text: impl Into<String>, at: Point, face: Font, tone: Tone) -> Text {
-        Text { text: text.into(), at, face, tone, anchor: Anchor::Start, halo: None, strike: false }
+    pub fn new(text: impl Into<String>, at: Point, font: Font, tone: Tone) -> Text {
+        Text { text: text.into(), at, face: font, tone, anchor: Anchor::Start, halo: None, strike: false }
     }
 
     pub fn anchor(self, anchor: Anchor) -> Text {

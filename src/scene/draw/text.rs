@@ -79,7 +79,7 @@ impl Font {
 
 /// Whoever knows how wide text is.
 pub trait TextMeasure {
-    fn width(&self, text: &str, face: Font) -> f32;
+    fn width(&self, text: &str, font: Font) -> f32;
 }
 
 /// The built-in measure: the advance widths of the bundled fonts.
@@ -92,9 +92,9 @@ const STRANGER: f32 = 0.65;
 const WIDE_STRANGER: f32 = 1.0;
 
 impl TextMeasure for FontTable {
-    fn width(&self, text: &str, face: Font) -> f32 {
-        let ems: f32 = text.chars().map(|c| if face.mono { mono(c) } else { inter(c, face.weight) }).sum();
-        ems * face.size
+    fn width(&self, text: &str, font: Font) -> f32 {
+        let ems: f32 = text.chars().map(|c| if font.mono { mono(c) } else { inter(c, font.weight) }).sum();
+        ems * font.size
     }
 }
 
@@ -121,26 +121,26 @@ fn stranger(c: char) -> f32 {
 }
 
 /// Name as it fits into this width: written smaller as long as it can be read, then shortened.
-pub fn fit_name<'a>(measure: &dyn TextMeasure, name: &'a str, face: Font, width: f32) -> (Font, Cow<'a, str>) {
+pub fn fit_name<'a>(measure: &dyn TextMeasure, name: &'a str, font: Font, width: f32) -> (Font, Cow<'a, str>) {
     /// Smallest size of a name, px.
     const LEAST: f32 = 10.0;
-    let whole = measure.width(name, face);
+    let whole = measure.width(name, font);
     if whole <= width {
-        return (face, Cow::Borrowed(name));
+        return (font, Cow::Borrowed(name));
     }
-    let face = Font { size: (face.size * width / whole).max(LEAST.min(face.size)), ..face };
-    (face, fit(measure, name, face, width + 0.5))
+    let font = Font { size: (font.size * width / whole).max(LEAST.min(font.size)), ..font };
+    (font, fit(measure, name, font, width + 0.5))
 }
 
 /// The text, or its beginning and an ellipsis, or nothing if there is no room for even that.
-pub fn fit<'a>(measure: &dyn TextMeasure, text: &'a str, face: Font, max_width: f32) -> Cow<'a, str> {
-    if measure.width(text, face) <= max_width {
+pub fn fit<'a>(measure: &dyn TextMeasure, text: &'a str, font: Font, max_width: f32) -> Cow<'a, str> {
+    if measure.width(text, font) <= max_width {
         return Cow::Borrowed(text);
     }
     let ends: Vec<usize> = text.char_indices().map(|(at, _)| at).collect();
     let short = |&end: &usize| format!("{}…", text[..end].trim_end());
     // Widths grow with the number of characters, so the longest beginning that fits can be bisected.
-    let fitting = ends.partition_point(|end| measure.width(&short(end), face) <= max_width);
+    let fitting = ends.partition_point(|end| measure.width(&short(end), font) <= max_width);
     match fitting {
         // An ellipsis alone says nothing.
         0 | 1 => Cow::Borrowed(""),
@@ -149,8 +149,8 @@ pub fn fit<'a>(measure: &dyn TextMeasure, text: &'a str, face: Font, max_width: 
 }
 
 /// The box of a line of text whose baseline starts at `at`.
-pub fn text_box(measure: &dyn TextMeasure, text: &str, face: Font, at: Point) -> Rect {
-    Rect::new(at.x, at.y - face.size * 0.78, measure.width(text, face), face.size)
+pub fn text_box(measure: &dyn TextMeasure, text: &str, font: Font, at: Point) -> Rect {
+    Rect::new(at.x, at.y - font.size * 0.78, measure.width(text, font), font.size)
 }
 
 /// Places labels so that none overlaps another or a mark; those without room are dropped.
@@ -202,10 +202,10 @@ impl LabelPlacer {
 }
 
 /// The text in lines of at most this width. A word that is longer stands alone.
-pub(in crate::scene) fn wrap(measure: &dyn TextMeasure, text: &str, face: Font, width: f32) -> Vec<String> {
+pub(in crate::scene) fn wrap(measure: &dyn TextMeasure, text: &str, font: Font, width: f32) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
     for word in text.split_whitespace() {
-        match lines.last_mut().filter(|line| measure.width(&format!("{line} {word}"), face) <= width) {
+        match lines.last_mut().filter(|line| measure.width(&format!("{line} {word}"), font) <= width) {
             Some(line) => {
                 line.push(' ');
                 line.push_str(word);
@@ -223,16 +223,16 @@ mod tests {
     #[test]
     fn widths_agree_with_a_browser() {
         // Measured in Chromium 156 with the bundled fonts at 13 px and `fontKerning = "none"`.
-        let face = |weight| Font::BODY.weight(weight);
+        let font = |weight| Font::BODY.weight(weight);
         let cases = [
-            ("AppendEntries", face(FontWeight::Text), 90.340),
-            ("Two leaders at once. Is that a bug?", face(FontWeight::Strong), 218.359),
-            ("T2 AVATAR To", face(FontWeight::Id), 95.704),
-            ("currentTerm 3→4", face(FontWeight::Text).mono(), 117.0),
-            ("α β Δ × ½ ✓ ✗ ★ ≤", face(FontWeight::Label), 118.504),
+            ("AppendEntries", font(FontWeight::Text), 90.340),
+            ("Two leaders at once. Is that a bug?", font(FontWeight::Strong), 218.359),
+            ("T2 AVATAR To", font(FontWeight::Id), 95.704),
+            ("currentTerm 3→4", font(FontWeight::Text).mono(), 117.0),
+            ("α β Δ × ½ ✓ ✗ ★ ≤", font(FontWeight::Label), 118.504),
         ];
-        for (text, face, width) in cases {
-            assert!((FontTable.width(text, face) - width).abs() < 0.05, "{text}: {}", FontTable.width(text, face));
+        for (text, font, width) in cases {
+            assert!((FontTable.width(text, font) - width).abs() < 0.05, "{text}: {}", FontTable.width(text, font));
         }
     }
 

@@ -19,8 +19,8 @@ pub fn lanes(list: &mut DisplayList, run: &RecordedRun, layout: &DrawingLayout, 
         let y = layout.lane(process);
         list.line(pt(layout.start, y), pt(layout.end(), y), Stroke::new(Tone::Ink0, 2.0));
         let room = layout.start - 24.0 - 12.0;
-        let (face, name) = fit_name(measure, &known.name, NAME, room);
-        list.text(Text::new(name, pt(24.0, y + face.baseline_offset()), face, Tone::Ink0));
+        let (font, name) = fit_name(measure, &known.name, NAME, room);
+        list.text(Text::new(name, pt(24.0, y + font.baseline_offset()), font, Tone::Ink0));
         if !known.role.is_empty() {
             let role = fit(measure, &known.role, WORD, room);
             list.text(Text::new(role, pt(24.0, y + 24.0), WORD, Tone::Ink1));

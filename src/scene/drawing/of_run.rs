@@ -131,11 +131,11 @@ impl Selected<'_> {
 
 /// What happened besides messages: a request, a timer, what the process indicates.
 fn words(recording: &Recording, event: u32, row: &EventRow) -> String {
-    let behaviour = recording.algorithm();
+    let algorithm = recording.algorithm();
     let mut parts = Vec::new();
     match row.kind {
-        EventKind::Request => parts.extend(recording.act(event).map(|act| sentence::action(behaviour.as_ref(), act))),
-        EventKind::Fire => parts.push(format!("{} timer", behaviour.timer_name(row.timer))),
+        EventKind::Request => parts.extend(recording.act(event).map(|act| sentence::action(algorithm.as_ref(), act))),
+        EventKind::Fire => parts.push(format!("{} timer", algorithm.timer_name(row.timer))),
         EventKind::Recover => parts.push("recovers".to_owned()),
         _ => {}
     }
@@ -143,7 +143,7 @@ fn words(recording: &Recording, event: u32, row: &EventRow) -> String {
         let replayed = recording.replayed(event);
         let done = replayed.step.effects.list.iter().take(replayed.step.done);
         parts.extend(done.filter_map(|entry| match &entry.effect {
-            Effect::Indicate { indication, .. } => Some(behaviour.indication(&**indication).2),
+            Effect::Indicate { indication, .. } => Some(algorithm.indication(&**indication).2),
             _ => None,
         }));
     }

@@ -28,10 +28,10 @@ impl<'a> Words<'a> {
 
     pub fn title(&mut self, list: &mut DisplayList, options: &DrawingOptions) {
         let mut y = 30.0;
-        for (text, face, tone) in [(&options.title, TITLE, Tone::Ink0), (&options.rule, WORD, Tone::Ink1)] {
+        for (text, font, tone) in [(&options.title, TITLE, Tone::Ink0), (&options.rule, WORD, Tone::Ink1)] {
             if !text.is_empty() {
-                let text = fit(self.measure, text, face, self.layout.width - 48.0);
-                list.text(Text::new(text, pt(24.0, y), face, tone));
+                let text = fit(self.measure, text, font, self.layout.width - 48.0);
+                list.text(Text::new(text, pt(24.0, y), font, tone));
                 y += 24.0;
             }
         }
@@ -46,10 +46,10 @@ impl<'a> Words<'a> {
     }
 
     /// Writes a text whose place is given, and keeps others off it.
-    pub fn fixed(&mut self, list: &mut DisplayList, text: &str, at: Point, face: Font, tone: Tone) {
-        let width = self.measure.width(text, face);
-        self.placer.block(Rect::new(at.x - width / 2.0, at.y - face.size, width, face.size * 1.2));
-        list.text(Text::new(text, at, face, tone).middle().halo(Tone::Canvas));
+    pub fn fixed(&mut self, list: &mut DisplayList, text: &str, at: Point, font: Font, tone: Tone) {
+        let width = self.measure.width(text, font);
+        self.placer.block(Rect::new(at.x - width / 2.0, at.y - font.size, width, font.size * 1.2));
+        list.text(Text::new(text, at, font, tone).middle().halo(Tone::Canvas));
     }
 
     /// Writes the text of a span over it, or where another one is there already in a row above or below. It stays within the drawing.
@@ -63,10 +63,10 @@ impl<'a> Words<'a> {
     }
 
     /// Writes a text at the best place over or under a point, and returns its box.
-    fn beside(&mut self, list: &mut DisplayList, text: &str, at: Point, face: Font, tone: Tone) -> Option<Rect> {
-        let text = fit(self.measure, text, face, LONGEST);
-        let area = self.free(at, self.measure.width(&text, face), face.size * 1.2)?;
-        list.text(Text::new(text, pt(area.x, area.centre().y + face.baseline_offset()), face, tone).halo(Tone::Canvas));
+    fn beside(&mut self, list: &mut DisplayList, text: &str, at: Point, font: Font, tone: Tone) -> Option<Rect> {
+        let text = fit(self.measure, text, font, LONGEST);
+        let area = self.free(at, self.measure.width(&text, font), font.size * 1.2)?;
+        list.text(Text::new(text, pt(area.x, area.centre().y + font.baseline_offset()), font, tone).halo(Tone::Canvas));
         Some(area)
     }
 

@@ -17,7 +17,7 @@ pub fn is_held_back(input: &SceneInput<'_>, row: &MessageRow) -> bool {
 
 /// The event by which a message was delayed by hand, if it was by now.
 pub fn delayed(input: &SceneInput<'_>, serial: u32, row: &MessageRow) -> Option<u32> {
-    if row.moved && input.eyes.is_none() { fault(input, serial, EventKind::Delay) } else { None }
+    if row.moved && input.viewpoint().is_none() { fault(input, serial, EventKind::Delay) } else { None }
 }
 
 /// The last fault of this kind that befell a message by now.

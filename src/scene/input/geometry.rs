@@ -233,17 +233,17 @@ pub fn follow(playhead: f32, last: f32, steps: f32) -> f32 {
 mod tests {
     use super::*;
 
-    fn frame(vertical: bool) -> DiagramGeometry {
+    fn geometry(vertical: bool) -> DiagramGeometry {
         DiagramGeometry::new(Viewport { first: 10.0, per_step: 23.0, vertical }, 1046.0, 384.0, 5, 1.0)
     }
 
     #[test]
     fn steps_and_places_are_inverse() {
         for vertical in [false, true] {
-            let frame = frame(vertical);
-            assert_eq!(frame.step_at(frame.point(17.0, 3)), 17.0);
+            let geometry = geometry(vertical);
+            assert_eq!(geometry.step_at(geometry.point(17.0, 3)), 17.0);
         }
-        assert_eq!(frame(false).point(10.0, 0).x, 76.0);
+        assert_eq!(geometry(false).point(10.0, 0).x, 76.0);
     }
 
     #[test]

@@ -46,7 +46,8 @@ impl Selection {
 /// Moment of one run, to be drawn.
 pub struct SceneInput<'a> {
     pub recording: &'a Recording,
-    /// Time scale of the diagram: the places of events.
+    /// Read it by [`SceneInput::time_scale`].
+    #[doc(hidden)]
     pub ruler: TimeScale<'a>,
     /// Position of the playhead, in events; between two whole numbers while a step is animated.
     pub moment: f32,
@@ -71,7 +72,8 @@ pub struct SceneInput<'a> {
     pub arrangement: ArenaArrangement,
     /// Causal marks, if they are wanted.
     pub causal: Option<Rc<CausalOverlay>>,
-    /// Through whose eyes the run is seen, when it is not shown whole.
+    /// Read it by [`SceneInput::viewpoint`].
+    #[doc(hidden)]
     pub eyes: Option<Rc<Viewpoint>>,
     /// While two forks are set side by side: which of the events after this one the other has too.
     pub tied: Option<(u32, Rc<Vec<bool>>)>,
@@ -122,6 +124,17 @@ impl<'a> SceneInput<'a> {
         }
     }
 
+    /// Time scale of the diagram: the places of events.
+    pub fn time_scale(&self) -> &TimeScale<'a> {
+        &self.ruler
+    }
+
+    /// Knowledge of the process whose lens is on; `None` if the whole run is shown.
+    pub fn viewpoint(&self) -> Option<&Viewpoint> {
+        self.eyes.as_deref()
+    }
+
+    /// Number of processes.
     pub fn count(&self) -> u16 {
         self.recording.plan().processes
     }
@@ -166,11 +179,11 @@ impl<'a> SceneInput<'a> {
             let hidden = |row: &MessageRow| self.is_hidden(row.id.from) || self.is_hidden(row.id.to);
             serials.retain(|&serial| self.recording.message(serial).is_none_or(|row| !hidden(row)));
         }
-        if let Some(folds) = &self.ruler.folds {
+        if let Some(folds) = &self.time_scale().folds {
             serials.retain(|&serial| self.recording.message(serial).is_none_or(|row| !folds.swallows(row)));
         }
-        if let Some(eyes) = &self.eyes {
-            serials.retain(|&serial| self.recording.message(serial).is_some_and(|row| eyes.knows(row)));
+        if let Some(viewpoint) = self.viewpoint() {
+            serials.retain(|&serial| self.recording.message(serial).is_some_and(|row| viewpoint.knows(row)));
         }
         if self.folded {
             let kinds = self.recording.algorithm().kinds();
@@ -243,7 +256,7 @@ impl<'a> SceneInput<'a> {
 
     /// Is nothing known of what became of this message?
     pub fn is_end_unknown(&self, row: &MessageRow) -> bool {
-        self.eyes.is_some() && row.ended == NEVER
+        self.viewpoint().is_some() && row.ended == NEVER
     }
 
     /// Has the message ended by now?

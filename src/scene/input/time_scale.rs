@@ -206,9 +206,9 @@ impl<'a> TimeScale<'a> {
     }
 
     /// The events between which everything lies that can be seen between two places, and perhaps more.
-    pub fn visible(&self, frame: &DiagramGeometry) -> (u32, u32) {
+    pub fn visible(&self, geometry: &DiagramGeometry) -> (u32, u32) {
         let last = self.recording.last();
-        let (from, to) = frame.window();
+        let (from, to) = geometry.window();
         if self.is_straight() {
             let (mut from, mut to) = ((from.max(0.0) as u32).min(last), (to.max(0.0) as u32).min(last));
             if let Some(shift) = self.shift.filter(|shift| (from..=to).contains(&shift.to)) {
@@ -268,14 +268,14 @@ impl<'a> TimeScale<'a> {
     }
 
     /// The visible event that is nearest to a place; of several the one that was executed last.
-    pub fn nearest(&self, frame: &DiagramGeometry, place: f32) -> u32 {
+    pub fn nearest(&self, geometry: &DiagramGeometry, place: f32) -> u32 {
         if self.is_straight() {
             let place = place.round().max(0.0) as u32;
             return self.shift.map_or(place, |shift| shift.event_at(place));
         }
-        let (from, to) = self.visible(frame);
+        let (from, to) = self.visible(geometry);
         if to - from > FEW {
-            let lanes = ProcessId::all(if self.axis.is_shared() { 1 } else { frame.lanes() });
+            let lanes = ProcessId::all(if self.axis.is_shared() { 1 } else { geometry.lanes() });
             let distance = |event: &u32| (self.own_at(*event) - place).abs();
             let edges = lanes.map(|process| self.edge(process, place).min(self.recording.last()));
             return edges.min_by(|a, b| distance(a).total_cmp(&distance(b))).unwrap_or(from);

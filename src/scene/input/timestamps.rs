@@ -38,8 +38,8 @@ impl TimestampKind {
     }
 
     /// The stamps with which a run opens: those that the algorithm is about.
-    pub fn opening(behaviour: &dyn DynAlgorithm) -> TimestampKind {
-        behaviour.clock().and_then(|clock| TimestampKind::named(clock.name())).unwrap_or_default()
+    pub fn opening(algorithm: &dyn DynAlgorithm) -> TimestampKind {
+        algorithm.clock().and_then(|clock| TimestampKind::named(clock.name())).unwrap_or_default()
     }
 
     pub fn next(self) -> TimestampKind {
@@ -64,7 +64,7 @@ pub struct TimestampCache {
     scan: Option<TimestampScan>,
     /// The first event that has a page.
     first: u32,
-    pages: std::collections::VecDeque<Option<EventTimestamps>>,
+    timestamps: std::collections::VecDeque<Option<EventTimestamps>>,
 }
 
 impl TimestampCache {
@@ -74,29 +74,29 @@ impl TimestampCache {
             let scan = TimestampScan::new(recording.plan().processes, false);
             *self = TimestampCache { scan: Some(scan), ..TimestampCache::default() };
         }
-        let next = self.first + self.pages.len() as u32;
+        let next = self.first + self.timestamps.len() as u32;
         let scan = self.scan.as_mut().filter(|_| event < recording.len())?;
         for (number, row) in recording.rows(next, event).filter(|_| next <= event) {
             let clock = |process| recording.clock(number, process).0;
             let stamps = scan.next(row, clock, |serial| recording.carries(serial)).cloned();
             // Only what could be asked for in one picture is worth keeping.
-            self.pages.push_back(stamps.filter(|_| number + KEPT > event));
-            if self.pages.len() as u32 > KEPT {
-                self.pages.pop_front();
+            self.timestamps.push_back(stamps.filter(|_| number + KEPT > event));
+            if self.timestamps.len() as u32 > KEPT {
+                self.timestamps.pop_front();
                 self.first += 1;
             }
         }
-        self.pages.get((event - self.first) as usize)?.as_ref()
+        self.timestamps.get((event - self.first) as usize)?.as_ref()
     }
 }
 
 /// Timestamp that the algorithm itself gives this event, if it is a logical clock and counts the event.
 pub fn own_timestamp(recording: &Recording, event: u32) -> Option<Timestamp> {
-    let behaviour = recording.algorithm();
-    behaviour.clock()?;
+    let algorithm = recording.algorithm();
+    algorithm.clock()?;
     let row = recording.row(event).filter(|row| !row.kind.is_fault() && !row.has(flags::IGNORED))?;
     let world = recording.world_at(event);
-    behaviour.timestamp(&**world.host(row.at_process()?)?.state.as_ref()?)
+    algorithm.timestamp(&**world.host(row.at_process()?)?.state.as_ref()?)
 }
 
 /// Algorithm's own timestamp in words, with the kind of its clock.

@@ -28,7 +28,7 @@ pub fn minimap(list: &mut DisplayList, input: &SceneInput<'_>, window: (u32, u32
     list.fill_rect(area, Fill::Solid(Tone::Raised));
     let columns = (area.w / COLUMN).max(1.0) as u32;
     // Through the eyes of a process nothing is told of what it has not heard of.
-    let all = input.eyes.is_none();
+    let all = input.viewpoint().is_none();
     let rates = if all { rates(input, columns) } else { vec![1.0; columns as usize] };
     let (least, most) =
         rates.iter().fold((f32::INFINITY, 0.0f32), |(low, high), rate| (low.min(*rate), high.max(*rate)));

@@ -15,13 +15,13 @@ const CALM_MARGIN: f32 = 24.0;
 pub fn head(title: &str, sentence: &str, width: f32, scale: f32) -> DisplayList {
     let mut list = DisplayList::new(width, 0.0);
     let margin = MARGIN * scale;
-    for (text, face, tone) in [
+    for (text, font, tone) in [
         (title, Font::new(18.0 * scale).weight(FontWeight::Strong), Tone::Ink0),
         (sentence, Font::new(13.0 * scale), Tone::Ink1),
     ] {
-        for line in wrap(&FontTable, text, face, width - 2.0 * margin) {
-            list.height += face.size * 1.45;
-            list.text(Text::new(line, pt(margin, list.height), face, tone));
+        for line in wrap(&FontTable, text, font, width - 2.0 * margin) {
+            list.height += font.size * 1.45;
+            list.text(Text::new(line, pt(margin, list.height), font, tone));
         }
     }
     if list.height > 0.0 {
@@ -33,17 +33,17 @@ pub fn head(title: &str, sentence: &str, width: f32, scale: f32) -> DisplayList 
 /// The legend under the pictures, in as many rows as it needs.
 pub fn foot(entries: &[LegendEntry], width: f32, scale: f32) -> DisplayList {
     let mut list = DisplayList::new(width, 0.0);
-    let (margin, face) = (MARGIN * scale, Font::SECONDARY.scaled(scale));
+    let (margin, font) = (MARGIN * scale, Font::SECONDARY.scaled(scale));
     let (mut x, mut y) = (margin, 0.0);
     let row = 20.0 * scale;
     for LegendEntry { mark, words } in entries {
-        let entry = SAMPLE.0 + 6.0 * scale + FontTable.width(words, face);
+        let entry = SAMPLE.0 + 6.0 * scale + FontTable.width(words, font);
         if x > margin && x + entry > width - margin {
             (x, y) = (margin, y + row);
         }
         list.place(mark.sample(), pt(x, y + (row - SAMPLE.1) / 2.0));
-        let at = pt(x + SAMPLE.0 + 6.0 * scale, y + row / 2.0 + face.baseline_offset());
-        list.text(Text::new(words.clone(), at, face, Tone::Ink0));
+        let at = pt(x + SAMPLE.0 + 6.0 * scale, y + row / 2.0 + font.baseline_offset());
+        list.text(Text::new(words.clone(), at, font, Tone::Ink0));
         x += entry + 18.0 * scale;
     }
     if !entries.is_empty() {
@@ -72,37 +72,37 @@ pub fn paragraphs(texts: &[String], width: f32, size: f32) -> DisplayList {
 }
 
 /// Writes under what is there, and makes the picture higher by it.
-fn append(list: &mut DisplayList, text: &str, face: Font, tone: Tone) {
-    for line in wrap(&FontTable, text, face, list.width - 2.0 * CALM_MARGIN) {
-        list.height += 1.35 * face.size;
-        list.text(Text::new(line, pt(CALM_MARGIN, list.height), face, tone));
+fn append(list: &mut DisplayList, text: &str, font: Font, tone: Tone) {
+    for line in wrap(&FontTable, text, font, list.width - 2.0 * CALM_MARGIN) {
+        list.height += 1.35 * font.size;
+        list.text(Text::new(line, pt(CALM_MARGIN, list.height), font, tone));
     }
 }
 
 /// Numbered answers in boxes, side by side as far as there is room. One that came true has a tick in the place of its number.
 pub fn answers(answers: &[(&str, bool)], width: f32, size: f32) -> DisplayList {
     let mut list = DisplayList::new(width, 0.0);
-    let face = Font::new(1.15 * size).weight(FontWeight::Strong);
+    let font = Font::new(1.15 * size).weight(FontWeight::Strong);
     let (room, gap, indent, lead) = (width - 2.0 * CALM_MARGIN, 0.7 * size, 2.6 * size, 1.5 * size);
     let columns = ((room / (13.0 * size)) as usize).min(answers.len()).max(1);
     let pitch = (room + gap) / columns as f32;
     for (row, answers) in answers.chunks(columns).enumerate() {
         let texts: Vec<_> =
-            answers.iter().map(|(text, _)| wrap(&FontTable, text, face, pitch - indent - 2.0 * gap)).collect();
+            answers.iter().map(|(text, _)| wrap(&FontTable, text, font, pitch - indent - 2.0 * gap)).collect();
         let height = texts.iter().map(Vec::len).max().unwrap_or(1) as f32 * lead + 2.0 * gap;
         for (column, (text, (_, happened))) in texts.into_iter().zip(answers).enumerate() {
             let frame = Rect::new(CALM_MARGIN + column as f32 * pitch, list.height + gap, pitch - gap, height);
             list.rect(frame, 6.0, None, Some(Stroke::new(Tone::Ink0, if *happened { 3.0 } else { 1.0 })));
             let key = pt(frame.x + indent / 2.0, frame.y + gap + lead / 2.0);
-            let baseline = key.y + face.baseline_offset();
+            let baseline = key.y + font.baseline_offset();
             if *happened {
                 list.glyph(Glyph::new(GlyphKind::IconTick, key, Tone::Ink0).size(2.0 * size));
             } else {
                 let number = (row * columns + column + 1).to_string();
-                list.text(Text::new(number, pt(key.x, baseline), Font::new(face.size), Tone::Ink1).middle());
+                list.text(Text::new(number, pt(key.x, baseline), Font::new(font.size), Tone::Ink1).middle());
             }
             for (place, line) in text.into_iter().enumerate() {
-                list.text(Text::new(line, pt(frame.x + indent, baseline + place as f32 * lead), face, Tone::Ink0));
+                list.text(Text::new(line, pt(frame.x + indent, baseline + place as f32 * lead), font, Tone::Ink0));
             }
         }
         list.height += height + gap;

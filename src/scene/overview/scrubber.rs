@@ -160,14 +160,14 @@ pub fn landmarks_of(recording: &Recording, from: u32, place: impl Fn(f32) -> Poi
 /// On the track to which the moment belongs.
 fn playhead(list: &mut DisplayList, scale: &Scale, moment: f32, own: &[(usize, f32, f32)]) {
     let Some(&(row, ..)) = own.iter().find(|(row, start, _)| *row == 0 || moment > *start) else { return };
-    let knob = pt(scale.x(moment), y(row));
+    let thumb = pt(scale.x(moment), y(row));
     if row > 0 {
         // The slider runs along the first row.
-        let grip: Point = pt(knob.x, TOP);
-        list.line(grip, knob, Stroke::new(Tone::Ink2, 1.0).dash(Dash::Dots));
+        let grip: Point = pt(thumb.x, TOP);
+        list.line(grip, thumb, Stroke::new(Tone::Ink2, 1.0).dash(Dash::Dots));
         list.circle(grip, 3.0, Some(Fill::Solid(Tone::Ink2)), None);
     }
-    list.circle(knob, 7.0, Some(Fill::Solid(Tone::Panel)), Some(Stroke::new(Tone::Ink0, 3.0)));
+    list.circle(thumb, 7.0, Some(Fill::Solid(Tone::Panel)), Some(Stroke::new(Tone::Ink0, 3.0)));
 }
 
 /// The weight of a violation.

@@ -3,7 +3,7 @@
 //! A timer is a line that shortens, on one scale for all, so that the shortest is seen at once. What a process holds is drawn
 //! in `held.rs`.
 
-use super::held::{Room, draw_held};
+use super::held::{HeldArea, draw_held};
 use super::layout::Layout;
 use super::options::Now;
 use super::words::halves;
@@ -35,13 +35,13 @@ pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, now: &Now, layout: &
     // How far down something stands, on a phone.
     let mut lowest = 0.0f32;
     for &(process, across) in layout.lanes() {
-        if input.eyes.as_ref().is_some_and(|eyes| eyes.process != process) {
+        if input.viewpoint().is_some_and(|viewpoint| viewpoint.process != process) {
             continue;
         }
         let Some(host) = input.world.host(process) else { continue };
-        let mut room = room(list, input, now, layout, (process, across));
+        let mut area = held_area(list, input, now, layout, (process, across));
         if host.status() == ProcessStatus::Crashed {
-            draw_held(list, &mut room, &Held::state("is down"), None);
+            draw_held(list, &mut area, &Held::state("is down"), None);
             continue;
         }
         let timer = input.next_timer(host).filter(|_| input.world.held(process).is_none());
@@ -49,7 +49,7 @@ pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, now: &Now, layout: &
         waits |= timer.is_some();
         let held = match timer {
             Some(timer) => {
-                draw_timer(list, &mut room, timer, longest, usual);
+                draw_timer(list, &mut area, timer, longest, usual);
                 // Beside a timer there is room for little.
                 let count = held.count;
                 Held { cells: if count.is_some() { Vec::new() } else { held.cells }, count, ..Held::default() }
@@ -58,8 +58,8 @@ pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, now: &Now, layout: &
         };
         let earlier = before.as_ref().filter(|(acted, _)| *acted == process);
         let earlier = earlier.and_then(|(_, world)| world.held(process));
-        holds |= draw_held(list, &mut room, &held, earlier.as_ref());
-        lowest = lowest.max(room.lowest);
+        holds |= draw_held(list, &mut area, &held, earlier.as_ref());
+        lowest = lowest.max(area.lowest);
     }
     if layout.is_down() && lowest > list.height - now.acts - 26.0 {
         return;
@@ -68,13 +68,13 @@ pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, now: &Now, layout: &
 }
 
 /// Room of one process right of now.
-pub fn room<'a>(
+pub fn held_area<'a>(
     list: &DisplayList,
     input: &'a SceneInput<'a>,
     now: &Now,
     layout: &'a Layout,
     (process, across): (ProcessId, f32),
-) -> Room<'a> {
+) -> HeldArea<'a> {
     let scale = layout.scale();
     let gap = if layout.is_down() { layout.disc() + 8.0 } else { GAP * scale };
     let at = layout.point(layout.playhead() + gap, across);
@@ -82,8 +82,8 @@ pub fn room<'a>(
         true => (across + 0.5 * layout.pitch - 4.0, list.height - now.acts - 26.0),
         false => (list.width - now.acts - 12.0, (across + 0.5 * layout.pitch).min(list.height) - 1.0),
     };
-    let face = Font::new(if layout.is_down() { 13.0 } else { 15.0 } * scale);
-    Room { input, layout, process, at, end, bottom, face, scale, lowest: at.y, right: at.x }
+    let font = Font::new(if layout.is_down() { 13.0 } else { 15.0 } * scale);
+    HeldArea { input, layout, process, at, end, bottom, font, scale, lowest: at.y, right: at.x }
 }
 
 /// Process of the newest event, and the world before that.
@@ -107,19 +107,19 @@ pub fn heading(
         ("", false, true) => "what each holds",
         (heading, ..) => heading,
     };
-    let Some((at, face)) = heading_place(list, now, layout) else { return };
-    write_heading(list, input, words, at, face);
+    let Some((at, font)) = heading_place(list, now, layout) else { return };
+    write_heading(list, input, words, at, font);
 }
 
 /// Writes a heading: in two lines where one is too narrow, and not at all where those have no room either.
-pub fn write_heading(list: &mut DisplayList, input: &SceneInput<'_>, words: &str, at: Point, face: Font) {
+pub fn write_heading(list: &mut DisplayList, input: &SceneInput<'_>, words: &str, at: Point, font: Font) {
     let fits = |lines: &Vec<&str>| {
-        let is_narrow = |line: &&str| at.x + input.measure.width(line, face) <= list.width - 8.0;
-        lines.iter().all(is_narrow) && (lines.len() == 1 || at.y >= 1.9 * face.size)
+        let is_narrow = |line: &&str| at.x + input.measure.width(line, font) <= list.width - 8.0;
+        lines.iter().all(is_narrow) && (lines.len() == 1 || at.y >= 1.9 * font.size)
     };
     let lines = [vec![words], halves(words)].into_iter().find(fits).unwrap_or_default();
-    for (line, above) in lines.into_iter().rev().zip([0.0, 1.1 * face.size]) {
-        list.text(Text::new(line, at - pt(0.0, above), face, Tone::Ink1));
+    for (line, above) in lines.into_iter().rev().zip([0.0, 1.1 * font.size]) {
+        list.text(Text::new(line, at - pt(0.0, above), font, Tone::Ink1));
     }
 }
 
@@ -130,7 +130,7 @@ pub fn heading_place(list: &DisplayList, now: &Now, layout: &Layout) -> Option<(
     let lift = if layout.is_room() { 42.0 } else { 26.0 };
     let at = match layout.is_down() {
         true => pt(16.0, list.height - now.acts - 14.0),
-        false if layout.beyond.is_one() => pt(layout.beside.x, layout.beside.y - 0.4 * size),
+        false if layout.beyond.shows_all() => pt(layout.beside.x, layout.beside.y - 0.4 * size),
         false if first - lift < 0.8 * size => return None,
         false => pt(layout.playhead() + GAP * layout.scale(), first - lift),
     };
@@ -161,8 +161,8 @@ fn usual_timer<'a>(input: &'a SceneInput<'_>) -> Option<&'a str> {
 }
 
 /// Draws a timer as a line as long as the time that is left, and leaves the room under it.
-fn draw_timer(list: &mut DisplayList, room: &mut Room<'_>, timer: &ArmedTimer, longest: u64, usual: Option<&str>) {
-    let (input, layout, scale) = (room.input, room.layout, room.scale);
+fn draw_timer(list: &mut DisplayList, area: &mut HeldArea<'_>, timer: &ArmedTimer, longest: u64, usual: Option<&str>) {
+    let (input, layout, scale) = (area.input, area.layout, area.scale);
     let left = timer.due.since(input.world.now());
     // In the step in which it fires it runs out.
     let part = input.moment - input.event as f32;
@@ -171,30 +171,30 @@ fn draw_timer(list: &mut DisplayList, room: &mut Room<'_>, timer: &ArmedTimer, l
     let left = left.saturating_sub((until as f32 * part) as u64);
     let most = match layout.is_down() {
         true => LONGEST_ON_A_PHONE,
-        false => (LONGEST * scale).min(room.end - room.at.x - WORDS * scale).max(40.0),
+        false => (LONGEST * scale).min(area.end - area.at.x - WORDS * scale).max(40.0),
     };
     let length = most * (left as f32 / longest as f32).min(1.0);
     let time = layout.time();
-    let end = room.at + time * (length + 6.0 * scale);
-    list.line(room.at, room.at + time * length, Stroke::new(Tone::Ink1, 2.5 * scale));
+    let end = area.at + time * (length + 6.0 * scale);
+    list.line(area.at, area.at + time * length, Stroke::new(Tone::Ink1, 2.5 * scale));
     list.glyph(Glyph::new(GlyphKind::TimerSet, end, Tone::Ink1).size(20.0 * scale));
     let name = input.world.algorithm().timer_name(timer.timer);
     let rounded = rough(if left >= 1_000 { left / 1_000 * 1_000 } else { left });
     let beyond = end + time * (10.0 * scale);
     if layout.is_down() {
-        room.at.y = beyond.y;
-        room.line(list, rounded.trim_end_matches(" ms"), Tone::Ink1);
+        area.at.y = beyond.y;
+        area.line(list, rounded.trim_end_matches(" ms"), Tone::Ink1);
         return;
     }
     let named = format!("{name} in {rounded}");
     let forms = if usual == Some(name) { vec![rounded] } else { vec![named, rounded] };
-    let width = |text: &String| input.measure.width(text, room.face);
-    let Some(words) = forms.iter().find(|text| beyond.x + width(text) <= room.end) else { return };
-    let at = beyond + pt(0.0, room.face.baseline_offset());
-    list.text(Text::new(words.clone(), at, room.face, Tone::Ink1));
+    let width = |text: &String| input.measure.width(text, area.font);
+    let Some(words) = forms.iter().find(|text| beyond.x + width(text) <= area.end) else { return };
+    let at = beyond + pt(0.0, area.font.baseline_offset());
+    list.text(Text::new(words.clone(), at, area.font, Tone::Ink1));
     // What else there is stands under the timer if there is room, else beside it.
-    match room.at.y + (UNDER + 12.0) * scale <= room.bottom {
-        true => room.at.y += UNDER * scale,
-        false => room.at.x = beyond.x + width(words) + 14.0 * scale,
+    match area.at.y + (UNDER + 12.0) * scale <= area.bottom {
+        true => area.at.y += UNDER * scale,
+        false => area.at.x = beyond.x + width(words) + 14.0 * scale,
     }
 }

@@ -38,7 +38,7 @@ pub struct Field {
 impl Beyond {
     /// Kind of picture for this run, which is the same at all of its moments.
     pub fn of(input: &SceneInput<'_>) -> Beyond {
-        if input.eyes.is_some() {
+        if input.viewpoint().is_some() {
             // What all have together is known to nobody.
             return Beyond::Rows;
         }
@@ -52,7 +52,7 @@ impl Beyond {
     }
 
     /// Whether there is one picture of all processes, and lanes only for those who take part.
-    pub fn is_one(&self) -> bool {
+    pub fn shows_all(&self) -> bool {
         *self != Beyond::Rows
     }
 

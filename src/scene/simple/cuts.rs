@@ -78,12 +78,12 @@ pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, options: &Options, l
             }
         }
         if !cut.label.is_empty() {
-            let face = Font::new(layout.sizes().word).weight(FontWeight::Strong);
+            let font = Font::new(layout.sizes().word).weight(FontWeight::Strong);
             let tone = if wrong { Tone::TextHue(Hue::Red) } else { Tone::Ink0 };
             // It keeps off the sign of now, and the processes there.
-            let last = layout.playhead() - 2.4 * face.size - 0.5 * input.measure.width(&cut.label, face);
-            let at = if layout.is_down() { top + pt(4.0, -6.0) } else { pt(top.x.min(last), top.y - 0.6 * face.size) };
-            let text = Text::new(cut.label.clone(), at, face, tone).halo(Tone::Canvas);
+            let last = layout.playhead() - 2.4 * font.size - 0.5 * input.measure.width(&cut.label, font);
+            let at = if layout.is_down() { top + pt(4.0, -6.0) } else { pt(top.x.min(last), top.y - 0.6 * font.size) };
+            let text = Text::new(cut.label.clone(), at, font, tone).halo(Tone::Canvas);
             labels.push((at, if layout.is_down() { text } else { text.middle() }));
         }
     }

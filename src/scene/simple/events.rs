@@ -1,9 +1,9 @@
 //! Events of a simple picture: their marks, their halos, and what is said of them.
 
 use super::layout::Layout;
-use super::messages::SPENT;
+use super::messages::IDLE_OPACITY;
 use super::options::Options;
-use super::words::{Words, word};
+use super::words::{Rank, Words, word};
 use crate::scene::diagram::event::glyph_of;
 use crate::scene::draw::display_list::{Dash, DisplayList, Glyph, HitShape, HitTarget, Stroke};
 use crate::scene::draw::glyph::GlyphKind;
@@ -40,7 +40,7 @@ fn event(
     (event, row): (u32, &EventRow),
     words: &mut Words<'_>,
 ) {
-    let m = layout.marks;
+    let mark_scale = layout.marks;
     let on_a_lane = row.at_process().and_then(|process| layout.event(event, process));
     let Some(at) = on_a_lane else { return network(list, input, options, layout, (event, row), words) };
     let kinds = input.recording.algorithm().kinds();
@@ -52,7 +52,7 @@ fn event(
     let on_link = row.kind.is_done() && row.peer != NO_PROCESS;
     let mut glyph = glyph_of(row, at, tone);
     if on_link {
-        glyph = Glyph::new(fault_icon(row.kind), at - layout.point(0.0, 12.0 * m), Tone::Ink0);
+        glyph = Glyph::new(fault_icon(row.kind), at - layout.point(0.0, 12.0 * mark_scale), Tone::Ink0);
     } else if row.has(flags::CRASHED) {
         glyph = Glyph::new(GlyphKind::Crash, at, Tone::Hue(Hue::Red));
     } else if glyph.kind == GlyphKind::ReturnFail {
@@ -71,12 +71,14 @@ fn event(
     } else {
         MarkState::Rest
     };
-    let size = glyph.size * m;
+    let size = glyph.size * mark_scale;
     // What changed nothing steps back.
     let is_idle = row.has(flags::IGNORED) || row.kind == EventKind::LostAtCrashed;
-    let is_spent = layout.is_watched() && is_idle && event != input.event && state == MarkState::Rest;
-    list.faded(if is_spent { SPENT } else { 1.0 }, |list| mark(list, glyph.size(size), state, m, layout.time()));
-    let radius = if state == MarkState::Selected { 9.5 * m } else { 7.0 * m };
+    let is_faded = layout.is_watched() && is_idle && event != input.event && state == MarkState::Rest;
+    list.faded(if is_faded { IDLE_OPACITY } else { 1.0 }, |list| {
+        mark(list, glyph.size(size), state, mark_scale, layout.time())
+    });
+    let radius = if state == MarkState::Selected { 9.5 * mark_scale } else { 7.0 * mark_scale };
     words.block(glyph.centre, radius);
     if layout.is_card() {
         return;
@@ -84,11 +86,15 @@ fn event(
     let (text, rank) = word(input, options, event, row);
     // The sentence over the picture tells of the newest event, and that a process is down is seen on now.
     let is_told = layout.is_watched() && event == input.event || row.kind == EventKind::LostAtCrashed;
-    let text = if is_told && rank < 3 { String::new() } else { text };
-    if layout.pitch >= 2.4 * layout.sizes().word || rank > 2 {
-        words.wish(text, glyph.centre, radius, rank);
+    let text = if is_told && rank < Rank::Note { String::new() } else { text };
+    if layout.pitch >= 2.4 * layout.sizes().word || rank == Rank::Note {
+        words.add_label(text, glyph.centre, radius, rank);
     }
-    list.hit(HitShape::Circle(glyph.centre, 8.0 * m), HitTarget::Event(event), sentence::event_label(input, event));
+    list.hit(
+        HitShape::Circle(glyph.centre, 8.0 * mark_scale),
+        HitTarget::Event(event),
+        sentence::event_label(input, event),
+    );
 }
 
 /// Draws an event of the network as a line through all lanes.
@@ -102,19 +108,19 @@ fn network(
 ) {
     let lanes = layout.lanes();
     let (Some((_, first)), Some((_, last))) = (lanes.first(), lanes.last()) else { return };
-    let (m, along) = (layout.marks, layout.along(event));
-    let half = 12.0 * m;
+    let (mark_scale, along) = (layout.marks, layout.along(event));
+    let half = 12.0 * mark_scale;
     let (a, b) = (layout.point(along, first - half), layout.point(along, last + half));
     list.line(a, b, Stroke::new(Tone::Ink1, 1.25).dash(Dash::Dots));
     if layout.is_card() {
         return;
     }
-    let top = layout.point(along, first - half - 6.0 * m);
+    let top = layout.point(along, first - half - 6.0 * mark_scale);
     let state = if options.lit.contains(&event) { MarkState::Selected } else { MarkState::Rest };
-    let glyph = Glyph::new(fault_icon(row.kind), top, Tone::Ink0).size(14.0 * m);
-    mark(list, glyph, state, m, layout.time());
-    words.block(top, 8.0 * m);
+    let glyph = Glyph::new(fault_icon(row.kind), top, Tone::Ink0).size(14.0 * mark_scale);
+    mark(list, glyph, state, mark_scale, layout.time());
+    words.block(top, 8.0 * mark_scale);
     let (text, rank) = word(input, options, event, row);
-    words.wish(text, top, 8.0 * m, rank);
-    list.hit(HitShape::Circle(top, 9.0 * m), HitTarget::Event(event), sentence::event_label(input, event));
+    words.add_label(text, top, 8.0 * mark_scale, rank);
+    list.hit(HitShape::Circle(top, 9.0 * mark_scale), HitTarget::Event(event), sentence::event_label(input, event));
 }

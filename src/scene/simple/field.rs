@@ -2,7 +2,7 @@
 
 use super::beyond::Field;
 use super::layout::Layout;
-use super::now::{look, named};
+use super::now::{role_style, write_name};
 use crate::model::{ProcessId, Role, RoleStyle};
 use crate::scene::draw::display_list::{DisplayList, Fill, Hatch, HitShape, HitTarget, Stroke, Text};
 use crate::scene::draw::path::{Point, pt};
@@ -35,7 +35,7 @@ pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, layout: &Layout, fie
         // A longer name would be too small to read.
         if field.has_names && width <= 1.5 * field.radius {
             let ink = if is_down { Tone::Ink1 } else { Tone::Ink0 };
-            named(list, input, process, (at, field.radius), least, ink);
+            write_name(list, input, process, (at, field.radius), least, ink);
         }
         list.hit(HitShape::Circle(at, field.radius), touched, sentence::hit(input, touched));
     }
@@ -57,7 +57,7 @@ fn state(input: &SceneInput<'_>, process: ProcessId) -> (Role, bool) {
 fn disc(list: &mut DisplayList, (at, radius): (Point, f32), (style, is_down): (RoleStyle, bool), lit: bool) {
     let (fill, edge) = match is_down {
         true => (Fill::Hatch(Hatch::Diagonal, Tone::Ink2), Stroke::new(Tone::Ink2, 1.5)),
-        false => look(style),
+        false => role_style(style),
     };
     let fill = if lit { Fill::Solid(Tone::Selection) } else { fill };
     list.circle(at, radius, Some(fill), Some(edge));
@@ -65,22 +65,22 @@ fn disc(list: &mut DisplayList, (at, radius): (Point, f32), (style, is_down): (R
 
 /// Writes how many are in each state, as far as there is room, each after the disc that stands for it.
 fn numbers(list: &mut DisplayList, input: &SceneInput<'_>, layout: &Layout, counts: &[(Role, bool, u16)]) {
-    let face = Font::new(if layout.is_room() { 22.0 } else { 15.0 });
-    let strong = face.weight(FontWeight::Strong);
-    let (area, radius) = (layout.beside, 0.42 * face.size);
-    let line = if layout.is_down() { area.bottom() + 0.9 * face.size } else { area.y - 0.9 * face.size };
+    let font = Font::new(if layout.is_room() { 22.0 } else { 15.0 });
+    let strong = font.weight(FontWeight::Strong);
+    let (area, radius) = (layout.beside, 0.42 * font.size);
+    let line = if layout.is_down() { area.bottom() + 0.9 * font.size } else { area.y - 0.9 * font.size };
     let mut x = area.x + 2.0;
     for (role, is_down, count) in counts {
         let number = count.to_string();
-        let (first, words) = (input.measure.width(&number, strong), input.measure.width(role.name, face));
+        let (first, words) = (input.measure.width(&number, strong), input.measure.width(role.name, font));
         let width = 2.0 * radius + 6.0 + first + 5.0 + words;
         if x + width > area.right() {
             break;
         }
         disc(list, (pt(x + radius, line), radius), (role.style, *is_down), false);
-        let at = pt(x + 2.0 * radius + 6.0, line + face.baseline_offset());
+        let at = pt(x + 2.0 * radius + 6.0, line + font.baseline_offset());
         list.text(Text::new(number, at, strong, Tone::Ink0));
-        list.text(Text::new(role.name, at + pt(first + 5.0, 0.0), face, Tone::Ink0));
-        x += width + 1.1 * face.size;
+        list.text(Text::new(role.name, at + pt(first + 5.0, 0.0), font, Tone::Ink0));
+        x += width + 1.1 * font.size;
     }
 }

@@ -17,7 +17,7 @@ const MOST_CELLS: usize = 5;
 const UNDER: f32 = 31.0;
 
 /// Room of one process right of now, on a phone under it. What is drawn takes its part of it.
-pub struct Room<'a> {
+pub struct HeldArea<'a> {
     pub input: &'a SceneInput<'a>,
     pub layout: &'a Layout,
     pub process: ProcessId,
@@ -26,7 +26,7 @@ pub struct Room<'a> {
     /// Its right end, and its lower one.
     pub end: f32,
     pub bottom: f32,
-    pub face: Font,
+    pub font: Font,
     /// How much larger than on a laptop everything is.
     pub scale: f32,
     /// Lower and right end of what has been drawn.
@@ -35,66 +35,66 @@ pub struct Room<'a> {
 }
 
 /// Draws what a process holds, as far as there is room. What differs from before is lit. Says whether there was anything.
-pub fn draw_held(list: &mut DisplayList, room: &mut Room<'_>, held: &Held, before: Option<&Held>) -> bool {
+pub fn draw_held(list: &mut DisplayList, area: &mut HeldArea<'_>, held: &Held, before: Option<&Held>) -> bool {
     if *held == Held::default() {
         return false;
     }
-    if room.layout.is_down() {
-        room.column(list, held);
+    if area.layout.is_down() {
+        area.column(list, held);
         return true;
     }
-    let start = room.at;
+    let start = area.at;
     let has_line = !held.cells.is_empty() || !held.result.is_empty() || held.count.is_none();
     if has_line {
-        room.cells(list, &held.cells, before.map(|before| &before.cells[..]));
-        room.words(list, held);
+        area.cells(list, &held.cells, before.map(|before| &before.cells[..]));
+        area.words(list, held);
     }
     let Some(count) = &held.count else { return true };
     let label = if has_line || held.words.is_empty() { &count.label } else { &held.words };
-    if has_line && start.y + (UNDER + 12.0) * room.scale <= room.bottom {
-        room.at = start + pt(0.0, UNDER * room.scale);
+    if has_line && start.y + (UNDER + 12.0) * area.scale <= area.bottom {
+        area.at = start + pt(0.0, UNDER * area.scale);
     }
-    room.count(list, count, label);
+    area.count(list, count, label);
     true
 }
 
-impl Room<'_> {
+impl HeldArea<'_> {
     /// Font of this size on a laptop. In a room nothing is too small for the last row.
-    fn font(&self, size: f32) -> Font {
+    fn scaled_font(&self, size: f32) -> Font {
         Font::new(if self.layout.is_room() { (size * self.scale).max(22.0) } else { size * self.scale })
     }
 
     /// Writes a line in the middle of the column of a phone, in two where one is too narrow. What does not fit is left out.
     pub fn line(&mut self, list: &mut DisplayList, text: &str, tone: Tone) {
         let width = 2.0 * (self.end - self.at.x);
-        let fits = |text: &str| self.input.measure.width(text, self.face) <= width;
-        let lines = wrap(self.input.measure, text, self.face, width);
-        let height = 1.25 * self.face.size;
+        let fits = |text: &str| self.input.measure.width(text, self.font) <= width;
+        let lines = wrap(self.input.measure, text, self.font, width);
+        let height = 1.25 * self.font.size;
         if lines.iter().any(|line| !fits(line)) || self.at.y + height * lines.len() as f32 > self.bottom {
             return;
         }
         for line in lines {
             self.at.y += height;
-            list.text(Text::new(line, self.at - pt(0.0, 0.2 * self.face.size), self.face, tone).middle());
+            list.text(Text::new(line, self.at - pt(0.0, 0.2 * self.font.size), self.font, tone).middle());
         }
         self.lowest = self.at.y;
     }
 
     /// What a process holds on a phone: line under line.
     fn column(&mut self, list: &mut DisplayList, held: &Held) {
-        let face = self.face;
+        let font = self.font;
         for cell in held.cells.iter().rev().take(MOST_CELLS).rev() {
             let tone = if cell.settled { Tone::Ink0 } else { Tone::Ink1 };
             self.line(list, format!("{} {}", cell.name, cell.value).trim(), tone);
         }
         if held.settled {
-            self.face = face.weight(FontWeight::Strong);
+            self.font = font.weight(FontWeight::Strong);
         }
         let has_words = !held.words.is_empty() || !held.result.is_empty();
         if has_words {
             self.line(list, &held.in_words(), if held.settled { Tone::Ink0 } else { Tone::Ink1 });
         }
-        self.face = face;
+        self.font = font;
         let Some(count) = &held.count else { return };
         self.small_dots(list, count);
         self.line(list, &format!("{} of {}", count.have, count.of), Tone::Ink0);
@@ -126,16 +126,16 @@ impl Room<'_> {
 
     /// Draws the newest cells. One with a name has it before its value.
     fn cells(&mut self, list: &mut DisplayList, cells: &[HeldCell], before: Option<&[HeldCell]>) {
-        let (small, s) = (self.font(11.0), self.scale);
+        let (small, s) = (self.scaled_font(11.0), self.scale);
         let is_named = cells.iter().any(|cell| !cell.name.is_empty());
         let size = if is_named { 17.0 } else { 13.0 };
-        let face = self.font(size).weight(if is_named { FontWeight::Strong } else { FontWeight::Text });
+        let font = self.scaled_font(size).weight(if is_named { FontWeight::Strong } else { FontWeight::Text });
         let measure = self.input.measure;
         let (least, height, gap) = if is_named { (50.0, 34.0, 8.0) } else { (26.0, 24.0, 4.0) };
         let name =
             |cell: &HeldCell| if cell.name.is_empty() { 0.0 } else { measure.width(&cell.name, small) + 7.0 * s };
         let width = |cell: &HeldCell| {
-            let value = if cell.value.is_empty() { 0.0 } else { measure.width(&cell.value, face) };
+            let value = if cell.value.is_empty() { 0.0 } else { measure.width(&cell.value, font) };
             (name(cell) + value + 14.0 * s).max(least * s)
         };
         // The oldest are left out.
@@ -161,7 +161,7 @@ impl Room<'_> {
                 list.text(Text::new(cell.name.clone(), at, small, Tone::Ink1));
             }
             let middle = if is_named { area.right() - 7.0 * s } else { area.centre().x };
-            let value = Text::new(cell.value.clone(), pt(middle, line + face.baseline_offset()), face, ink);
+            let value = Text::new(cell.value.clone(), pt(middle, line + font.baseline_offset()), font, ink);
             list.text(if is_named { value.end() } else { value.middle() });
             self.right = area.right();
             self.at.x = area.right() + gap * s;
@@ -174,19 +174,19 @@ impl Room<'_> {
         if held.words.is_empty() && held.result.is_empty() {
             return;
         }
-        let strong = self.face.weight(FontWeight::Strong);
-        let face = if held.settled { strong } else { self.face };
+        let strong = self.font.weight(FontWeight::Strong);
+        let font = if held.settled { strong } else { self.font };
         let measure = self.input.measure;
         let large = strong.scaled(1.25);
-        let gap = if held.words.is_empty() || held.result.is_empty() { 0.0 } else { 0.35 * face.size };
-        let (width, result) = (measure.width(&held.words, face), measure.width(&held.result, large));
+        let gap = if held.words.is_empty() || held.result.is_empty() { 0.0 } else { 0.35 * font.size };
+        let (width, result) = (measure.width(&held.words, font), measure.width(&held.result, large));
         if self.at.x + width + gap + result > self.end {
             return;
         }
         let ink = if held.settled { Tone::Ink0 } else { Tone::Ink1 };
-        let base = pt(0.0, face.baseline_offset());
+        let base = pt(0.0, font.baseline_offset());
         if !held.words.is_empty() {
-            list.text(Text::new(held.words.clone(), self.at + base, face, ink));
+            list.text(Text::new(held.words.clone(), self.at + base, font, ink));
         }
         if !held.result.is_empty() {
             list.text(Text::new(held.result.clone(), self.at + base + pt(width + gap, 0.0), large, Tone::Ink0));
@@ -201,20 +201,20 @@ impl Room<'_> {
         let (radius, step) = (11.0 * self.scale, 25.0 * self.scale);
         let bar = if count.enough > 0 && count.enough < count.of { 8.0 * self.scale } else { 0.0 };
         let measure = self.input.measure;
-        let face = self.font(13.0);
+        let font = self.scaled_font(13.0);
         let dots = step * f32::from(count.of) + bar;
         if count.of > MOST_DOTS || self.at.x + dots > self.end {
             let short = format!("{} of {}", count.have, count.of);
             let forms = [format!("{short} {label}"), short];
-            let fits = |text: &&String| self.at.x + measure.width(text.trim(), self.face) <= self.end;
+            let fits = |text: &&String| self.at.x + measure.width(text.trim(), self.font) <= self.end;
             if let Some(text) = forms.iter().find(fits) {
-                let at = self.at + pt(0.0, self.face.baseline_offset());
-                self.right = self.at.x + measure.width(text.trim(), self.face);
-                list.text(Text::new(text.trim(), at, self.face, Tone::Ink0));
+                let at = self.at + pt(0.0, self.font.baseline_offset());
+                self.right = self.at.x + measure.width(text.trim(), self.font);
+                list.text(Text::new(text.trim(), at, self.font, Tone::Ink0));
             }
             return;
         }
-        let letter = self.font(12.0).weight(FontWeight::Id);
+        let letter = self.scaled_font(12.0).weight(FontWeight::Id);
         let coming = self.coming(count);
         for place in 0..count.of {
             let behind = if place >= count.enough { bar } else { 0.0 };
@@ -252,9 +252,9 @@ impl Room<'_> {
         }
         self.right = self.at.x + dots;
         self.at.x += dots + 8.0 * self.scale;
-        if self.at.x + measure.width(label, face) <= self.end {
-            self.right = self.at.x + measure.width(label, face);
-            list.text(Text::new(label, self.at + pt(0.0, face.baseline_offset()), face, Tone::Ink1));
+        if self.at.x + measure.width(label, font) <= self.end {
+            self.right = self.at.x + measure.width(label, font);
+            list.text(Text::new(label, self.at + pt(0.0, font.baseline_offset()), font, Tone::Ink1));
         }
     }
 
@@ -262,7 +262,7 @@ impl Room<'_> {
     /// itself.
     fn coming(&self, count: &HeldCount) -> Vec<ProcessId> {
         let world = &self.input.world;
-        let host = world.host(self.process).filter(|_| self.input.eyes.is_none());
+        let host = world.host(self.process).filter(|_| self.input.viewpoint().is_none());
         let Some(state) = host.and_then(|host| host.state.as_ref()) else { return Vec::new() };
         let mut coming = Vec::new();
         for pending in world.pending().iter().rev() {

@@ -43,10 +43,10 @@ pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, layout: &Layout, wor
     }
     for &(process, across) in layout.lanes() {
         words.avoid(layout.point(layout.sizes().start, across), layout.point(layout.playhead(), across));
-        let until = match input.eyes.as_deref() {
+        let until = match input.viewpoint() {
             // Nobody knows more of others than what was heard.
-            Some(eyes) if eyes.process != process => {
-                eyes.of(process).map_or(0.0, |heard| layout.along(heard.event) + 20.0)
+            Some(viewpoint) if viewpoint.process != process => {
+                viewpoint.of(process).map_or(0.0, |heard| layout.along(heard.event) + 20.0)
             }
             _ => layout.playhead(),
         };
@@ -69,7 +69,7 @@ pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, layout: &Layout, wor
             list.faded(0.5, |list| list.fill_rect(fog, Fill::DOTS));
         }
     }
-    if input.eyes.is_none() {
+    if input.viewpoint().is_none() {
         seams(list, input, layout, &worlds, words);
     }
 }
@@ -83,10 +83,10 @@ fn lifeline(
     world: &Rc<World>,
 ) {
     let Some(host) = world.host(process) else { return };
-    let m = layout.marks;
+    let mark_scale = layout.marks;
     let (a, b) = (layout.point(from, across), layout.point(to, across));
-    let width = layout.sizes().lifeline * (m / layout.sizes().marks).max(0.35);
-    let band = layout.span(from, to, across, 11.0 * m);
+    let width = layout.sizes().lifeline * (mark_scale / layout.sizes().marks).max(0.35);
+    let band = layout.span(from, to, across, 11.0 * mark_scale);
     match host.status() {
         ProcessStatus::Crashed => list.faded(0.75, |list| list.fill_rect(band, Fill::CROSS)),
         ProcessStatus::Paused => {
@@ -95,7 +95,7 @@ fn lifeline(
             list.line(a, b, Stroke::new(Tone::Ink0, 0.6 * width));
         }
         ProcessStatus::Up => {
-            let dash = if host.percent == 100 { Dash::None } else { Dash::Of(5.0 * m, 2.5 * m) };
+            let dash = if host.percent == 100 { Dash::None } else { Dash::Of(5.0 * mark_scale, 2.5 * mark_scale) };
             let stroke = Stroke::new(Tone::Ink0, width).dash(dash);
             rail(list, layout, world.style(process), across, (from, to));
             list.line(a, b, stroke);
@@ -105,13 +105,13 @@ fn lifeline(
 
 /// Draws a broad line beside the lane of a leader, or of a process in the critical section.
 fn rail(list: &mut DisplayList, layout: &Layout, role: RoleStyle, across: f32, (from, to): (f32, f32)) {
-    let family = match role {
+    let hue = match role {
         RoleStyle::Leader => Hue::Amber,
         RoleStyle::Holder => Hue::Magenta,
         _ => return,
     };
     let aside = across - 4.2 * layout.marks;
-    list.line(layout.point(from, aside), layout.point(to, aside), Stroke::new(Tone::Hue(family), 2.2 * layout.marks));
+    list.line(layout.point(from, aside), layout.point(to, aside), Stroke::new(Tone::Hue(hue), 2.2 * layout.marks));
 }
 
 /// Draws a gap where events are left out.

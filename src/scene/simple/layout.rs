@@ -136,9 +136,9 @@ impl Layout {
         let (screen, sizes) = (options.screen, sizes(options.screen));
         let watched = options.now.is_some();
         let mut beyond = if watched { Beyond::of(input) } else { Beyond::Rows };
-        let playhead = playhead(options, beyond.is_one(), (width, height));
+        let playhead = playhead(options, beyond.shows_all(), (width, height));
         let shown = match watched {
-            true => paper::lanes(input, beyond.is_one(), (playhead - sizes.start) * 1.6 / sizes.marks),
+            true => paper::lanes(input, beyond.shows_all(), (playhead - sizes.start) * 1.6 / sizes.marks),
             // Any of them may be an answer.
             false => input.lanes(),
         };

@@ -5,7 +5,7 @@ use super::fan::{Leaving, turns};
 use super::layout::Layout;
 use super::options::{CutKind, Options};
 use super::thicken;
-use super::words::Words;
+use super::words::{Rank, Words};
 use crate::model::{Map, Set};
 use crate::scene::diagram::arrow_states::seam_at;
 use crate::scene::diagram::event::glyph_of;
@@ -15,7 +15,7 @@ use crate::scene::draw::path::{Point, pt};
 use crate::scene::draw::theme::Tone;
 use crate::scene::input::delivery::is_held_back;
 use crate::scene::input::scene_input::{SceneInput, Selection, family_of, verdict_of};
-use crate::scene::symbols::arrow::{ArrowEmphasis, ArrowSpec, ArrowState as Drawn, arrow};
+use crate::scene::symbols::arrow::{ArrowEmphasis, ArrowSpec, ArrowState, arrow};
 use crate::scene::symbols::mark::{MarkState, reach};
 use crate::scene::symbols::token::token;
 use crate::scene::words::sentence;
@@ -23,13 +23,13 @@ use crate::sim::{DeliveryStatus, PendingEvent, flags};
 use crate::trace::MessageRow;
 
 /// Opacity of what can change nothing any more while a run is watched.
-pub const SPENT: f32 = 0.26;
+pub const IDLE_OPACITY: f32 = 0.26;
 /// In a run with more messages on their way it is not asked which of them would change nothing.
 const MOST_ASKED: usize = 120;
 
 /// State of a message as it is known at the playhead.
 #[derive(Clone, Copy, Debug, PartialEq)]
-enum Known {
+enum KnownStatus {
     UnderWay,
     /// Reached its receiver at this event.
     Arrived(u32),
@@ -40,19 +40,21 @@ enum Known {
 }
 
 /// The recording knows at once that a link loses a message. The picture does when the message should have arrived.
-fn known(input: &SceneInput<'_>, row: &MessageRow) -> Known {
+fn known(input: &SceneInput<'_>, row: &MessageRow) -> KnownStatus {
     if row.ended > input.event || input.is_end_unknown(row) {
-        return Known::UnderWay;
+        return KnownStatus::UnderWay;
     }
     match row.fate {
-        DeliveryStatus::InFlight => Known::UnderWay,
-        DeliveryStatus::Delivered | DeliveryStatus::Ignored | DeliveryStatus::ReceiverDown => Known::Arrived(row.ended),
-        DeliveryStatus::Corrupted | DeliveryStatus::Omitted if row.ended > row.sent => Known::Arrived(row.ended),
-        DeliveryStatus::Cut => Known::Stopped,
-        _ if row.ended > row.sent => Known::Lost(row.ended),
+        DeliveryStatus::InFlight => KnownStatus::UnderWay,
+        DeliveryStatus::Delivered | DeliveryStatus::Ignored | DeliveryStatus::ReceiverDown => {
+            KnownStatus::Arrived(row.ended)
+        }
+        DeliveryStatus::Corrupted | DeliveryStatus::Omitted if row.ended > row.sent => KnownStatus::Arrived(row.ended),
+        DeliveryStatus::Cut => KnownStatus::Stopped,
+        _ if row.ended > row.sent => KnownStatus::Lost(row.ended),
         _ => {
             let due = input.recording.before(row.due) + 1;
-            if due <= input.event { Known::Lost(due) } else { Known::UnderWay }
+            if due <= input.event { KnownStatus::Lost(due) } else { KnownStatus::UnderWay }
         }
     }
 }
@@ -74,8 +76,8 @@ pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, options: &Options, l
                 && matches!(row.fate, DeliveryStatus::Ignored | DeliveryStatus::ReceiverDown)
                 && row.ended < input.event;
             let is_chosen = input.selection == Selection::Message(serial);
-            let is_spent = (was_idle || idle.contains(&serial)) && !is_chosen;
-            list.faded(if is_spent { SPENT } else { 1.0 }, |list| {
+            let is_faded = (was_idle || idle.contains(&serial)) && !is_chosen;
+            list.faded(if is_faded { IDLE_OPACITY } else { 1.0 }, |list| {
                 message(list, input, options, layout, (serial, row), (from, lane, turn), words);
             });
         }
@@ -88,9 +90,9 @@ fn leaving(input: &SceneInput<'_>, layout: &Layout) -> Map<u32, f32> {
         let row = input.recording.message(serial)?;
         let (from, lane) = (layout.event(row.sent, row.id.from)?, layout.lane(row.id.to)?);
         let (to, is_fixed) = match known(input, row) {
-            Known::UnderWay => (layout.playhead(), false),
-            Known::Arrived(event) => (layout.along(event), true),
-            Known::Lost(_) | Known::Stopped => return None,
+            KnownStatus::UnderWay => (layout.playhead(), false),
+            KnownStatus::Arrived(event) => (layout.along(event), true),
+            KnownStatus::Lost(_) | KnownStatus::Stopped => return None,
         };
         let way = layout.point(to, lane) - from;
         let (along, across) = if layout.is_down() { (way.y, way.x) } else { (way.x, way.y) };
@@ -102,7 +104,7 @@ fn leaving(input: &SceneInput<'_>, layout: &Layout) -> Map<u32, f32> {
 /// Messages on their way that their receivers would ignore. Those of the newest event are what the sentence is about.
 fn idle(input: &SceneInput<'_>) -> Set<u32> {
     let world = &input.world;
-    if world.pending().len() > MOST_ASKED || input.eyes.is_some() || world.algorithm().recorded().is_some() {
+    if world.pending().len() > MOST_ASKED || input.viewpoint().is_some() || world.algorithm().recorded().is_some() {
         return Set::new();
     }
     let idle = world.pending().iter().filter_map(|pending| match &pending.what {
@@ -124,35 +126,35 @@ fn message(
     (from, lane, turn): (Point, f32, f32),
     words: &mut Words<'_>,
 ) {
-    let (m, sizes) = (layout.marks, layout.sizes());
+    let (mark_scale, sizes) = (layout.marks, layout.sizes());
     let known = known(input, row);
     let (to, fate) = match known {
-        Known::UnderWay => {
+        KnownStatus::UnderWay => {
             let process = (layout.point(layout.playhead(), lane), layout.disc());
-            return to_a_disc(list, input, layout, (serial, row), (from, turn), process, words);
+            return in_flight(list, input, layout, (serial, row), (from, turn), process, words);
         }
-        Known::Arrived(event) => (layout.point(layout.along(event), lane), arrived(input, row)),
+        KnownStatus::Arrived(event) => (layout.point(layout.along(event), lane), arrived(input, row)),
         // The cross is where the message should have arrived, or where it was when it was lost.
-        Known::Lost(event) => {
+        KnownStatus::Lost(event) => {
             let way = layout.along(event) - layout.along_of(from);
-            (layout.point(layout.along_of(from) + way.max(0.0) / LOST_AT, lane), Drawn::Lost)
+            (layout.point(layout.along_of(from) + way.max(0.0) / LOST_AT, lane), ArrowState::Lost)
         }
-        Known::Stopped => {
+        KnownStatus::Stopped => {
             let seam = seam_at(input, row).max(0.05);
             let usual = if row.ended > row.sent {
                 layout.along(row.ended) - layout.along_of(from)
             } else {
                 0.6 * sizes.usual * seam
             };
-            let way = usual.max(8.0 * m).min(layout.playhead() - layout.along_of(from) - 3.0 * m);
-            (layout.point(layout.along_of(from) + way / seam, lane), Drawn::Cut { seam, along: layout.time() })
+            let way = usual.max(8.0 * mark_scale).min(layout.playhead() - layout.along_of(from) - 3.0 * mark_scale);
+            (layout.point(layout.along_of(from) + way / seam, lane), ArrowState::Cut { seam, along: layout.time() })
         }
     };
     if layout.along_of(to) - layout.along_of(from) < 1.0 {
         // Both ends are in one quiet stretch.
         return;
     }
-    let aside = (to - from).unit().perp() * (5.0 * m * f32::from(row.id.copy));
+    let aside = (to - from).unit().perp() * (5.0 * mark_scale * f32::from(row.id.copy));
     let (from, to) = (from + aside, to + aside);
     let offends = options.cuts.iter().any(|cut| cut.kind == CutKind::Inconsistent && is_torn(&cut.last, row));
     let kinds = input.recording.algorithm().kinds();
@@ -162,37 +164,37 @@ fn message(
         } else {
             radius(input, options, layout, row.sent)
         },
-        to_reach: if let Known::Arrived(event) = known { radius(input, options, layout, event) } else { 0.0 },
-        verdict: verdict_of(row.sign).filter(|_| m > 0.7),
+        to_reach: if let KnownStatus::Arrived(event) = known { radius(input, options, layout, event) } else { 0.0 },
+        verdict: verdict_of(row.sign).filter(|_| mark_scale > 0.7),
         fate,
         progress: LOST_AT,
         emphasis: if offends { ArrowEmphasis::Offending } else { ArrowEmphasis::None },
-        scale: m,
+        scale: mark_scale,
         ..ArrowSpec::new(from, to, family_of(kinds, row))
     };
     let end = spec.end();
-    ground(list, input, serial, (from, end), (m, layout.is_watched()));
+    highlight(list, input, serial, (from, end), (mark_scale, layout.is_watched()));
     let before = list.items.len();
     arrow(list, &spec);
-    thicken(list, before, (0.8 * m).max(0.5));
+    thicken(list, before, (0.8 * mark_scale).max(0.5));
     words.avoid(from, end);
     words.keep_off(&list.items[before..]);
-    if fate == Drawn::Lost {
-        words.wish("lost".to_owned(), end, 6.0 * m, 1);
+    if fate == ArrowState::Lost {
+        words.add_label("lost".to_owned(), end, 6.0 * mark_scale, Rank::Minor);
     }
     list.hit(HitShape::Segment(from, end), HitTarget::Message(serial), sentence::message(input, serial));
 }
 
 /// Form of the arrow of a message that reached its receiver.
-fn arrived(input: &SceneInput<'_>, row: &MessageRow) -> Drawn {
+fn arrived(input: &SceneInput<'_>, row: &MessageRow) -> ArrowState {
     match row.fate {
-        DeliveryStatus::ReceiverDown | DeliveryStatus::Omitted => Drawn::ReceiverDown,
-        DeliveryStatus::Corrupted => Drawn::Forged,
-        _ if row.forged => Drawn::Forged,
+        DeliveryStatus::ReceiverDown | DeliveryStatus::Omitted => ArrowState::ReceiverDown,
+        DeliveryStatus::Corrupted => ArrowState::Forged,
+        _ if row.forged => ArrowState::Forged,
         _ if input.recording.row(row.ended).is_some_and(|row| row.has(flags::BUFFERED)) => {
-            Drawn::Buffered { delivered: !is_held_back(input, row) }
+            ArrowState::Buffered { delivered: !is_held_back(input, row) }
         }
-        _ => Drawn::Delivered,
+        _ => ArrowState::Delivered,
     }
 }
 
@@ -221,18 +223,18 @@ pub fn to_the_field(
     for serial in input.messages_between(layout.first(), input.event) {
         let Some(row) = input.recording.message(serial) else { continue };
         let from = layout.event(row.sent, row.id.from).filter(|_| layout.lane(row.id.to).is_none());
-        if let (Some(from), Some(to), Known::UnderWay) = (from, field.place(row.id.to), known(input, row)) {
+        if let (Some(from), Some(to), KnownStatus::UnderWay) = (from, field.place(row.id.to), known(input, row)) {
             // Names stand before the lanes.
             let hidden =
                 (layout.sizes().start - layout.along_of(from)) / (layout.along_of(to) - layout.along_of(from)).max(1.0);
             let from = from.lerp(to, hidden.clamp(0.0, 1.0));
-            to_a_disc(list, input, layout, (serial, row), (from, 0.0), (to, field.radius), words);
+            in_flight(list, input, layout, (serial, row), (from, 0.0), (to, field.radius), words);
         }
     }
 }
 
 /// Draws a message on its way to a disc. It leaves with a turn, by which it keeps off others of the same event.
-fn to_a_disc(
+fn in_flight(
     list: &mut DisplayList,
     input: &SceneInput<'_>,
     layout: &Layout,
@@ -241,20 +243,20 @@ fn to_a_disc(
     (process, radius): (Point, f32),
     words: &mut Words<'_>,
 ) {
-    let m = layout.marks;
-    let end = process - (process - from).unit() * (radius + 3.0 * m);
+    let mark_scale = layout.marks;
+    let end = process - (process - from).unit() * (radius + 3.0 * mark_scale);
     let part = progress(input, (serial, row));
     // It comes to its end along the straight line that it will have been.
     let turn = turn * (4.0 * (1.0 - part)).min(1.0) * if layout.is_down() { -1.0 } else { 1.0 };
     let at = from + ((end - from) * part).rotated(turn);
     let family = family_of(input.recording.algorithm().kinds(), row);
-    let stroke = Stroke::new(family.tone(), family.width() * (0.8 * m).max(0.5));
-    ground(list, input, serial, (from, at), (m, layout.is_watched()));
-    list.line(from + (at - from).unit() * if row.sent == 0 { 0.0 } else { 5.0 * m }, at, stroke);
-    list.line(at, end, stroke.dash(Dash::Of(1.6 * m, 2.6 * m)));
-    let verdict = verdict_of(row.sign).filter(|_| m > 0.7);
-    token(list, at, end - from, family, verdict, m);
-    words.block(at, 7.0 * m);
+    let stroke = Stroke::new(family.tone(), family.width() * (0.8 * mark_scale).max(0.5));
+    highlight(list, input, serial, (from, at), (mark_scale, layout.is_watched()));
+    list.line(from + (at - from).unit() * if row.sent == 0 { 0.0 } else { 5.0 * mark_scale }, at, stroke);
+    list.line(at, end, stroke.dash(Dash::Of(1.6 * mark_scale, 2.6 * mark_scale)));
+    let verdict = verdict_of(row.sign).filter(|_| mark_scale > 0.7);
+    token(list, at, end - from, family, verdict, mark_scale);
+    words.block(at, 7.0 * mark_scale);
     words.avoid(from, at);
     words.avoid(at, end);
     let says = format!("{} from {} to {}, on its way.", sentence::titled(input.recording, row), row.id.from, row.id.to);
@@ -262,12 +264,12 @@ fn to_a_disc(
 }
 
 /// Draws the highlight under a message that is selected or pointed at.
-fn ground(
+fn highlight(
     list: &mut DisplayList,
     input: &SceneInput<'_>,
     serial: u32,
     (from, to): (Point, Point),
-    (m, watched): (f32, bool),
+    (mark_scale, watched): (f32, bool),
 ) {
     let tone = match (input.selection, input.hover) {
         (Selection::Message(selected), _) if selected == serial => Tone::Selection,
@@ -276,7 +278,7 @@ fn ground(
         _ if input.recording.row(input.event).is_some_and(|row| watched && row.message == serial) => Tone::Selection,
         _ => return,
     };
-    list.line(from, to, Stroke::new(tone, 9.0 * m).round());
+    list.line(from, to, Stroke::new(tone, 9.0 * mark_scale).round());
 }
 
 /// Was it received before the cut and sent behind it?
@@ -290,9 +292,9 @@ fn is_torn(last: &[u32], row: &MessageRow) -> bool {
 /// Distance that arrows keep from the middle of an event.
 fn radius(input: &SceneInput<'_>, options: &Options, layout: &Layout, event: u32) -> f32 {
     let Some(row) = input.recording.row(event) else { return 0.0 };
-    let m = layout.marks;
+    let mark_scale = layout.marks;
     let glyph = glyph_of(row, pt(0.0, 0.0), Tone::Ink0);
     let chosen = input.selection == Selection::Event(event) || options.lit.contains(&event);
     let state = if chosen { MarkState::Selected } else { MarkState::Rest };
-    reach(&Glyph { size: glyph.size * m, ..glyph }, state, m)
+    reach(&Glyph { size: glyph.size * mark_scale, ..glyph }, state, mark_scale)
 }

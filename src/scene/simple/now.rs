@@ -32,7 +32,7 @@ pub fn draw(
     words: &mut Words<'_>,
 ) {
     for &(process, across) in layout.lanes() {
-        let unknown = input.eyes.as_ref().is_some_and(|eyes| eyes.process != process);
+        let unknown = input.viewpoint().is_some_and(|viewpoint| viewpoint.process != process);
         match unknown {
             true => list.faded(UNKNOWN, |list| disc(list, input, layout, (process, across), lit == Some(process))),
             false => disc(list, input, layout, (process, across), lit == Some(process)),
@@ -57,7 +57,7 @@ fn disc(
 ) {
     let (at, radius) = (layout.point(layout.playhead(), across), layout.disc());
     if radius < if layout.is_room() { SMALLEST_IN_A_ROOM } else { SMALLEST } {
-        let (fill, edge) = look(input.world.style(process));
+        let (fill, edge) = role_style(input.world.style(process));
         let fill = if is_lit { Fill::Solid(Tone::Selection) } else { fill };
         return list.circle(at, radius, Some(fill), Some(edge));
     }
@@ -111,12 +111,12 @@ pub fn process(
     if !matches!(place, Place::Shape { .. }) && process.to_string().chars().count() > LETTERS {
         // A long name stands in a box.
         let area = Rect::centred(at, (length + 0.7 * radius).min(LONGEST_NAME * scale), 1.64 * radius);
-        let (look, edge) = if is_down { look(RoleStyle::Retired) } else { look(style) };
+        let (fill, edge) = if is_down { role_style(RoleStyle::Retired) } else { role_style(style) };
         list.rect(area.inflate(2.0), 9.0, Some(Fill::Solid(Tone::Panel)), None);
-        list.rect(area, 8.0, Some(look), Some(edge));
-        let (face, name) = (letters, process.to_string());
-        let name = fit(input.measure, &name, face, area.w - 0.4 * radius);
-        list.text(Text::new(name, at + pt(0.0, face.baseline_offset()), face, Tone::Ink0).middle());
+        list.rect(area, 8.0, Some(fill), Some(edge));
+        let (font, name) = (letters, process.to_string());
+        let name = fit(input.measure, &name, font, area.w - 0.4 * radius);
+        list.text(Text::new(name, at + pt(0.0, font.baseline_offset()), font, Tone::Ink0).middle());
         return sign(list, input, host, at + pt(0.5 * area.w, -0.82 * radius), scale);
     }
     if is_down {
@@ -136,12 +136,12 @@ pub fn process(
         }
     }
     let least = if matches!(place, Place::Now { is_room: true, .. }) { 22.0 } else { 0.0 };
-    named(list, input, process, (at, radius), least, if is_down { Tone::Ink2 } else { Tone::Ink0 });
+    write_name(list, input, process, (at, radius), least, if is_down { Tone::Ink2 } else { Tone::Ink0 });
     sign(list, input, host, at + pt(0.8, -0.8) * radius, scale);
 }
 
 /// Look of a small disc or box by its role. Fill, edge and pattern tell roles apart, also without colours.
-pub fn look(style: RoleStyle) -> (Fill, Stroke) {
+pub fn role_style(style: RoleStyle) -> (Fill, Stroke) {
     let slate = Stroke::new(Tone::Ink0, 1.5);
     let (tint, hue) = (|hue| Fill::Solid(Tone::Tint(hue)), |hue, width| Stroke::new(Tone::Hue(hue), width));
     match style {
@@ -160,7 +160,9 @@ fn sign(list: &mut DisplayList, input: &SceneInput<'_>, host: &Host, beside: Poi
     let sign = match host.status() {
         ProcessStatus::Crashed => Some((GlyphKind::Crash, Hue::Red)),
         ProcessStatus::Paused => Some((GlyphKind::Pause, Hue::Amber)),
-        ProcessStatus::Up => (input.eyes.is_none() && host.is_byzantine()).then_some((GlyphKind::Bolt, Hue::Red)),
+        ProcessStatus::Up => {
+            (input.viewpoint().is_none() && host.is_byzantine()).then_some((GlyphKind::Bolt, Hue::Red))
+        }
     };
     if let Some((kind, hue)) = sign {
         list.circle(beside, 8.0 * scale, Some(Fill::Solid(Tone::Panel)), None);
@@ -169,7 +171,7 @@ fn sign(list: &mut DisplayList, input: &SceneInput<'_>, host: &Host, beside: Poi
 }
 
 /// Writes the name of a process into its disc, at least this large.
-pub fn named(
+pub fn write_name(
     list: &mut DisplayList,
     input: &SceneInput<'_>,
     process: ProcessId,
@@ -177,10 +179,10 @@ pub fn named(
     least: f32,
     ink: Tone,
 ) {
-    let face = Font::new((0.91 * radius).max(least)).weight(FontWeight::Id);
+    let font = Font::new((0.91 * radius).max(least)).weight(FontWeight::Id);
     let name = process.to_string();
     // In a room a name may come closer to the edge than be too small.
     let width = if least >= 22.0 { 1.8 } else { 1.5 } * radius;
-    let (face, name) = fit_name(input.measure, &name, face, width);
-    list.text(Text::new(name, at + pt(0.0, face.baseline_offset()), face, ink).middle());
+    let (font, name) = fit_name(input.measure, &name, font, width);
+    list.text(Text::new(name, at + pt(0.0, font.baseline_offset()), font, ink).middle());
 }

@@ -3,7 +3,7 @@
 use std::f32::consts::TAU;
 
 use super::curve::Curve;
-use super::shape::{Board, Spot};
+use super::shape::{ShapeArea, Spot};
 use crate::model::ProcessId;
 use crate::scene::draw::display_list::{Dash, DisplayList, Glyph, HitShape, HitTarget, Stroke};
 use crate::scene::draw::glyph::GlyphKind;
@@ -24,62 +24,63 @@ struct Ring<'a> {
     has_labels: bool,
 }
 
-pub fn draw(list: &mut DisplayList, board: &mut Board<'_>, shape: &RingShape) {
-    let (ring, spots) = laid_out(board, shape);
-    let width = 2.0 * board.scale.min(1.3);
+pub fn draw(list: &mut DisplayList, shape_area: &mut ShapeArea<'_>, shape: &RingShape) {
+    let (ring, spots) = laid_out(shape_area, shape);
+    let width = 2.0 * shape_area.scale.min(1.3);
     list.circle(ring.centre, ring.radius, None, Some(Stroke::new(Tone::Ink1, width)));
     for spot in &spots {
-        board.block(spot);
+        shape_area.block(spot);
     }
-    let owner = shape.keys.iter().filter(|key| key.sought).find_map(|key| ring.light(list, board, key));
+    let owner = shape.keys.iter().filter(|key| key.sought).find_map(|key| ring.highlight(list, shape_area, key));
     if shape.one_way {
-        ring.directions(list, board, &spots);
+        ring.directions(list, shape_area, &spots);
     } else {
-        ring.fingers(list, board, &spots);
-        ring.way(list, board, &spots);
+        ring.fingers(list, shape_area, &spots);
+        ring.way(list, shape_area, &spots);
     }
-    board.spots(list, &spots, owner.or_else(|| board.input.acting_process()));
-    ring.keys(list, board, &spots);
+    shape_area.spots(list, &spots, owner.or_else(|| shape_area.input.acting_process()));
+    ring.keys(list, shape_area, &spots);
     if shape.one_way {
-        board.under_way(list, |from, to| ring.next(&spots, from, to), Some(ring.centre));
+        shape_area.under_way(list, |from, to| ring.next(&spots, from, to), Some(ring.centre));
     }
     let labelled = ring.nodes.iter().zip(&spots).filter(|((node, _), _)| ring.has_labels && !node.label.is_empty());
     for ((node, turn), spot) in labelled {
-        let half = 0.5 * board.input.measure.width(&node.label, board.face());
+        let half = 0.5 * shape_area.input.measure.width(&node.label, shape_area.font());
         let out = Point::at_turn(*turn);
-        let beside = |gap: f32| spot.at + out * (spot.radius + gap) + pt(out.x * half, out.y * 0.4 * board.face().size);
-        let inside = spot.at - out * (spot.radius + 8.0) - pt(out.x * half, out.y * 0.4 * board.face().size);
-        board.label(list, &node.label, false, &[beside(7.0), beside(11.0), inside]);
+        let beside =
+            |gap: f32| spot.at + out * (spot.radius + gap) + pt(out.x * half, out.y * 0.4 * shape_area.font().size);
+        let inside = spot.at - out * (spot.radius + 8.0) - pt(out.x * half, out.y * 0.4 * shape_area.font().size);
+        shape_area.label(list, &node.label, false, &[beside(7.0), beside(11.0), inside]);
     }
 }
 
 /// The largest ring that fits with its labels, and the discs on it. Where a name would be too small to read, every other disc
 /// stands outside of the ring, and there are no labels.
-fn laid_out<'a>(board: &Board<'_>, shape: &'a RingShape) -> (Ring<'a>, Vec<Spot>) {
+fn laid_out<'a>(shape_area: &ShapeArea<'_>, shape: &'a RingShape) -> (Ring<'a>, Vec<Spot>) {
     let mut nodes: Vec<&RingNode> = shape.nodes.iter().collect();
     nodes.sort_by_key(|node| (node.place, node.process));
     let places = shape.places.max(1) as f32;
     let mut turns: Vec<f32> = nodes.iter().map(|node| node.place as f32 / places).collect();
     let count = nodes.len().max(1) as f32;
-    let (large, small) = board.discs;
-    let usual = radius(board, shape);
+    let (large, small) = shape_area.radii;
+    let usual = radius(shape_area, shape);
     // Discs that would touch are smaller.
     let shrink = (usual * TAU / count / (2.0 * large + 3.0)).min(1.0);
     let in_two_rows = shrink * small < 0.8 * small;
     let out = if in_two_rows { 2.1 * small } else { 0.0 };
-    let radius = if in_two_rows { 0.5 * board.area.w.min(board.area.h) - out - small } else { usual };
+    let radius = if in_two_rows { 0.5 * shape_area.area.w.min(shape_area.area.h) - out - small } else { usual };
     // Two rows need an even number of places.
-    let slots = 2.0 * (0.5 * count).ceil();
-    let small = if in_two_rows { small.min(0.93 * radius * TAU / slots) } else { small };
+    let positions = 2.0 * (0.5 * count).ceil();
+    let small = if in_two_rows { small.min(0.93 * radius * TAU / positions) } else { small };
     if let Some(first) = turns.first().copied().filter(|_| in_two_rows) {
-        turns.iter_mut().zip(0u16..).for_each(|(turn, place)| *turn = first + f32::from(place) / slots);
+        turns.iter_mut().zip(0u16..).for_each(|(turn, place)| *turn = first + f32::from(place) / positions);
     }
-    apart(&mut turns, ((2.0 * large + 3.0) * shrink / radius / TAU).min(0.999 / slots));
-    let centre = board.area.centre();
+    apart(&mut turns, ((2.0 * large + 3.0) * shrink / radius / TAU).min(0.999 / positions));
+    let centre = shape_area.area.centre();
     let spot = |((node, turn), place): ((&&RingNode, &f32), usize)| Spot {
         process: node.process,
         at: centre + Point::at_turn(*turn) * (radius + if place % 2 == 1 { out } else { 0.0 }),
-        radius: if in_two_rows { small } else { board.radius(node.process) * shrink },
+        radius: if in_two_rows { small } else { shape_area.radius(node.process) * shrink },
     };
     let spots = nodes.iter().zip(&turns).zip(0..).map(spot).collect();
     let nodes = nodes.into_iter().zip(turns).collect();
@@ -87,12 +88,12 @@ fn laid_out<'a>(board: &Board<'_>, shape: &'a RingShape) -> (Ring<'a>, Vec<Spot>
 }
 
 /// Radius of the ring with discs on it and labels round it.
-fn radius(board: &Board<'_>, shape: &RingShape) -> f32 {
-    let measure = |text: &str| board.input.measure.width(text, board.face());
+fn radius(shape_area: &ShapeArea<'_>, shape: &RingShape) -> f32 {
+    let measure = |text: &str| shape_area.input.measure.width(text, shape_area.font());
     let labels = shape.nodes.iter().map(|node| measure(&node.label)).fold(0.0, f32::max);
-    let (aside, above) = if labels > 0.0 { (labels + 10.0, board.face().size + 10.0) } else { (4.0, 4.0) };
-    let (disc, crown) = (board.discs.0, 14.0 * board.scale);
-    let (across, down) = (0.5 * board.area.w - disc - aside, 0.5 * board.area.h - disc - above.max(crown));
+    let (aside, above) = if labels > 0.0 { (labels + 10.0, shape_area.font().size + 10.0) } else { (4.0, 4.0) };
+    let (disc, crown) = (shape_area.radii.0, 14.0 * shape_area.scale);
+    let (across, down) = (0.5 * shape_area.area.w - disc - aside, 0.5 * shape_area.area.h - disc - above.max(crown));
     across.min(down).max(2.0 * disc)
 }
 
@@ -132,32 +133,32 @@ impl Ring<'_> {
     }
 
     /// Lights the stretch of the owner of a key: from the node before it to its own place.
-    fn light(&self, list: &mut DisplayList, board: &Board<'_>, key: &RingKey) -> Option<ProcessId> {
+    fn highlight(&self, list: &mut DisplayList, shape_area: &ShapeArea<'_>, key: &RingKey) -> Option<ProcessId> {
         let owner = key.owner?;
         let place = self.nodes.iter().position(|(node, _)| node.process == owner)?;
         let before = self.nodes.get(place.checked_sub(1).unwrap_or(self.nodes.len() - 1))?;
         let stretch = Curve::round(self.centre, self.radius, before.1, self.nodes[place].1, (0.0, 0.0));
-        board.light(list, &stretch);
-        stretch.draw(list, Stroke::new(Tone::Ink0, 2.5 * board.scale.min(1.3)));
+        shape_area.highlight(list, &stretch);
+        stretch.draw(list, Stroke::new(Tone::Ink0, 2.5 * shape_area.scale.min(1.3)));
         Some(owner)
     }
 
     /// Draws each key as a diamond on the ring. One that the run is about has its name outside, another one says whose it is.
-    fn keys(&self, list: &mut DisplayList, board: &mut Board<'_>, spots: &[Spot]) {
+    fn keys(&self, list: &mut DisplayList, shape_area: &mut ShapeArea<'_>, spots: &[Spot]) {
         let mut keys: Vec<&RingKey> = self.shape.keys.iter().collect();
         keys.sort_by_key(|key| (!key.sought, key.place, key.owner));
         // Between discs that stand close, a key is inside of the ring.
         let point = |key: &RingKey| {
             let out = Point::at_turn(self.turn(key.place));
             let on_it = self.centre + out * self.radius;
-            let covered = spots.iter().find(|spot| spot.at.distance(on_it) < spot.radius + 5.0 * board.scale);
-            on_it - out * covered.map_or(0.0, |spot| spot.radius + 8.0 * board.scale)
+            let covered = spots.iter().find(|spot| spot.at.distance(on_it) < spot.radius + 5.0 * shape_area.scale);
+            on_it - out * covered.map_or(0.0, |spot| spot.radius + 8.0 * shape_area.scale)
         };
         let points: Vec<Point> = keys.iter().map(|key| point(key)).collect();
         for at in &points {
-            let size = 14.0 * board.scale;
+            let size = 14.0 * shape_area.scale;
             list.glyph(Glyph::new(GlyphKind::Change, *at, Tone::Hue(Hue::Green)).size(1.6 * size));
-            board.labels.block(Rect::centred(*at, 0.8 * size, 0.8 * size));
+            shape_area.labels.block(Rect::centred(*at, 0.8 * size, 0.8 * size));
         }
         for (number, key) in keys.iter().enumerate() {
             if number > 0 && keys[number - 1].place == key.place {
@@ -169,21 +170,21 @@ impl Ring<'_> {
                 true => format!("key {}", key.place),
                 false => format!("{}: {}", key.place, owners.join(", ")),
             };
-            let face = board.face().scaled(1.1);
-            let half = 0.5 * board.input.measure.width(&text, face) + 2.0;
+            let font = shape_area.font().scaled(1.1);
+            let half = 0.5 * shape_area.input.measure.width(&text, font) + 2.0;
             let out = Point::at_turn(self.turn(key.place));
-            let beside = |gap: f32| points[number] + out * gap + pt(out.x * half, out.y * 0.5 * face.size);
-            let gaps = [14.0, 20.0, 28.0, 36.0].map(|gap| gap * board.scale);
+            let beside = |gap: f32| points[number] + out * gap + pt(out.x * half, out.y * 0.5 * font.size);
+            let gaps = [14.0, 20.0, 28.0, 36.0].map(|gap| gap * shape_area.scale);
             let outside = gaps.map(beside);
-            let inside = gaps.map(|gap| points[number] - out * gap - pt(out.x * half, out.y * 0.5 * face.size));
+            let inside = gaps.map(|gap| points[number] - out * gap - pt(out.x * half, out.y * 0.5 * font.size));
             let places = if key.sought { [outside, inside] } else { [inside, outside] };
-            board.label(list, &text, key.sought, places.as_flattened());
+            shape_area.label(list, &text, key.sought, places.as_flattened());
         }
     }
 
     /// Links of the process that acted last across the ring.
-    fn fingers(&self, list: &mut DisplayList, board: &mut Board<'_>, spots: &[Spot]) {
-        let Some(from) = board.input.acting_process().and_then(|process| spot(spots, process)) else { return };
+    fn fingers(&self, list: &mut DisplayList, shape_area: &mut ShapeArea<'_>, spots: &[Spot]) {
+        let Some(from) = shape_area.input.acting_process().and_then(|process| spot(spots, process)) else { return };
         let far = |to: &Spot| to.at.distance(from.at) > 5.0 * from.radius;
         for to in self.shape.fingers.iter().filter_map(|finger| spot(spots, *finger)).filter(far) {
             let finger = self.across(&from, &to);
@@ -192,19 +193,19 @@ impl Ring<'_> {
     }
 
     /// The messages that led to the newest event, one after the other. The last one is lit.
-    fn way(&self, list: &mut DisplayList, board: &mut Board<'_>, spots: &[Spot]) {
-        let way = board.way_here();
+    fn way(&self, list: &mut DisplayList, shape_area: &mut ShapeArea<'_>, spots: &[Spot]) {
+        let way = shape_area.causal_chain();
         let curve = |from: ProcessId, to: ProcessId| Some(self.across(&spot(spots, from)?, &spot(spots, to)?));
-        let curves = way.iter().map(|(_, row)| (curve(row.id.from, row.id.to), board.stroke(row)));
+        let curves = way.iter().map(|(_, row)| (curve(row.id.from, row.id.to), shape_area.stroke(row)));
         let curves: Vec<(Option<Curve>, Stroke)> = curves.collect();
         if let Some((Some(last), _)) = curves.last() {
-            board.light(list, last);
+            shape_area.highlight(list, last);
         }
         for ((serial, _), (curve, stroke)) in way.iter().zip(&curves) {
             let Some(curve) = curve else { continue };
-            curve.arrow(list, *stroke, 11.0 * board.scale);
-            curve.pieces().for_each(|(from, to)| board.labels.avoid(from, to));
-            let says = crate::scene::words::sentence::hit(board.input, HitTarget::Message(*serial));
+            curve.arrow(list, *stroke, 11.0 * shape_area.scale);
+            curve.pieces().for_each(|(from, to)| shape_area.labels.avoid(from, to));
+            let says = crate::scene::words::sentence::hit(shape_area.input, HitTarget::Message(*serial));
             let (from, to) = (curve.at(0.0), curve.at(1.0));
             list.hit(HitShape::Segment(from, to), HitTarget::Message(*serial), says);
         }
@@ -219,17 +220,17 @@ impl Ring<'_> {
     }
 
     /// Shows that each sends to the next one, and lights the message of the newest event.
-    fn directions(&self, list: &mut DisplayList, board: &Board<'_>, spots: &[Spot]) {
-        let newest = board.input.newest_message();
+    fn directions(&self, list: &mut DisplayList, shape_area: &ShapeArea<'_>, spots: &[Spot]) {
+        let newest = shape_area.input.newest_message();
         for (place, from) in spots.iter().enumerate() {
             let to = &spots[(place + 1) % spots.len()];
             let Some(curve) = self.next(spots, from.process, to.process) else { continue };
             let stroke = Stroke::new(Tone::Ink1, 2.0);
             if let Some(message) = newest.filter(|row| (row.id.from, row.id.to) == (from.process, to.process)) {
-                board.light(list, &curve);
-                curve.arrow(list, board.stroke(message), 11.0 * board.scale);
+                shape_area.highlight(list, &curve);
+                curve.arrow(list, shape_area.stroke(message), 11.0 * shape_area.scale);
             } else {
-                curve.head(list, 1.0, stroke, 8.0 * board.scale);
+                curve.head(list, 1.0, stroke, 8.0 * shape_area.scale);
             }
         }
     }

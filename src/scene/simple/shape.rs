@@ -28,36 +28,36 @@ pub struct Spot {
 }
 
 /// What is needed to draw in the area beyond now.
-pub struct Board<'a> {
+pub struct ShapeArea<'a> {
     pub input: &'a SceneInput<'a>,
     pub layout: &'a Layout,
     pub area: Rect,
     /// How much larger than on a laptop everything is.
     pub scale: f32,
     /// Radius of the discs of processes with a lane, and of the others.
-    pub discs: (f32, f32),
+    pub radii: (f32, f32),
     pub labels: LabelPlacer,
 }
 
 /// Draws the shape.
 pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, layout: &Layout, shape: &Shape) {
     let is_room = layout.is_room();
-    let mut board = Board {
+    let mut shape_area = ShapeArea {
         input,
         layout,
         area: layout.beside,
         scale: if is_room { 1.6 } else { 1.0 },
-        discs: if is_room { (29.0, 25.0) } else { (17.0, 13.5) },
+        radii: if is_room { (29.0, 25.0) } else { (17.0, 13.5) },
         labels: LabelPlacer::new(2.0),
     };
     match shape {
-        Shape::Ring(ring) => ring::draw(list, &mut board, ring),
-        Shape::Tree(tree) => tree::draw(list, &mut board, tree),
+        Shape::Ring(ring) => ring::draw(list, &mut shape_area, ring),
+        Shape::Tree(tree) => tree::draw(list, &mut shape_area, tree),
     }
 }
 
-impl<'a> Board<'a> {
-    pub fn face(&self) -> Font {
+impl<'a> ShapeArea<'a> {
+    pub fn font(&self) -> Font {
         Font::new(if self.layout.is_room() { 22.0 } else { 13.0 })
     }
 
@@ -68,7 +68,7 @@ impl<'a> Board<'a> {
     }
 
     pub fn radius(&self, process: ProcessId) -> f32 {
-        if self.layout.lane(process).is_some() { self.discs.0 } else { self.discs.1 }
+        if self.layout.lane(process).is_some() { self.radii.0 } else { self.radii.1 }
     }
 
     /// Draws the processes, which can be touched here too.
@@ -83,8 +83,8 @@ impl<'a> Board<'a> {
 
     /// Writes a text at the first of these places that is free, each the middle of its box.
     pub fn label(&mut self, list: &mut DisplayList, text: &str, strong: bool, places: &[Point]) {
-        let face = if strong { self.face().scaled(1.1).weight(FontWeight::Strong) } else { self.face() };
-        let width = self.input.measure.width(text, face);
+        let font = if strong { self.font().scaled(1.1).weight(FontWeight::Strong) } else { self.font() };
+        let width = self.input.measure.width(text, font);
         let within = Rect::new(self.layout.playhead() + 4.0, 0.0, list.width, list.height);
         let is_inside = |area: &Rect| {
             let (left, end) =
@@ -94,16 +94,16 @@ impl<'a> Board<'a> {
                 && area.y >= self.area.y - 6.0
                 && area.bottom() <= self.area.bottom() + 8.0
         };
-        let boxes = places.iter().map(|at| Rect::centred(*at, width + 2.0, face.size)).filter(is_inside);
+        let boxes = places.iter().map(|at| Rect::centred(*at, width + 2.0, font.size)).filter(is_inside);
         let boxes: Vec<Rect> = boxes.collect();
         let Some(found) = self.labels.place_clear(&boxes) else { return };
-        let at = boxes[found].centre() + pt(0.0, face.baseline_offset());
+        let at = boxes[found].centre() + pt(0.0, font.baseline_offset());
         let tone = if strong { Tone::Ink0 } else { Tone::Ink1 };
-        list.text(Text::new(text, at, face, tone).middle().halo(Tone::Panel));
+        list.text(Text::new(text, at, font, tone).middle().halo(Tone::Panel));
     }
 
     /// Messages that led to the newest event, the newest last: back to a request or a timer.
-    pub fn way_here(&self) -> Vec<(u32, &'a MessageRow)> {
+    pub fn causal_chain(&self) -> Vec<(u32, &'a MessageRow)> {
         let recording = self.input.recording;
         let mut way = Vec::new();
         let mut event = self.input.event;
@@ -117,7 +117,7 @@ impl<'a> Board<'a> {
     }
 
     /// Draws the ground under the message that the newest event is about.
-    pub fn light(&self, list: &mut DisplayList, curve: &Curve) {
+    pub fn highlight(&self, list: &mut DisplayList, curve: &Curve) {
         curve.draw(list, Stroke::new(Tone::Selection, 9.0 * self.scale).round());
     }
 

@@ -15,7 +15,7 @@ pub fn thumbnail(recording: &Recording, event: u32, width: f32, height: f32) -> 
     let options = Options { screen: Screen::Card, question: Some(input.event), ..Options::default() };
     let mut list = super::simple(&input, &options, width, height);
     list.hits.clear();
-    let face = Font::new(0.36 * height).weight(FontWeight::Strong);
-    list.text(Text::new("?", pt(0.875 * width, height / 2.0 + face.baseline_offset()), face, Tone::Ink2).middle());
+    let font = Font::new(0.36 * height).weight(FontWeight::Strong);
+    list.text(Text::new("?", pt(0.875 * width, height / 2.0 + font.baseline_offset()), font, Tone::Ink2).middle());
     list
 }

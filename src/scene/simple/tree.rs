@@ -1,7 +1,7 @@
 //! Tree or network beyond the line of now: each process under the one that leads to it.
 
 use super::curve::Curve;
-use super::shape::{Board, Spot};
+use super::shape::{ShapeArea, Spot};
 use crate::model::{Map, ProcessId, Set};
 use crate::scene::draw::display_list::{Dash, DisplayList, Stroke, Text};
 use crate::scene::draw::path::{Point, Rect, pt, segment_distance};
@@ -18,48 +18,49 @@ struct Node {
     leaves: f32,
 }
 
-pub fn draw(list: &mut DisplayList, board: &mut Board<'_>, shape: &TreeShape) {
-    let (spots, outside) = laid_out(board, shape);
+pub fn draw(list: &mut DisplayList, shape_area: &mut ShapeArea<'_>, shape: &TreeShape) {
+    let (spots, outside) = laid_out(shape_area, shape);
     for spot in &spots {
-        board.block(spot);
+        shape_area.block(spot);
     }
     if let Some(line) = outside {
-        let face = board.face();
-        let words = fit(board.input.measure, shape.outside, face, board.area.w);
-        let at = pt(board.area.x, line);
-        board.labels.block(Rect::new(at.x, at.y - face.size, board.area.w, 1.2 * face.size));
-        list.text(Text::new(words, at, face, Tone::Ink1));
+        let font = shape_area.font();
+        let words = fit(shape_area.input.measure, shape.outside, font, shape_area.area.w);
+        let at = pt(shape_area.area.x, line);
+        shape_area.labels.block(Rect::new(at.x, at.y - font.size, shape_area.area.w, 1.2 * font.size));
+        list.text(Text::new(words, at, font, Tone::Ink1));
     }
-    let newest = board.input.newest_message();
+    let newest = shape_area.input.newest_message();
     let curve = |from, to| between(&spots, from, to);
     for link in &shape.links {
         let Some(curve) = curve(link.ends.0, link.ends.1) else { continue };
         let ends = newest.map(|row| (row.id.from, row.id.to));
         if ends == Some(link.ends) || ends == Some((link.ends.1, link.ends.0)) {
-            board.light(list, &curve);
+            shape_area.highlight(list, &curve);
         }
-        line(list, board, link, &curve);
-        curve.pieces().for_each(|(from, to)| board.labels.avoid(from, to));
+        line(list, shape_area, link, &curve);
+        curve.pieces().for_each(|(from, to)| shape_area.labels.avoid(from, to));
     }
     let acted = newest.map(|row| row.id.to);
-    let acted = acted.or_else(|| board.input.recording.row(board.input.event).and_then(|row| row.at_process()));
-    board.spots(list, &spots, acted);
+    let acted =
+        acted.or_else(|| shape_area.input.recording.row(shape_area.input.event).and_then(|row| row.at_process()));
+    shape_area.spots(list, &spots, acted);
     let is_link = |a, b| shape.links.iter().any(|link| link.ends == (a, b) || link.ends == (b, a));
-    board.under_way(list, |from, to| curve(from, to).filter(|_| is_link(from, to)), None);
+    shape_area.under_way(list, |from, to| curve(from, to).filter(|_| is_link(from, to)), None);
     for (process, text) in &shape.labels {
         let Some(spot) = spots.iter().find(|spot| spot.process == *process) else { continue };
-        let (size, half) = (board.face().size, 0.5 * board.input.measure.width(text, board.face()));
+        let (size, half) = (shape_area.font().size, 0.5 * shape_area.input.measure.width(text, shape_area.font()));
         let (below, aside) = (spot.radius + 0.8 * size, spot.radius + half + 6.0);
         let places =
             [pt(aside, 0.0), pt(-aside, 0.0), pt(0.0, below), pt(0.0, -below), pt(aside, below), pt(-aside, below)];
-        board.label(list, text, false, &places.map(|by| spot.at + by));
+        shape_area.label(list, text, false, &places.map(|by| spot.at + by));
     }
 }
 
-fn line(list: &mut DisplayList, board: &Board<'_>, link: &TreeLink, curve: &Curve) {
-    let width = 2.25 * board.scale.min(1.3);
+fn line(list: &mut DisplayList, shape_area: &ShapeArea<'_>, link: &TreeLink, curve: &Curve) {
+    let width = 2.25 * shape_area.scale.min(1.3);
     match link.kind {
-        TreeLinkKind::Parent => curve.arrow(list, Stroke::new(Tone::Ink0, width), 9.0 * board.scale),
+        TreeLinkKind::Parent => curve.arrow(list, Stroke::new(Tone::Ink0, width), 9.0 * shape_area.scale),
         TreeLinkKind::Branch => curve.draw(list, Stroke::new(Tone::Ink0, width)),
         TreeLinkKind::Lazy => curve.draw(list, Stroke::new(Tone::Ink1, 0.75 * width).dash(Dash::Of(5.0, 5.0))),
         TreeLinkKind::Unused => curve.draw(list, Stroke::new(Tone::Ink2, 1.0)),
@@ -80,15 +81,16 @@ fn between(spots: &[Spot], from: ProcessId, to: ProcessId) -> Option<Curve> {
 }
 
 /// The discs, and the line of the words over those that no link reaches.
-fn laid_out(board: &Board<'_>, shape: &TreeShape) -> (Vec<Spot>, Option<f32>) {
+fn laid_out(shape_area: &ShapeArea<'_>, shape: &TreeShape) -> (Vec<Spot>, Option<f32>) {
     let nodes = levels(shape);
     let reached: Set<ProcessId> = nodes.iter().map(|node| node.process).collect();
-    let others: Vec<ProcessId> = board.input.lanes().into_iter().filter(|process| !reached.contains(process)).collect();
+    let others: Vec<ProcessId> =
+        shape_area.input.lanes().into_iter().filter(|process| !reached.contains(process)).collect();
     let depth = nodes.iter().map(|node| node.level + 1).max().unwrap_or(0);
-    let (area, disc) = (board.area, board.discs.0);
-    let words = if others.is_empty() || shape.outside.is_empty() { 0.0 } else { 1.7 * board.face().size };
+    let (area, disc) = (shape_area.area, shape_area.radii.0);
+    let words = if others.is_empty() || shape.outside.is_empty() { 0.0 } else { 1.7 * shape_area.font().size };
     let lines = depth + usize::from(!others.is_empty());
-    let crown = 12.0 * board.scale;
+    let crown = 12.0 * shape_area.scale;
     let room = area.h - 2.0 * disc - crown - words;
     let pitch = (room / lines.saturating_sub(1).max(1) as f32).min(6.4 * disc);
     let top = area.y + crown + disc + 0.5 * (room - pitch * lines.saturating_sub(1) as f32).max(0.0);
@@ -98,7 +100,7 @@ fn laid_out(board: &Board<'_>, shape: &TreeShape) -> (Vec<Spot>, Option<f32>) {
     let all: f32 = nodes.iter().filter(|node| node.parent.is_none()).map(|node| node.leaves).sum();
     let mut spots = Vec::new();
     let unit = area.w / all.max(1.0);
-    let radius = |process| board.radius(process).min(0.46 * unit).min(0.46 * pitch);
+    let radius = |process| shape_area.radius(process).min(0.46 * unit).min(0.46 * pitch);
     for node in &nodes {
         let taken = match node.parent {
             Some(parent) => &mut used[parent],
@@ -115,9 +117,13 @@ fn laid_out(board: &Board<'_>, shape: &TreeShape) -> (Vec<Spot>, Option<f32>) {
     let first = area.x + 0.5 * (area.w - share * others.len() as f32) + 0.5 * share;
     for (place, process) in others.iter().enumerate() {
         let at: Point = pt(first + place as f32 * share, below);
-        spots.push(Spot { process: *process, at, radius: board.radius(*process).min(0.46 * share).min(0.46 * pitch) });
+        spots.push(Spot {
+            process: *process,
+            at,
+            radius: shape_area.radius(*process).min(0.46 * share).min(0.46 * pitch),
+        });
     }
-    (spots, (words > 0.0).then_some(below - disc - 0.7 * board.face().size))
+    (spots, (words > 0.0).then_some(below - disc - 0.7 * shape_area.font().size))
 }
 
 /// The processes that links reach from the roots, level by level, each after its parent.

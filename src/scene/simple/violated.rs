@@ -1,7 +1,7 @@
 //! The event that breaks a property: right of now stands what the property has read, with what contradicts itself lit, and a red
 //! line on now joins the processes that contradict each other.
 
-use super::beside::{heading_place, room, write_heading};
+use super::beside::{heading_place, held_area, write_heading};
 use super::held::draw_held;
 use super::layout::Layout;
 use super::options::Now;
@@ -16,7 +16,7 @@ use crate::scene::input::scene_input::SceneInput;
 use crate::sim::{Evidence, Held, ProcessStatus};
 
 /// Violation that the newest event has caused.
-pub struct Broken {
+pub struct NewViolation {
     evidence: Evidence,
     /// Processes that contradict each other, or the one that breaks the property alone.
     whose: Vec<ProcessId>,
@@ -24,7 +24,7 @@ pub struct Broken {
 
 /// The first property that the newest event breaks: the sentence over the picture speaks of the same one. Through the eyes of
 /// one process none is seen.
-pub fn broken(input: &SceneInput<'_>) -> Option<Broken> {
+pub fn broken(input: &SceneInput<'_>) -> Option<NewViolation> {
     let first = input.world.violations().iter().find(|broken| broken.event == input.event)?;
     let acted = input.acting_process();
     let evidence = input.world.evidence(first.property, acted);
@@ -32,11 +32,11 @@ pub fn broken(input: &SceneInput<'_>) -> Option<Broken> {
         Some((a, b)) => vec![a, b],
         None => first.violation.process.into_iter().collect(),
     };
-    input.eyes.is_none().then_some(Broken { evidence, whose })
+    input.viewpoint().is_none().then_some(NewViolation { evidence, whose })
 }
 
 /// Draws the red line between the processes that contradict each other. The discs of others stand on it.
-pub fn line(list: &mut DisplayList, layout: &Layout, broken: &Broken) {
+pub fn line(list: &mut DisplayList, layout: &Layout, broken: &NewViolation) {
     let Some((a, b)) = broken.evidence.between else { return };
     if let (Some(a), Some(b)) = (layout.lane(a), layout.lane(b)) {
         let width = if layout.is_room() { 7.0 } else { 5.0 };
@@ -46,7 +46,7 @@ pub fn line(list: &mut DisplayList, layout: &Layout, broken: &Broken) {
 }
 
 /// Draws what the property has read at each process, and the property in a few words.
-pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, now: &Now, layout: &Layout, broken: &Broken) {
+pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, now: &Now, layout: &Layout, broken: &NewViolation) {
     let Evidence { heading, read, .. } = &broken.evidence;
     let between_lanes = words_between(layout, broken);
     for &(process, across) in layout.lanes() {
@@ -58,21 +58,21 @@ pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, now: &Now, layout: &
             None if read.is_empty() => input.world.held_or_summed_up(process).unwrap_or_default(),
             None => continue,
         };
-        let mut room = room(list, input, now, layout, (process, across));
+        let mut area = held_area(list, input, now, layout, (process, across));
         if between_lanes.is_some() && !layout.is_down() {
             // Under a lane stand the words.
-            room.bottom = across + 20.0 * room.scale;
+            area.bottom = across + 20.0 * area.scale;
         }
-        let (start, first) = (list.items.len(), room.at);
-        draw_held(list, &mut room, &held, None);
+        let (start, first) = (list.items.len(), area.at);
+        draw_held(list, &mut area, &held, None);
         let has_light = held.count.as_ref().is_some_and(|count| !count.lit.is_empty());
         if broken.whose.contains(&process) && !has_light && list.items.len() > start {
             let ground = if layout.is_down() {
                 let half = 0.5 * layout.pitch - 2.0;
-                Rect::new(first.x - half, first.y, 2.0 * half, room.lowest - first.y + 3.0)
+                Rect::new(first.x - half, first.y, 2.0 * half, area.lowest - first.y + 3.0)
             } else {
-                let half = 19.0 * room.scale;
-                Rect::new(first.x - 7.0, first.y - half, room.right - first.x + 14.0, 2.0 * half)
+                let half = 19.0 * area.scale;
+                Rect::new(first.x - 7.0, first.y - half, area.right - first.x + 14.0, 2.0 * half)
             };
             let fill = Some(Fill::Solid(Tone::Selection));
             list.items.insert(start, DrawItem::Rect { rect: ground, radius: 6.0, fill, stroke: None });
@@ -80,8 +80,8 @@ pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, now: &Now, layout: &
     }
     match (between_lanes, heading_place(list, now, layout)) {
         (Some(at), heading_place) => {
-            if let (Some((at, face)), false) = (heading_place, heading.is_empty()) {
-                write_heading(list, input, heading, at, face);
+            if let (Some((at, font)), false) = (heading_place, heading.is_empty()) {
+                write_heading(list, input, heading, at, font);
             }
             words(list, input, now, layout, broken, at);
         }
@@ -90,16 +90,16 @@ pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, now: &Now, layout: &
 }
 
 /// Writes the property in the place of the heading.
-pub fn over_all(list: &mut DisplayList, input: &SceneInput<'_>, now: &Now, layout: &Layout, broken: &Broken) {
-    if let Some((at, face)) = heading_place(list, now, layout) {
-        words(list, input, now, layout, broken, at - pt(0.0, 0.36 * face.size));
+pub fn over_all(list: &mut DisplayList, input: &SceneInput<'_>, now: &Now, layout: &Layout, broken: &NewViolation) {
+    if let Some((at, font)) = heading_place(list, now, layout) {
+        words(list, input, now, layout, broken, at - pt(0.0, 0.36 * font.size));
     }
 }
 
 /// Place of the words right of the red line, between two lanes; none if there is too little room.
-fn words_between(layout: &Layout, broken: &Broken) -> Option<Point> {
+fn words_between(layout: &Layout, broken: &NewViolation) -> Option<Point> {
     let scale = layout.scale();
-    if layout.is_down() || layout.beyond.is_one() || layout.pitch < 56.0 * scale {
+    if layout.is_down() || layout.beyond.shows_all() || layout.pitch < 56.0 * scale {
         return None;
     }
     let lanes = layout.lanes();
@@ -111,21 +111,21 @@ fn words_between(layout: &Layout, broken: &Broken) -> Option<Point> {
 }
 
 /// Writes the property in a few words, with its sign. This is the middle of their left end.
-fn words(list: &mut DisplayList, input: &SceneInput<'_>, now: &Now, layout: &Layout, broken: &Broken, at: Point) {
-    let face = Font::new(if layout.is_room() { 24.0 } else { 15.0 }).weight(FontWeight::Strong);
+fn words(list: &mut DisplayList, input: &SceneInput<'_>, now: &Now, layout: &Layout, broken: &NewViolation, at: Point) {
+    let font = Font::new(if layout.is_room() { 24.0 } else { 15.0 }).weight(FontWeight::Strong);
     let end = if layout.is_down() { list.width } else { list.width - now.acts } - 8.0;
-    let (words, sign) = (broken.evidence.words, 1.25 * face.size);
+    let (words, sign) = (broken.evidence.words, 1.25 * font.size);
     list.glyph(Glyph::new(GlyphKind::Violation, at + pt(0.5 * sign, 0.0), Tone::Hue(Hue::Red)).size(sign));
-    let start = at + pt(1.45 * sign, face.baseline_offset());
+    let start = at + pt(1.45 * sign, font.baseline_offset());
     // Alone, the words of a property read as if it held.
     let violated = format!("violated: {words}");
-    let fits = |lines: &Vec<&str>| lines.iter().all(|line| start.x + input.measure.width(line, face) <= end);
+    let fits = |lines: &Vec<&str>| lines.iter().all(|line| start.x + input.measure.width(line, font) <= end);
     let forms = [vec![violated.as_str()], halves(&violated), vec![words]];
     let lines = forms.into_iter().find(fits).unwrap_or_else(|| halves(words));
     // Two lines are centred on the sign, unless the upper one would leave the picture.
-    let first = (0.6 * face.size * (lines.len() as f32 - 1.0)).min((start.y - 0.8 * face.size).max(0.0));
+    let first = (0.6 * font.size * (lines.len() as f32 - 1.0)).min((start.y - 0.8 * font.size).max(0.0));
     for (line, place) in lines.into_iter().zip(0u8..) {
-        let at = start + pt(0.0, 1.2 * face.size * f32::from(place) - first);
-        list.text(Text::new(line, at, face, Tone::TextHue(Hue::Red)));
+        let at = start + pt(0.0, 1.2 * font.size * f32::from(place) - first);
+        list.text(Text::new(line, at, font, Tone::TextHue(Hue::Red)));
     }
 }

@@ -52,7 +52,7 @@ pub fn playhead(list: &mut DisplayList, layout: &Layout, words: &mut Words<'_>) 
 /// The sign “now”.
 fn flag(list: &mut DisplayList, layout: &Layout) {
     let sizes = layout.sizes();
-    let face = Font::new(sizes.word).weight(FontWeight::Strong);
+    let font = Font::new(sizes.word).weight(FontWeight::Strong);
     let (w, h) = (4.0 * sizes.word, 1.7 * sizes.word);
     let now = layout.playhead();
     let middle = pt(now, 0.5 * h);
@@ -62,7 +62,7 @@ fn flag(list: &mut DisplayList, layout: &Layout) {
     let corners =
         [pt(now - half, body.bottom() - 0.5), pt(now + half, body.bottom() - 0.5), pt(now, body.bottom() + tip)];
     list.fill_path(Path::polygon(&corners), Fill::Solid(Tone::Ink0));
-    list.text(Text::new("now", middle + pt(0.0, 0.9 * face.baseline_offset()), face, Tone::Canvas).middle());
+    list.text(Text::new("now", middle + pt(0.0, 0.9 * font.baseline_offset()), font, Tone::Canvas).middle());
     list.hit(HitShape::Rect(body), HitTarget::Playhead, "now");
 }
 
@@ -98,7 +98,7 @@ pub fn choices(
     layout: &Layout,
     words: &mut Words<'_>,
 ) {
-    let (marks, face) = (layout.marks, Font::new(layout.sizes().role).weight(FontWeight::Strong));
+    let (marks, font) = (layout.marks, Font::new(layout.sizes().role).weight(FontWeight::Strong));
     let plot = layout.plot();
     for (choice, number) in &options.choices {
         // What has left the paper has no number any more.
@@ -108,7 +108,7 @@ pub fn choices(
         let stroke = Stroke::new(Tone::Ink0, if chosen { 2.5 } else { 1.5 });
         let stroke = if chosen { stroke.dash(Dash::Of(4.0, 3.0)) } else { stroke };
         let label = list.label(*choice).unwrap_or_default().to_owned();
-        let (ring, badge) = (RING * marks, 0.72 * face.size + 2.0);
+        let (ring, badge) = (RING * marks, 0.72 * font.size + 2.0);
         let sign = match choice {
             HitTarget::Event(_) => {
                 list.circle(at, ring, None, Some(stroke));
@@ -119,7 +119,7 @@ pub fn choices(
             _ => at,
         };
         list.circle(sign, badge, Some(Fill::Solid(Tone::Canvas)), Some(stroke));
-        list.text(Text::new(number.to_string(), sign + pt(0.0, face.baseline_offset()), face, Tone::Ink0).middle());
+        list.text(Text::new(number.to_string(), sign + pt(0.0, font.baseline_offset()), font, Tone::Ink0).middle());
         words.block(sign, badge + 1.0);
         list.hit(HitShape::Circle(sign, badge), *choice, label);
     }

@@ -22,14 +22,23 @@ const LINE: f32 = 1.2;
 /// A longer sentence is none for a picture.
 const SHORT: usize = 26;
 
+/// Importance of a label. Higher ranks get their places first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Rank {
+    Minor,
+    /// A fault, a decision, or an event that is lit.
+    Major,
+    /// An author's note or a timestamp. It is written even over a line.
+    Note,
+}
+
 /// A text that looks for a place beside its mark.
-struct Wish {
+struct PendingLabel {
     text: String,
     at: Point,
     radius: f32,
-    face: Font,
-    /// Rank of the text: notes that a person wrote come first, then events that change much.
-    rank: u8,
+    font: Font,
+    rank: Rank,
 }
 
 /// Text of a simple picture, and the areas and lines that it must keep off.
@@ -38,7 +47,7 @@ pub struct Words<'a> {
     layout: &'a Layout,
     taken: Vec<Rect>,
     lines: Vec<(Point, Point)>,
-    wishes: Vec<Wish>,
+    pending: Vec<PendingLabel>,
     asides: Vec<(String, Point)>,
 }
 
@@ -49,7 +58,7 @@ impl<'a> Words<'a> {
             layout,
             taken: Vec::new(),
             lines: Vec::new(),
-            wishes: Vec::new(),
+            pending: Vec::new(),
             asides: Vec::new(),
         }
     }
@@ -76,10 +85,10 @@ impl<'a> Words<'a> {
     }
 
     /// Asks for a place for a text beside a mark.
-    pub fn wish(&mut self, text: String, at: Point, radius: f32, rank: u8) {
+    pub fn add_label(&mut self, text: String, at: Point, radius: f32, rank: Rank) {
         if !text.is_empty() && !self.layout.is_card() {
-            let face = Font::new(self.layout.sizes().word);
-            self.wishes.push(Wish { text, at, radius, face, rank });
+            let font = Font::new(self.layout.sizes().word);
+            self.pending.push(PendingLabel { text, at, radius, font, rank });
         }
     }
 
@@ -92,51 +101,51 @@ impl<'a> Words<'a> {
 
     /// Writes what there is room for: words that somebody wrote wherever they fit, all others only where nothing crosses them.
     pub fn write(mut self, list: &mut DisplayList) {
-        let mut wishes = std::mem::take(&mut self.wishes);
-        wishes.sort_by_key(|wish| std::cmp::Reverse(wish.rank));
-        for wish in wishes.into_iter().take(MOST) {
+        let mut pending = std::mem::take(&mut self.pending);
+        pending.sort_by_key(|label| std::cmp::Reverse(label.rank));
+        for label in pending.into_iter().take(MOST) {
             // In two lines where one does not fit.
-            let forms = [vec![wish.text.as_str()], halves(&wish.text)];
-            let found = forms.into_iter().filter_map(|lines| self.find(&wish, &lines).map(|found| (found, lines)));
+            let forms = [vec![label.text.as_str()], halves(&label.text)];
+            let found = forms.into_iter().filter_map(|lines| self.find(&label, &lines).map(|found| (found, lines)));
             let Some(((crossed, area), lines)) = found.min_by_key(|((crossed, _), lines)| (*crossed, lines.len()))
             else {
                 continue;
             };
             // The sentence tells what matters: only a note is written over a line.
-            if crossed > 0 && wish.rank < 3 {
+            if crossed > 0 && label.rank < Rank::Note {
                 continue;
             }
             self.taken.push(area.inflate(3.0));
             for (line, n) in lines.into_iter().zip(0u8..) {
-                let at = pt(area.x, area.y + (0.78 + LINE * f32::from(n)) * wish.face.size);
-                list.text(Text::new(line, at, wish.face, Tone::Ink0).halo(Tone::Canvas));
+                let at = pt(area.x, area.y + (0.78 + LINE * f32::from(n)) * label.font.size);
+                list.text(Text::new(line, at, label.font, Tone::Ink0).halo(Tone::Canvas));
             }
         }
-        let (face, plot) = (Font::new(self.layout.sizes().role), self.layout.plot());
+        let (font, plot) = (Font::new(self.layout.sizes().role), self.layout.plot());
         for (text, at) in self.asides {
-            let area = text_box(self.measure, &text, face, at).inflate(2.0);
-            let is_within = area.x >= plot.x && area.y >= plot.y && area.right() <= plot.right() - 2.0 * face.size;
+            let area = text_box(self.measure, &text, font, at).inflate(2.0);
+            let is_within = area.x >= plot.x && area.y >= plot.y && area.right() <= plot.right() - 2.0 * font.size;
             if is_within && !self.taken.iter().any(|taken| taken.intersects(&area)) {
                 self.taken.push(area);
-                list.text(Text::new(text, at, face, Tone::Ink1).halo(Tone::Canvas));
+                list.text(Text::new(text, at, font, Tone::Ink1).halo(Tone::Canvas));
             }
         }
     }
 
     /// The free place for these lines that the fewest lines of the picture cross, and how many do.
-    fn find(&self, wish: &Wish, lines: &[&str]) -> Option<(usize, Rect)> {
-        let width = lines.iter().map(|line| self.measure.width(line, wish.face)).fold(0.0, f32::max);
-        let height = (1.0 + LINE * (lines.len().checked_sub(1)? as f32)) * wish.face.size;
+    fn find(&self, label: &PendingLabel, lines: &[&str]) -> Option<(usize, Rect)> {
+        let width = lines.iter().map(|line| self.measure.width(line, label.font)).fold(0.0, f32::max);
+        let height = (1.0 + LINE * (lines.len().checked_sub(1)? as f32)) * label.font.size;
         let crossed = |area: &Rect| self.lines.iter().filter(|(a, b)| area.inflate(2.0).is_crossed(*a, *b)).count();
-        let free = self.places(wish, width, height).into_iter();
+        let free = self.places(label, width, height).into_iter();
         let free = free.filter(|area| !self.taken.iter().any(|taken| taken.intersects(area)));
         free.map(|area| (crossed(&area), area)).min_by_key(|(crossed, _)| *crossed)
     }
 
     /// Places for a text of this width, the best place first. All of them are on the sheet.
-    fn places(&self, wish: &Wish, width: f32, height: f32) -> Vec<Rect> {
-        let (size, at) = (wish.face.size, wish.at);
-        let off = wish.radius + 0.35 * size;
+    fn places(&self, label: &PendingLabel, width: f32, height: f32) -> Vec<Rect> {
+        let (size, at) = (label.font.size, label.at);
+        let off = label.radius + 0.35 * size;
         // The lines of its box: over the mark, under it, beside it.
         let (over, under, beside) = (at.y - off - height, at.y + off + 0.1 * size, at.y - 0.5 * height - 0.05 * size);
         let (left, middle, right) = (at.x - width - 0.95 * size, at.x - width / 2.0, at.x + 0.95 * size);
@@ -182,7 +191,9 @@ impl<'a> Words<'a> {
         };
         // Nearer to another lane it would be taken for a word of that one.
         let is_near = |area: &Rect| {
-            self.layout.is_down() || wish.rank > 2 || (area.centre().y - at.y).abs() <= 0.5 * self.layout.pitch
+            self.layout.is_down()
+                || label.rank == Rank::Note
+                || (area.centre().y - at.y).abs() <= 0.5 * self.layout.pitch
         };
         places.into_iter().map(|(x, y)| Rect::new(x, y, width, height)).filter(within).filter(is_near).collect()
     }
@@ -200,35 +211,35 @@ pub fn halves(text: &str) -> Vec<&str> {
 /// Writes the name of a process before its lane.
 pub fn name(list: &mut DisplayList, input: &SceneInput<'_>, layout: &Layout, process: ProcessId, across: f32) {
     let sizes = layout.sizes();
-    let face = Font::new((0.42 * layout.pitch).clamp(sizes.role, sizes.id)).weight(FontWeight::Id);
+    let font = Font::new((0.42 * layout.pitch).clamp(sizes.role, sizes.id)).weight(FontWeight::Id);
     let name = process.to_string();
     // A long name takes the margin before it gets smaller.
-    let left = (sizes.start - 8.0 - input.measure.width(&name, face)).clamp(6.0, sizes.left);
-    let at = pt(left, (across + face.baseline_offset()).min(list.height - 0.2 * face.size));
-    let (face, name) = fit_name(input.measure, &name, face, sizes.start - left - 7.0);
-    list.text(Text::new(name, at, face, Tone::Ink0));
+    let left = (sizes.start - 8.0 - input.measure.width(&name, font)).clamp(6.0, sizes.left);
+    let at = pt(left, (across + font.baseline_offset()).min(list.height - 0.2 * font.size));
+    let (font, name) = fit_name(input.measure, &name, font, sizes.start - left - 7.0);
+    list.text(Text::new(name, at, font, Tone::Ink0));
 }
 
 /// Text at an event, and its rank.
-pub fn word(input: &SceneInput<'_>, options: &Options, event: u32, row: &EventRow) -> (String, u8) {
+pub fn word(input: &SceneInput<'_>, options: &Options, event: u32, row: &EventRow) -> (String, Rank) {
     if let Some(note) = options.notes.get(&event) {
-        return (note.clone(), 3);
+        return (note.clone(), Rank::Note);
     }
     // Of a clock its time is what there is to see.
     if let Some(time) = options.now.as_ref().and_then(|now| (now.drawer.time)(input, event)) {
-        return (time, 3);
+        return (time, Rank::Note);
     }
     let word = happened(input, event, row);
     let word = if word.is_empty() { entered(input, event, row).unwrap_or_default() } else { word };
     let matters =
         row.kind.is_fault() || row.has(flags::CRASHED) || row.mark.is_some_and(|mark| mark > IndicationKind::Deliver);
-    let rank = if matters || options.lit.contains(&event) { 2 } else { 1 };
+    let rank = if matters || options.lit.contains(&event) { Rank::Major } else { Rank::Minor };
     (word, rank)
 }
 
 /// State that a process has entered in this event, as it stands right of now: “prepared”.
 fn entered(input: &SceneInput<'_>, event: u32, row: &EventRow) -> Option<String> {
-    let process = row.at_process().filter(|_| input.eyes.is_none() && event > input.recording.first())?;
+    let process = row.at_process().filter(|_| input.viewpoint().is_none() && event > input.recording.first())?;
     let held = |event: u32| {
         let held = input.recording.world_at(event).held(process)?;
         (!held.words.is_empty()).then(|| held.in_words())

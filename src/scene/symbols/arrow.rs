@@ -181,8 +181,8 @@ impl<'a> ArrowSpec<'a> {
     /// Place of the label: beside the mark that ended the message, else beside the middle of the line.
     pub fn label_place(&self) -> (Point, Anchor) {
         let (end, s) = (self.end(), self.scale);
-        let face = Font::MARK.scaled(s);
-        let beside = |at: Point, by: f32| (at + pt(by * s, face.baseline_offset()), Anchor::Start);
+        let font = Font::MARK.scaled(s);
+        let beside = |at: Point, by: f32| (at + pt(by * s, font.baseline_offset()), Anchor::Start);
         match self.fate {
             ArrowState::Lost | ArrowState::ReceiverDown => beside(end, 12.0),
             // On the sender's side of the seam.
@@ -242,12 +242,12 @@ pub fn arrow(list: &mut DisplayList, spec: &ArrowSpec) {
         if !spec.label.is_empty() {
             let (at, anchor) = spec.label_place();
             let lost = matches!(spec.fate, ArrowState::Lost);
-            let (face, tone) = if lost {
+            let (font, tone) = if lost {
                 (Font::MARK.weight(FontWeight::Label), Tone::TextHue(Hue::Red))
             } else {
                 (Font::MARK.mono(), Tone::Ink1)
             };
-            list.text(Text::new(spec.label, at, face.scaled(spec.scale), tone).anchor(anchor).halo(spec.ground));
+            list.text(Text::new(spec.label, at, font.scaled(spec.scale), tone).anchor(anchor).halo(spec.ground));
         }
     });
 }
@@ -272,7 +272,7 @@ fn draw(list: &mut DisplayList, spec: &ArrowSpec) {
         }
         ArrowState::InFlight => {
             if let Some(original) = spec.original {
-                ghost(list, spec, original);
+                original_arrival(list, spec, original);
                 spring(list, spec, original);
             }
             // A token that has hardly left, or is about to land, leaves no room for a line on that side.
@@ -320,9 +320,9 @@ fn draw(list: &mut DisplayList, spec: &ArrowSpec) {
                 x if x < -0.5 => (6.0, Anchor::End),
                 _ => (10.0, Anchor::Middle),
             };
-            let face = Font::MARK.mono().scaled(s);
-            let at = line + aside * (by * s) + pt(0.0, face.baseline_offset());
-            list.text(Text::new(format!("×{count}"), at, face, Tone::Ink1).anchor(anchor).halo(spec.ground));
+            let font = Font::MARK.mono().scaled(s);
+            let at = line + aside * (by * s) + pt(0.0, font.baseline_offset());
+            list.text(Text::new(format!("×{count}"), at, font, Tone::Ink1).anchor(anchor).halo(spec.ground));
         }
         ArrowState::Held { steps } => {
             body(list, spec, start, end, Dash::None);
@@ -330,7 +330,7 @@ fn draw(list: &mut DisplayList, spec: &ArrowSpec) {
             held(list, spec, end, steps);
         }
         ArrowState::Delayed { original } => {
-            ghost(list, spec, original);
+            original_arrival(list, spec, original);
             draw(list, &ArrowSpec { fate: ArrowState::Delivered, ..*spec });
             spring(list, spec, original);
         }
@@ -492,7 +492,7 @@ fn held(list: &mut DisplayList, spec: &ArrowSpec, at: Point, steps: u32) {
 }
 
 /// The arrival that was not to be.
-fn ghost(list: &mut DisplayList, spec: &ArrowSpec, original: Point) {
+fn original_arrival(list: &mut DisplayList, spec: &ArrowSpec, original: Point) {
     let s = spec.scale;
     let direction = (original - spec.from).unit();
     let tip = original - direction * (spec.to_reach.min(4.0) + 0.6 * s);

@@ -21,7 +21,7 @@ pub(in crate::scene) fn diamond(list: &mut DisplayList, at: Point, radius: f32, 
     let path = Path::polygon(&[at - up, at + side, at + up, at - side]);
     list.path(path, Some(Fill::Solid(Tone::Canvas)), Some(Stroke::new(Tone::Ink0, 1.5)));
     if let Some(sign) = sign {
-        let face = Font::new(if radius > 7.0 * scale { 10.0 } else { 8.0 }).weight(FontWeight::Id).scaled(scale);
-        list.text(Text::new(sign, pt(at.x, at.y + face.baseline_offset()), face, Tone::Ink0).middle());
+        let font = Font::new(if radius > 7.0 * scale { 10.0 } else { 8.0 }).weight(FontWeight::Id).scaled(scale);
+        list.text(Text::new(sign, pt(at.x, at.y + font.baseline_offset()), font, Tone::Ink0).middle());
     }
 }

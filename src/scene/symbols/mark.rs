@@ -100,10 +100,10 @@ pub fn promised(list: &mut DisplayList, glyph: Glyph, state: MarkState, scale: f
 
 /// Blue on the side of earlier times, or amber on that of later ones.
 fn tab(list: &mut DisplayList, glyph: &Glyph, state: MarkState, scale: f32, time: Point) {
-    let (side, family) = if state == MarkState::Past { (time * -1.0, Hue::Blue) } else { (time, Hue::Amber) };
+    let (side, hue) = if state == MarkState::Past { (time * -1.0, Hue::Blue) } else { (time, Hue::Amber) };
     let at = glyph.centre + side.unit() * (glyph.kind.reach() * glyph.size / BOX + 5.0 * scale);
     let half = side.unit().perp() * (7.0 * scale);
-    list.line(at - half, at + half, Stroke::new(Tone::Hue(family), 3.0));
+    list.line(at - half, at + half, Stroke::new(Tone::Hue(hue), 3.0));
 }
 
 /// The seam between two groups: two zigzags 6 px apart.

@@ -16,7 +16,7 @@ pub(in crate::scene) fn role_disc(
     scale: f32,
 ) {
     let slate = Stroke::new(Tone::Ink0, 2.0);
-    let hue = |family| Stroke::new(Tone::Hue(family), 2.0);
+    let hue = |hue| Stroke::new(Tone::Hue(hue), 2.0);
     let (edge, outer) = match style {
         RoleStyle::Leader if superseded => {
             let gaps = hue(Hue::Amber).dash(Dash::Gaps);

@@ -70,13 +70,13 @@ fn enough(replayed: &ReplayedEvent, process: ProcessId) -> Option<String> {
 
 /// "C crashes and forgets votedFor": what it does not know any more when it is back.
 fn crash(recording: &Recording, (event, until): (u32, u32), process: ProcessId, before: &World) -> String {
-    let behaviour = recording.algorithm();
-    let was = before.host(process).and_then(|host| host.state.as_ref()).map(|state| behaviour.variables(&**state));
+    let algorithm = recording.algorithm();
+    let was = before.host(process).and_then(|host| host.state.as_ref()).map(|state| algorithm.variables(&**state));
     let back = recording.rows(event + 1, recording.last().min(until));
     let back = back.into_iter().find(|(_, row)| row.kind == EventKind::Recover && row.process == process);
     let is = back.and_then(|(event, _)| {
         let world = recording.world_at(event);
-        world.host(process)?.state.as_ref().map(|state| behaviour.variables(&**state))
+        world.host(process)?.state.as_ref().map(|state| algorithm.variables(&**state))
     });
     let (Some(was), Some(is)) = (was, is) else { return format!("{process} crashes.") };
     let is_empty = |value: &Value| matches!(value, Value::Nothing) || *value == Value::List(Vec::new());

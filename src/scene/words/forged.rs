@@ -31,13 +31,13 @@ pub fn given(recording: &Recording, row: &MessageRow) -> Option<(Rc<dyn DynValue
 /// Forged text of a message at this moment, or at its end, if it differs from what its sender's algorithm wrote.
 pub fn lie(input: &SceneInput<'_>, serial: u32) -> Option<ForgedText> {
     // Who receives it cannot know.
-    let row = input.recording.message(serial).filter(|row| row.forged && input.eyes.is_none())?;
+    let row = input.recording.message(serial).filter(|row| row.forged && input.viewpoint().is_none())?;
     let event = input.event.min(row.ended.saturating_sub(1)).max(row.sent);
     let world = if event == input.event { input.world.clone() } else { input.recording.world_at(event) };
     let message = world.message(row.id)?;
     let (was, kind) = given(input.recording, row)?;
-    let behaviour = input.recording.algorithm();
-    let (mut was, mut is) = told(&**behaviour, (&*was, kind), (&*message.payload, message.kind));
+    let algorithm = input.recording.algorithm();
+    let (mut was, mut is) = told(&**algorithm, (&*was, kind), (&*message.payload, message.kind));
     if message.claims != row.id.from {
         (was, is) = (format!("{was} {}", row.id.from), format!("{is} {}", message.claims));
     }
@@ -47,12 +47,12 @@ pub fn lie(input: &SceneInput<'_>, serial: u32) -> Option<ForgedText> {
 type Said<'a> = (&'a dyn DynValue, u16);
 
 /// By the names of their kinds where these differ, else by the fields that do.
-fn told(behaviour: &dyn DynAlgorithm, was: Said<'_>, is: Said<'_>) -> (String, String) {
-    let short = |said: Said<'_>| behaviour.kinds().get(usize::from(said.1)).map_or("", |kind| kind.short);
+fn told(algorithm: &dyn DynAlgorithm, was: Said<'_>, is: Said<'_>) -> (String, String) {
+    let short = |said: Said<'_>| algorithm.kinds().get(usize::from(said.1)).map_or("", |kind| kind.short);
     if short(was) != short(is) {
         return (short(was).to_owned(), short(is).to_owned());
     }
-    let fields = [was, is].map(|said| behaviour.fields(said.0));
+    let fields = [was, is].map(|said| algorithm.fields(said.0));
     let of = |all: &[(&'static str, Value)], other: &[(&'static str, Value)]| {
         let differs = all.iter().filter(|field| !other.contains(field));
         differs.map(|field| field.1.to_string()).collect::<Vec<_>>().join(" ")

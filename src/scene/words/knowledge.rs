@@ -9,9 +9,9 @@ use crate::trace::Viewpoint;
 pub const HEARSAY: f32 = 0.62;
 
 /// Last news that one process has of another, and its age by the clock of the first.
-pub fn last_heard_sentence(eyes: &Viewpoint, other: ProcessId) -> String {
-    let process = eyes.process;
-    let Some(heard) = eyes.of(other) else { return format!("{process} has heard nothing of {other}.") };
+pub fn last_heard_sentence(viewpoint: &Viewpoint, other: ProcessId) -> String {
+    let process = viewpoint.process;
+    let Some(heard) = viewpoint.of(other) else { return format!("{process} has heard nothing of {other}.") };
     let count = if heard.events == 1 { "1 event".to_owned() } else { format!("{} events", heard.events) };
     match heard.ago {
         Some(0) => format!("{process} knows of {count} of {other}, just now."),
@@ -21,8 +21,8 @@ pub fn last_heard_sentence(eyes: &Viewpoint, other: ProcessId) -> String {
 }
 
 /// "23 ms ago".
-pub fn age(eyes: &Viewpoint, other: ProcessId) -> String {
-    match eyes.of(other).map(|heard| heard.ago) {
+pub fn age(viewpoint: &Viewpoint, other: ProcessId) -> String {
+    match viewpoint.of(other).map(|heard| heard.ago) {
         None => "nothing heard".to_owned(),
         Some(None) => "last heard".to_owned(),
         Some(Some(0)) => "heard just now".to_owned(),
@@ -31,14 +31,14 @@ pub fn age(eyes: &Viewpoint, other: ProcessId) -> String {
 }
 
 /// A process as a sentence, as far as it is known.
-pub fn standing(eyes: &Viewpoint, world: &World, process: ProcessId) -> String {
-    if eyes.is_blank(process) {
-        return last_heard_sentence(eyes, process);
+pub fn standing(viewpoint: &Viewpoint, world: &World, process: ProcessId) -> String {
+    if viewpoint.is_blank(process) {
+        return last_heard_sentence(viewpoint, process);
     }
     let posture = format!("{process}: {}", sentence::posture(world, process));
-    if process == eyes.process {
+    if process == viewpoint.process {
         posture
     } else {
-        format!("{posture}, when last heard of. {}", last_heard_sentence(eyes, process))
+        format!("{posture}, when last heard of. {}", last_heard_sentence(viewpoint, process))
     }
 }

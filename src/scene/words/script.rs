@@ -5,7 +5,7 @@ use crate::model::{IndicationKind, ProcessId, Time};
 use crate::sim::{DynAlgorithm, ScriptEntryStatus};
 
 /// Time of a script entry: "at 120 ms", "once A sends AppendEntries for the 3rd time".
-pub fn when(behaviour: &dyn DynAlgorithm, when: When) -> String {
+pub fn when(algorithm: &dyn DynAlgorithm, when: When) -> String {
     match when {
         When::At(at) => format!("at {at}"),
         When::After(event) => format!("after event {event}"),
@@ -17,7 +17,7 @@ pub fn when(behaviour: &dyn DynAlgorithm, when: When) -> String {
                 3 => " for the 3rd time".to_owned(),
                 nth => format!(" for the {nth}th time"),
             };
-            format!("{then}{}{nth}", happening(behaviour, &pattern))
+            format!("{then}{}{nth}", happening(algorithm, &pattern))
         }
     }
 }
@@ -33,12 +33,12 @@ pub fn trouble(state: &ScriptEntryStatus, over: bool) -> Option<String> {
 }
 
 /// Event pattern as a clause: "B receives Vote from A".
-pub fn happening(behaviour: &dyn DynAlgorithm, pattern: &EventPattern) -> String {
+pub fn happening(algorithm: &dyn DynAlgorithm, pattern: &EventPattern) -> String {
     let name =
         |process: Option<ProcessId>, other: &str| process.map_or(other.to_owned(), |process| process.to_string());
     let who = name(pattern.process, "a process");
     let message = || match pattern.kind {
-        Some(kind) => behaviour.kinds().get(usize::from(kind)).map_or("a message", |kind| kind.name),
+        Some(kind) => algorithm.kinds().get(usize::from(kind)).map_or("a message", |kind| kind.name),
         None => "a message",
     };
     let peer = |word: &str| pattern.peer.map_or(String::new(), |peer| format!(" {word} {peer}"));

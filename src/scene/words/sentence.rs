@@ -103,9 +103,9 @@ fn forced(row: &EventRow) -> &'static str {
 /// Names of the properties that an event violates.
 fn violated(recording: &Recording, number: u32) -> String {
     let (infos, broken) = (recording.algorithm().properties(), recording.head().violations());
-    let here = broken.iter().filter(|breach| breach.event == number);
+    let here = broken.iter().filter(|broken| broken.event == number);
     let names: Vec<&str> =
-        here.filter_map(|breach| infos.get(usize::from(breach.property))).map(|info| info.name).collect();
+        here.filter_map(|broken| infos.get(usize::from(broken.property))).map(|info| info.name).collect();
     match names.as_slice() {
         [] => "; a property is violated".to_owned(),
         [one] => format!("; “{one}” is violated"),
@@ -123,8 +123,8 @@ pub fn hit(input: &SceneInput<'_>, id: HitTarget) -> String {
     match id {
         HitTarget::Event(number) => event_label(input, number),
         HitTarget::Message(serial) => message(input, serial),
-        HitTarget::Process(process) => match &input.eyes {
-            Some(eyes) => knowledge::standing(eyes, &input.world, ProcessId(process)),
+        HitTarget::Process(process) => match input.viewpoint() {
+            Some(viewpoint) => knowledge::standing(viewpoint, &input.world, ProcessId(process)),
             None => standing(&input.world, ProcessId(process)),
         },
         HitTarget::Stack(from, to) => stack(input, ProcessId(from), ProcessId(to)),
@@ -189,10 +189,10 @@ pub fn titled(recording: &Recording, row: &MessageRow) -> String {
 }
 
 /// "DECISION: commit".
-fn with_sign(behaviour: &dyn DynAlgorithm, kind: u16, sign: Option<ReplyVerdict>) -> String {
-    let name = behaviour.kinds().get(usize::from(kind)).map_or("message", |kind| kind.name);
+fn with_sign(algorithm: &dyn DynAlgorithm, kind: u16, sign: Option<ReplyVerdict>) -> String {
+    let name = algorithm.kinds().get(usize::from(kind)).map_or("message", |kind| kind.name);
     match sign {
-        Some(sign) if !behaviour.verdict(kind, sign).is_empty() => format!("{name}: {}", behaviour.verdict(kind, sign)),
+        Some(sign) if !algorithm.verdict(kind, sign).is_empty() => format!("{name}: {}", algorithm.verdict(kind, sign)),
         _ => name.to_owned(),
     }
 }
@@ -215,15 +215,15 @@ pub fn capital(text: &str) -> String {
 }
 
 /// "B's election timer".
-pub fn timer(behaviour: &dyn DynAlgorithm, process: ProcessId, timer: u32) -> String {
-    format!("{process}'s {} timer", behaviour.timer_name(timer))
+pub fn timer(algorithm: &dyn DynAlgorithm, process: ProcessId, timer: u32) -> String {
+    format!("{process}'s {} timer", algorithm.timer_name(timer))
 }
 
 /// Action as in [`action`], with both sides of a split network: "split the network: A, B | C, D, E".
-pub fn done(behaviour: &dyn DynAlgorithm, plan: &Plan, action: &Action) -> String {
+pub fn done(algorithm: &dyn DynAlgorithm, plan: &Plan, action: &Action) -> String {
     match action {
         Action::Fault(Fault::Isolate { group }) => split(group, plan.processes),
-        action => self::action(behaviour, action),
+        action => self::action(algorithm, action),
     }
 }
 
@@ -239,31 +239,31 @@ fn side(group: &[ProcessId]) -> String {
 }
 
 /// Action as an imperative without a full stop: "crash A", "deliver A→B #1".
-pub fn action(behaviour: &dyn DynAlgorithm, action: &Action) -> String {
+pub fn action(algorithm: &dyn DynAlgorithm, action: &Action) -> String {
     match action {
         Action::Deliver { message } => format!("deliver {message}"),
-        Action::Fire { process, timer } => match behaviour.recorded() {
+        Action::Fire { process, timer } => match algorithm.recorded() {
             Some(run) => recorded::next(run, *process, *timer),
-            None => format!("fire {}", self::timer(behaviour, *process, *timer)),
+            None => format!("fire {}", self::timer(algorithm, *process, *timer)),
         },
         Action::Request { process, offer, argument } => {
-            let Some(kind) = behaviour.offers().get(usize::from(*offer)) else { return format!("ask {process}") };
+            let Some(kind) = algorithm.offers().get(usize::from(*offer)) else { return format!("ask {process}") };
             match kind.argument {
                 Some(named) => format!("{} {}={argument} at {process}", kind.name, named.name),
                 None => format!("{} at {process}", kind.name),
             }
         }
-        Action::Fault(fault) => self::fault(behaviour, fault),
+        Action::Fault(fault) => self::fault(algorithm, fault),
     }
 }
 
-fn fault(behaviour: &dyn DynAlgorithm, fault: &Fault) -> String {
+fn fault(algorithm: &dyn DynAlgorithm, fault: &Fault) -> String {
     let both = |both: &bool| if *both { "between" } else { "from" };
     let join = |both: &bool| if *both { "and" } else { "to" };
     match fault {
         Fault::Crash { process } => format!("crash {process}"),
         Fault::CrashAfterSends { process, sends, kind } => {
-            let kind = kind.and_then(|kind| behaviour.kinds().get(usize::from(kind)));
+            let kind = kind.and_then(|kind| algorithm.kinds().get(usize::from(kind)));
             let of = kind.map_or(String::new(), |kind| format!(" of {}", kind.name));
             crash_after(*process, *sends, ["send", "sends"], &of)
         }
@@ -296,12 +296,12 @@ fn fault(behaviour: &dyn DynAlgorithm, fault: &Fault) -> String {
             format!("{process} omits to {}", both.join(" and to "))
         }
         Fault::Byzantine { processes, to, kind, strategy } => {
-            let what = kind.and_then(|kind| behaviour.kinds().get(usize::from(kind))).map(|kind| kind.name);
+            let what = kind.and_then(|kind| algorithm.kinds().get(usize::from(kind))).map(|kind| kind.name);
             let to = if to.is_empty() { String::new() } else { format!(" towards {}", names(to)) };
             let how = match strategy {
                 ByzantineStrategy::Honest => "as the algorithm says".to_owned(),
                 ByzantineStrategy::Silent => "silent".to_owned(),
-                ByzantineStrategy::Forge(forgery) => format!("forged, {}", forgery_name(behaviour, *forgery)),
+                ByzantineStrategy::Forge(forgery) => format!("forged, {}", forgery_name(algorithm, *forgery)),
                 ByzantineStrategy::Replay(of) => format!("replayed, what went to {of}"),
                 ByzantineStrategy::Arbitrary => "arbitrary messages".to_owned(),
             };
@@ -309,7 +309,7 @@ fn fault(behaviour: &dyn DynAlgorithm, fault: &Fault) -> String {
             format!("make {} Byzantine{to}: {how}{about}", names(processes))
         }
         Fault::Impersonate { message, sender } => format!("let {message} claim to come from {sender}"),
-        Fault::Forge { message, forgery } => format!("forge {message}: says {}", forgery_name(behaviour, *forgery)),
+        Fault::Forge { message, forgery } => format!("forge {message}: says {}", forgery_name(algorithm, *forgery)),
         Fault::Cut { from, to, both: two } => format!("cut the link {} {from} {} {to}", both(two), join(two)),
         Fault::Heal { from, to, both: two } => format!("heal the link {} {from} {} {to}", both(two), join(two)),
         Fault::Isolate { group } => {
@@ -350,8 +350,8 @@ pub fn names(group: &[ProcessId]) -> String {
     names.join(", ")
 }
 
-fn forgery_name(behaviour: &dyn DynAlgorithm, forgery: u8) -> &str {
-    behaviour.forgeries().get(usize::from(forgery)).copied().unwrap_or("something else")
+fn forgery_name(algorithm: &dyn DynAlgorithm, forgery: u8) -> &str {
+    algorithm.forgeries().get(usize::from(forgery)).copied().unwrap_or("something else")
 }
 
 /// "5 ms forward".
@@ -385,8 +385,8 @@ pub fn message(input: &SceneInput<'_>, serial: u32) -> String {
         }
     } else if row.sent > input.event {
         "not sent yet"
-    } else if let Some(eyes) = &input.eyes {
-        let process = eyes.process;
+    } else if let Some(viewpoint) = input.viewpoint() {
+        let process = viewpoint.process;
         return format!(
             "{} from {} to {}: sent; {process} cannot know whether it arrived.",
             titled(input.recording, row),
@@ -434,7 +434,7 @@ pub fn request(input: &SceneInput<'_>, number: u32) -> String {
 /// layers below the algorithm.
 pub fn changes(replayed: &ReplayedEvent, folded: bool) -> Vec<String> {
     let ReplayedEvent { before, after, step } = replayed;
-    let behaviour = after.algorithm();
+    let algorithm = after.algorithm();
     let mut sentences = Vec::new();
     let Some(process) = step.row.at_process() else { return sentences };
     if let Some(ignored) = step.effects.ignored {
@@ -452,30 +452,30 @@ pub fn changes(replayed: &ReplayedEvent, folded: bool) -> Vec<String> {
             // The consequence has said it.
             Effect::Indicate { mark, .. } if consequence.is_some() && *mark != IndicationKind::Note => {}
             Effect::Indicate { indication, .. } => {
-                sentences.push(format!("{process} {}.", behaviour.indication(&**indication).2));
+                sentences.push(format!("{process} {}.", algorithm.indication(&**indication).2));
             }
             Effect::Inner { indication, tell, .. } => {
-                let layer = behaviour.layers().get(usize::from(entry.layer)).copied().unwrap_or_default();
+                let layer = algorithm.layers().get(usize::from(entry.layer)).copied().unwrap_or_default();
                 sentences.push(format!("{process} {} ({layer}).", tell(&**indication).2));
             }
             Effect::Store(_) | Effect::Amend(_) => sentences.push(format!("{process} wrote to stable storage.")),
             // Processes of a record wait for their next event, which is no timer, and the event has said what it sends.
             Effect::SetTimer { .. } | Effect::CancelTimer { .. } | Effect::Send { .. }
-                if behaviour.recorded().is_some() => {}
+                if algorithm.recorded().is_some() => {}
             Effect::SetTimer { timer, micros } => {
-                let name = behaviour.timer_name(*timer);
+                let name = algorithm.timer_name(*timer);
                 sentences.push(format!("{process} set its {name} timer to {}.", crate::model::Time(*micros)));
             }
             Effect::CancelTimer { timer } => {
                 let was_armed = before.host(process).is_some_and(|host| host.timers.iter().any(|t| t.timer == *timer));
                 if was_armed {
-                    sentences.push(format!("{process} cancelled its {} timer.", behaviour.timer_name(*timer)));
+                    sentences.push(format!("{process} cancelled its {} timer.", algorithm.timer_name(*timer)));
                 }
             }
             Effect::AdjustClock { micros } => sentences.push(format!("{process} set its clock {}.", ahead(*micros))),
             Effect::SlewClock { ppm } => sentences.push(format!("{process} lets its clock run {}.", rate(*ppm))),
             Effect::Send { to, kind, sign, .. } => {
-                let name = with_sign(behaviour.as_ref(), *kind, *sign);
+                let name = with_sign(algorithm.as_ref(), *kind, *sign);
                 match sent.last_mut().filter(|(last, _)| *last == name) {
                     Some((_, to_all)) => to_all.push(*to),
                     None => sent.push((name, vec![*to])),
@@ -493,7 +493,7 @@ pub fn changes(replayed: &ReplayedEvent, folded: bool) -> Vec<String> {
                 sentences.push(format!(
                     "What it sent to {} is forged: {}.",
                     sent.id.to,
-                    with_sign(behaviour.as_ref(), sent.kind, sent.sign)
+                    with_sign(algorithm.as_ref(), sent.kind, sent.sign)
                 ));
             }
             _ => {}
@@ -508,9 +508,9 @@ pub fn changes(replayed: &ReplayedEvent, folded: bool) -> Vec<String> {
     if step.row.kind == EventKind::Crash || step.row.has(flags::CRASHED) {
         sentences.extend(lost(replayed, process));
     }
-    for breach in &after.violations()[before.violations().len().min(after.violations().len())..] {
-        let name = behaviour.properties().get(usize::from(breach.property)).map_or("a property", |info| info.name);
-        sentences.push(full(format!("Violated: {name}. {}", breach.violation.sentence)));
+    for broken in &after.violations()[before.violations().len().min(after.violations().len())..] {
+        let name = algorithm.properties().get(usize::from(broken.property)).map_or("a property", |info| info.name);
+        sentences.push(full(format!("Violated: {name}. {}", broken.violation.sentence)));
     }
     sentences
 }
@@ -519,15 +519,15 @@ pub fn changes(replayed: &ReplayedEvent, folded: bool) -> Vec<String> {
 fn lost(replayed: &ReplayedEvent, process: ProcessId) -> Vec<String> {
     let ReplayedEvent { before, after, step } = replayed;
     let (Some(was), Some(is)) = (before.host(process), after.host(process)) else { return Vec::new() };
-    let behaviour = after.algorithm();
-    let variables = was.state.as_ref().map(|state| behaviour.variables(&**state)).unwrap_or_default();
+    let algorithm = after.algorithm();
+    let variables = was.state.as_ref().map(|state| algorithm.variables(&**state)).unwrap_or_default();
     let volatile = variables.iter().filter(|variable| !variable.durable).map(|variable| variable.name);
     let written = step.effects.list.iter().take(step.done).rev().find_map(|entry| match &entry.effect {
         Effect::Store(stable) => Some(&**stable),
         _ => None,
     });
-    let written = behaviour.stable_variables(written.or(was.stable.as_deref()));
-    let left = behaviour.stable_variables(is.stable.as_deref());
+    let written = algorithm.stable_variables(written.or(was.stable.as_deref()));
+    let left = algorithm.stable_variables(is.stable.as_deref());
     let unsynced = written.iter().zip(&left).filter(|(was, is)| was.value != is.value).map(|(was, _)| was.name);
     let list = |names: Vec<&str>, what: &str| {
         (!names.is_empty()).then(|| format!("{process} loses {what}: {}.", names.join(", ")))

@@ -57,7 +57,7 @@ pub fn in_step<T>(
     recording: &Recording,
     row: &EventRow,
     replayed: &ReplayedEvent,
-    look: impl FnOnce(&ProcessStep<'_>) -> T,
+    read: impl FnOnce(&ProcessStep<'_>) -> T,
 ) -> Option<T> {
     let process = row.at_process().unwrap_or(ProcessId(0));
     let state = |world: &'_ World| world.host(process).and_then(|host| host.state.clone());
@@ -84,7 +84,7 @@ pub fn in_step<T>(
     };
     let before = was.as_deref().filter(|_| !matches!(row.kind, EventKind::Start | EventKind::Recover));
     let processes = recording.plan().processes;
-    Some(look(&ProcessStep { process, processes, before, after: &*is, cause, step: &replayed.step }))
+    Some(read(&ProcessStep { process, processes, before, after: &*is, cause, step: &replayed.step }))
 }
 
 /// Content of a message that was on its way in this world.
@@ -152,7 +152,7 @@ fn general(recording: &Recording, (event, row): (u32, &EventRow), replayed: &Rep
         EventKind::Delay => about_message("is slow: it comes later.")?,
         EventKind::Duplicate => about_message("is doubled: a copy of it is on its way too.")?,
         EventKind::Corrupt => about_message("is damaged on its way.")?,
-        EventKind::Byzantine => return lies(recording, event),
+        EventKind::Byzantine => return byzantine(recording, event),
         EventKind::Cut | EventKind::Heal => return network(recording, event),
         EventKind::Deliver => {
             let (from, to) = ends?;
@@ -230,7 +230,7 @@ fn network(recording: &Recording, event: u32) -> Option<String> {
 }
 
 /// Who lies from now on, or no longer does.
-fn lies(recording: &Recording, event: u32) -> Option<String> {
+fn byzantine(recording: &Recording, event: u32) -> Option<String> {
     let Action::Fault(Fault::Byzantine { processes, to, strategy, .. }) = recording.act(event)? else { return None };
     let (who, whom) = (sentence::names(processes), sentence::names(to));
     let may = if to.is_empty() { "all others".to_owned() } else { whom };
