@@ -69,7 +69,7 @@ impl LabKind {
         }
     }
 
-    fn needs(self) -> Marks {
+    fn required_marks(self) -> Marks {
         match self {
             LabKind::Read => FIRST_FIVE_PUZZLES,
             LabKind::Partition => PARTITION_MARK,
@@ -79,12 +79,12 @@ impl LabKind {
 
     /// Whether somebody with these marks has understood it.
     pub fn is_understood(self, marks: Marks) -> bool {
-        marks & self.needs() == self.needs()
+        marks & self.required_marks() == self.required_marks()
     }
 }
 
 /// State of a laboratory.
-trait Experiment {
+trait LabState {
     /// Makes a move. `None`: it is not possible now, and nothing has changed.
     fn apply(&mut self, made: Move) -> Option<()>;
     /// Marks that the present state deserves.
@@ -96,15 +96,15 @@ trait Experiment {
 pub struct Lab {
     pub kind: LabKind,
     moves: Vec<Move>,
-    state: Box<dyn Experiment>,
+    state: Box<dyn LabState>,
 }
 
 impl Lab {
     /// A laboratory at its first question.
     pub fn new(kind: LabKind) -> Lab {
-        let state: Box<dyn Experiment> = match kind {
+        let state: Box<dyn LabState> = match kind {
             LabKind::Read => Box::new(read::Editor::new()),
-            LabKind::Partition => Box::new(partition::Trial::new()),
+            LabKind::Partition => Box::new(partition::PartitionLab::new()),
             LabKind::Certain => Box::new(certain::Game::new(None)),
         };
         Lab { kind, moves: Vec::new(), state }

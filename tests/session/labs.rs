@@ -2,7 +2,7 @@
 
 use orrery::history::{self, SequentialSpec};
 use orrery::lab::certain::{Round, START};
-use orrery::lab::partition::{Fate, Store};
+use orrery::lab::partition::{ClientResult, Store};
 use orrery::lab::read::{Bar, Model, import};
 use orrery::lab::{LATE_MARK, Lab, LabKind, Marks, Move, Press, Screen, Shape, Words};
 use orrery::links::process_random_below;
@@ -75,20 +75,21 @@ fn a_small_recorded_history_opens_with_its_verdict() {
 
 #[test]
 fn the_register_gives_the_eight_outcomes_and_a_majority_goes_on() {
-    let fates = |store: Store| -> Vec<_> {
+    let results = |store: Store| -> Vec<_> {
         let outcome = store.run();
-        outcome.bars.iter().map(|bar| (outcome.fate(bar), bar.value, bar.answer.map(|at| at - bar.call))).collect()
+        outcome.bars.iter().map(|bar| (outcome.result(bar), bar.value, bar.answer.map(|at| at - bar.call))).collect()
     };
-    let (stored, right) = (|ms| (Fate::Stored, 1, Some(ms)), |value, ms| (Fate::Right, value, Some(ms)));
-    let (old, waits) = ((Fate::Old, 0, Some(6)), |value| (Fate::Waits, value, None));
-    let all = |is_cut| [0, 1, 2, 3].map(|way| fates(Store { way, is_cut, ..CUT }));
+    let (stored, right) =
+        (|ms| (ClientResult::Stored, 1, Some(ms)), |value, ms| (ClientResult::Right, value, Some(ms)));
+    let (old, waits) = ((ClientResult::Old, 0, Some(6)), |value| (ClientResult::Waits, value, None));
+    let all = |is_cut| [0, 1, 2, 3].map(|way| results(Store { way, is_cut, ..CUT }));
     assert_eq!(all(true), [[stored(6), old], [stored(6), waits(0)], [waits(1), right(0, 6)], [waits(1), waits(0)]]);
     assert_eq!(
         all(false),
         [[stored(6), old], [stored(6), right(1, 86)], [stored(86), right(0, 6)], [stored(86), right(1, 86)]]
     );
-    assert_eq!(fates(Store { copies: 3, way: 3, ..CUT }), [stored(86), right(1, 86), waits(0)]);
-    assert_eq!(fates(Store { distance: 0, is_cut: false, ..CUT }), [stored(6), right(1, 6)]);
+    assert_eq!(results(Store { copies: 3, way: 3, ..CUT }), [stored(86), right(1, 86), waits(0)]);
+    assert_eq!(results(Store { distance: 0, is_cut: false, ..CUT }), [stored(6), right(1, 6)]);
     for way in 0..4 {
         let ben = |ann_writes| Store { way, ann_writes, ..CUT }.run().bars.pop();
         assert_eq!(ben(true), ben(false), "B cannot tell whether Ann has written");
@@ -115,7 +116,7 @@ fn of_the_97_states_of_the_first_round_56_are_bivalent_and_none_of_those_is_a_tr
     let with = |open| seen.iter().filter(move |round| round.decidable(false) == open);
     assert_eq!(seen.len(), 97);
     assert_eq!([[true, true], [false, true], [true, false]].map(|open| with(open).count()), [56, 23, 18]);
-    assert!(with([true, true]).all(|round| round.survival(false) == 1.0));
+    assert!(with([true, true]).all(|round| round.disagreement_chance(false) == 1.0));
 }
 
 #[test]
@@ -125,7 +126,7 @@ fn the_network_wins_without_coins_and_loses_with_them() {
     assert!(LabKind::Certain.is_understood(play(LabKind::Certain, &format!("{won}a2")).1));
     assert_eq!(play(LabKind::Certain, "n0l0l0").0.heard, "0 can no longer be decided.");
     assert_eq!(play(LabKind::Certain, "n0l1l1").0.heard, "1 can no longer be decided.");
-    assert_eq!(Round::new(START).survival(true), 0.75);
+    assert_eq!(Round::new(START).disagreement_chance(true), 0.75);
     for seed in 1..10 {
         let (end, _) = play(LabKind::Certain, &format!("c{seed}{}", "n0".repeat(40)));
         assert!(end.sentence.starts_with("All three have decided"), "{seed}");

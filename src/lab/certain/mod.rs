@@ -6,7 +6,7 @@ mod view;
 
 pub use round::{Round, Vote};
 
-use super::{Experiment, LabKind, Marks, Move, Screen, Verb, Words};
+use super::{LabKind, LabState, Marks, Move, Screen, Verb, Words};
 use crate::links::process_random_below;
 use crate::model::ProcessId;
 
@@ -14,11 +14,11 @@ const SERVERS: usize = 3;
 /// Values of the servers at first.
 pub const START: [bool; SERVERS] = [true, true, false];
 /// Steps of a round: each server hears a value, then each a proposal.
-const ROUND: usize = 2 * SERVERS;
+const STEPS_PER_ROUND: usize = 2 * SERVERS;
 /// Steps after which the learner has won.
-const WON: usize = 3 * ROUND;
+const STEPS_TO_WIN: usize = 3 * STEPS_PER_ROUND;
 /// Place of “coins” among the answers to the closing question. The other two change no assumption of the theorem.
-const COINS: usize = 2;
+const COINS_ANSWER: usize = 2;
 
 /// A server has heard another.
 #[derive(Clone, Copy)]
@@ -34,7 +34,7 @@ struct Step {
 /// A game against the servers.
 pub(super) struct Game {
     /// Seed of the coins, if the servers have any.
-    coins: Option<usize>,
+    coin_seed: Option<usize>,
     has_begun: bool,
     round: Round,
     steps: Vec<Step>,
@@ -50,10 +50,10 @@ fn senders(to: usize) -> (usize, usize) {
 }
 
 impl Game {
-    pub fn new(coins: Option<usize>) -> Game {
+    pub fn new(coin_seed: Option<usize>) -> Game {
         Game {
-            coins,
-            has_begun: coins.is_some(),
+            coin_seed,
+            has_begun: coin_seed.is_some(),
             round: Round::new(START),
             steps: Vec::new(),
             lost: None,
@@ -62,7 +62,7 @@ impl Game {
     }
 
     /// The server that hears next.
-    fn due(&self) -> usize {
+    fn next_receiver(&self) -> usize {
         self.steps.len() % SERVERS
     }
 
@@ -76,7 +76,7 @@ impl Game {
     }
 
     fn is_won(&self) -> bool {
-        self.coins.is_none() && self.lost.is_none() && self.steps.len() == WON
+        self.coin_seed.is_none() && self.lost.is_none() && self.steps.len() == STEPS_TO_WIN
     }
 
     fn is_decided(&self) -> bool {
@@ -88,19 +88,19 @@ impl Game {
     }
 
     fn deliver(&mut self, is_delayed: bool) -> Option<()> {
-        let (to, place) = (self.due(), self.steps.len());
+        let (to, place) = (self.next_receiver(), self.steps.len());
         let from = if is_delayed { senders(to).1 } else { senders(to).0 };
         let coin = self
-            .coins
+            .coin_seed
             .is_some_and(|seed| process_random_below(seed as u64, ProcessId(to as u16), place as u32, 2) == 1);
         let round = self.round.hear(to, from, coin)?;
         let (vote, decides) = round.vote(to);
         self.steps.push(Step { from, vote, decides, falls_back: self.round.hear(to, from, !coin) != Some(round) });
         if self.lost.is_none() {
-            let [zero, one] = round.decidable(self.coins.is_some());
+            let [zero, one] = round.decidable(self.coin_seed.is_some());
             self.lost = (zero != one).then_some((place, one));
         }
-        self.round = round.carried();
+        self.round = round.advanced();
         Some(())
     }
 
@@ -108,20 +108,24 @@ impl Game {
     fn play_on(&mut self) -> Option<()> {
         let is_lost = self.lost.is_some();
         loop {
-            let (due, other) = senders(self.due());
-            self.deliver(!is_lost && self.round.survival_after(other, true) >= self.round.survival_after(due, true))?;
-            if self.is_decided() || !is_lost && self.steps.len().is_multiple_of(ROUND) {
+            let (due, other) = senders(self.next_receiver());
+            self.deliver(
+                !is_lost
+                    && self.round.disagreement_chance_after(other, true)
+                        >= self.round.disagreement_chance_after(due, true),
+            )?;
+            if self.is_decided() || !is_lost && self.steps.len().is_multiple_of(STEPS_PER_ROUND) {
                 return Some(());
             }
         }
     }
 }
 
-impl Experiment for Game {
+impl LabState for Game {
     fn apply(&mut self, Move { verb, number }: Move) -> Option<()> {
         match verb {
             Verb::Next if !self.has_begun => self.has_begun = true,
-            Verb::Next if self.is_playing() && (self.lost.is_some() || self.coins.is_some()) => self.play_on()?,
+            Verb::Next if self.is_playing() && (self.lost.is_some() || self.coin_seed.is_some()) => self.play_on()?,
             Verb::Delay if self.is_playing() && number < 2 => self.deliver(number == 1)?,
             Verb::Answer if self.is_won() && number < 3 => self.answer = Some(number),
             Verb::Coins => *self = Game::new(Some(number)),
@@ -131,11 +135,11 @@ impl Experiment for Game {
     }
 
     fn earned(&self) -> Marks {
-        if self.answer == Some(COINS) { LabKind::Certain.needs() } else { 0 }
+        if self.answer == Some(COINS_ANSWER) { LabKind::Certain.required_marks() } else { 0 }
     }
 
     fn show(&self, words: &Words, screen: &mut Screen) {
         self.draw(words, &mut screen.figure);
-        self.tell(words, screen);
+        self.show_result(words, screen);
     }
 }

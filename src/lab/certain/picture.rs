@@ -1,6 +1,6 @@
 //! Figure of a game: a column for each half of a round, and under the lanes what can still be decided.
 
-use super::view::wording;
+use super::view::vote_index;
 use super::{Game, SERVERS, senders};
 use crate::lab::figure::{between, rounded};
 use crate::lab::{Figure, Shape, Verb, Words};
@@ -14,7 +14,7 @@ impl Game {
         let first = last.saturating_sub(if is_narrow { 2 } else { 3 } * if is_playing { 1 } else { 2 });
         let x = |half: usize| left + (now - left) * half.saturating_sub(first) as f32 / (last - first) as f32;
         let at = |half: usize, server: usize| (x(half), 52.0 + (height - 170.0) * server as f32 / 2.0);
-        let sign = |half, server| words.nth("sign", wording(self.sent(half, server)));
+        let sign = |half, server| words.nth("sign", vote_index(self.sent(half, server)));
         (0..SERVERS).for_each(|server| figure.lane(words.nth("server", server), at(0, server).1, now));
         figure.now(now, &words.get("now"));
         for half in first..last {
@@ -32,7 +32,7 @@ impl Game {
             }
         }
         if is_playing {
-            let (half, to) = (last - 1, self.due());
+            let (half, to) = (last - 1, self.next_receiver());
             let (due, other) = senders(to);
             let place = |from, share| between(at(half, from), at(last, to), share);
             figure.line("l-glow", at(half, due), place(due, 0.8));
@@ -46,7 +46,7 @@ impl Game {
         for server in 0..SERVERS {
             for half in first..=last {
                 let (at, step) = (at(half, server), self.step_before(half, server));
-                if step.is_some_and(|step| step.falls_back && self.coins.is_some()) {
+                if step.is_some_and(|step| step.falls_back && self.coin_seed.is_some()) {
                     figure.path("l-token", rounded(at, (34.0, 34.0), 17.0));
                     figure.token("l-token", at, true, sign(half, server));
                 } else if half == 0 || step.is_some() {
@@ -57,7 +57,11 @@ impl Game {
                 }
             }
             if !is_narrow {
-                figure.text("", (now + 26.0, at(0, server).1), &self.deed(words, (last - 1) * SERVERS + server));
+                figure.text(
+                    "",
+                    (now + 26.0, at(0, server).1),
+                    &self.action_words(words, (last - 1) * SERVERS + server),
+                );
             }
         }
         self.tracks(words, figure, now, self.lost.map_or(now, |(step, _)| x(step / SERVERS + 1)));

@@ -54,19 +54,23 @@ impl Round {
     }
 
     /// The server whose turn it is to hear; none when the round is over.
-    fn due(&self) -> Option<usize> {
+    fn next_receiver(&self) -> Option<usize> {
         let first = self.servers.iter().position(|server| server.proposal.is_none());
         first.or_else(|| self.servers.iter().position(|server| server.next.is_none()))
     }
 
     /// The next round if this one is over, else itself.
-    pub fn carried(self) -> Round {
-        if self.due().is_some() { self } else { Round::new(self.servers.map(|server| server.next == Some(true))) }
+    pub fn advanced(self) -> Round {
+        if self.next_receiver().is_some() {
+            self
+        } else {
+            Round::new(self.servers.map(|server| server.next == Some(true)))
+        }
     }
 
     /// The states after the server whose turn it is has heard this one: one for each side of its coin.
     fn steps(self, from: usize, has_coins: bool) -> impl Iterator<Item = Round> {
-        [false, has_coins].into_iter().filter_map(move |fallback| self.hear(self.due()?, from, fallback))
+        [false, has_coins].into_iter().filter_map(move |fallback| self.hear(self.next_receiver()?, from, fallback))
     }
 
     /// Whether 0, and whether 1, can still be decided.
@@ -77,24 +81,24 @@ impl Round {
                 found[usize::from(value)] = true;
             } else if !seen.contains(&round) {
                 seen.push(round);
-                stack.extend((0..3).flat_map(|from| round.carried().steps(from, has_coins)));
+                stack.extend((0..3).flat_map(|from| round.advanced().steps(from, has_coins)));
             }
         }
         found
     }
 
     /// Probability that the round ends with different values, if the servers hear in turn and the network plays its best.
-    pub fn survival(self, has_coins: bool) -> f32 {
-        if self.due().is_none() {
+    pub fn disagreement_chance(self, has_coins: bool) -> f32 {
+        if self.next_receiver().is_none() {
             return f32::from(u8::from((1..3).any(|server| self.vote(server).0 != self.vote(0).0)));
         }
-        (0..3).map(|from| self.survival_after(from, has_coins)).fold(0.0, f32::max)
+        (0..3).map(|from| self.disagreement_chance_after(from, has_coins)).fold(0.0, f32::max)
     }
 
     /// The same, if the next message is from this server.
-    pub(super) fn survival_after(self, from: usize, has_coins: bool) -> f32 {
+    pub(super) fn disagreement_chance_after(self, from: usize, has_coins: bool) -> f32 {
         let mut sides: Vec<Round> = self.steps(from, has_coins).collect();
         sides.dedup();
-        sides.iter().map(|round| round.survival(has_coins) / sides.len() as f32).sum()
+        sides.iter().map(|round| round.disagreement_chance(has_coins) / sides.len() as f32).sum()
     }
 }

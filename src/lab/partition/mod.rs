@@ -4,9 +4,9 @@ mod picture;
 mod store;
 mod view;
 
-pub use store::{Fate, Flight, Outcome, Store};
+pub use store::{ClientResult, Outcome, ServerMessage, Store};
 
-use super::{Experiment, LabKind, Marks, Move, Screen, Verb, Words};
+use super::{LabKind, LabState, Marks, Move, Screen, Verb, Words};
 
 /// Longest delay between the servers, in milliseconds.
 const MAX_DISTANCE: usize = 150;
@@ -32,16 +32,16 @@ enum Stage {
 }
 
 /// The learner's way through the laboratory.
-pub(super) struct Trial {
+pub(super) struct PartitionLab {
     store: Store,
     stage: Stage,
     /// Ways that were tried under the cut, a bit for each.
     tried: u8,
 }
 
-impl Trial {
-    pub fn new() -> Trial {
-        Trial {
+impl PartitionLab {
+    pub fn new() -> PartitionLab {
+        PartitionLab {
             store: Store { copies: 2, way: 0, is_cut: true, distance: 40, ann_writes: true },
             stage: Stage::Asked,
             tried: 0,
@@ -50,19 +50,23 @@ impl Trial {
 
     /// Three copies with majorities, of which one is cut off.
     fn three_copies() -> Store {
-        Store { copies: 3, way: A_ASKS | B_ASKS, distance: 10, ..Trial::new().store }
+        Store { copies: 3, way: A_ASKS | B_ASKS, distance: 10, ..PartitionLab::new().store }
     }
 
     /// Whether the closing question has its right answer: everybody, some, or nobody.
     fn is_understood(&self) -> bool {
         let Stage::Closing(Some(given)) = self.stage else { return false };
-        let outcome = Trial::three_copies().run();
-        let served = outcome.bars.iter().filter(|bar| matches!(outcome.fate(bar), Fate::Stored | Fate::Right)).count();
+        let outcome = PartitionLab::three_copies().run();
+        let served = outcome
+            .bars
+            .iter()
+            .filter(|bar| matches!(outcome.result(bar), ClientResult::Stored | ClientResult::Right))
+            .count();
         given == usize::from(served < outcome.bars.len()) + usize::from(served == 0)
     }
 }
 
-impl Experiment for Trial {
+impl LabState for PartitionLab {
     fn apply(&mut self, Move { verb, number }: Move) -> Option<()> {
         let store = &mut self.store;
         match (verb, self.stage) {
@@ -85,14 +89,14 @@ impl Experiment for Trial {
     }
 
     fn earned(&self) -> Marks {
-        if self.is_understood() { LabKind::Partition.needs() } else { 0 }
+        if self.is_understood() { LabKind::Partition.required_marks() } else { 0 }
     }
 
     fn show(&self, words: &Words, screen: &mut Screen) {
         match self.stage {
             Stage::Asked => self.ask(words, screen),
-            Stage::Closing(given) => self.close(words, screen, given),
-            _ => self.tell(words, screen),
+            Stage::Closing(given) => self.show_last_question(words, screen, given),
+            _ => self.show_result(words, screen),
         }
     }
 }

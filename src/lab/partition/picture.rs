@@ -1,6 +1,6 @@
 //! Figures of the store: a run of two copies to scale, and three copies at rest.
 
-use super::store::{Fate, HOP, Outcome, READ_AT, Store};
+use super::store::{CLIENT_DELAY, ClientResult, Outcome, READ_AT, Store};
 use crate::lab::figure::{between, rounded};
 use crate::lab::read::{Bar, OPEN_READ};
 use crate::lab::{Figure, Words};
@@ -11,13 +11,13 @@ const WRITE: usize = 2;
 impl Outcome {
     /// How a client fared: a class, and words.
     pub(super) fn told(&self, words: &Words, key: &str, bar: &Bar) -> (&'static str, String) {
-        let class = match self.fate(bar) {
-            Fate::Stored | Fate::Right => "l-yes",
-            Fate::Old => "l-no",
-            Fate::Waits => "l-waits",
+        let class = match self.result(bar) {
+            ClientResult::Stored | ClientResult::Right => "l-yes",
+            ClientResult::Old => "l-no",
+            ClientResult::Waits => "l-waits",
         };
         let took = bar.answer.map_or(0, |answer| answer - bar.call);
-        (class, words.fill(key, self.fate(bar) as usize, &[&words.nth("client", bar.client), &bar.value, &took]))
+        (class, words.fill(key, self.result(bar) as usize, &[&words.nth("client", bar.client), &bar.value, &took]))
     }
 }
 
@@ -34,9 +34,10 @@ fn cut(words: &Words, figure: &mut Figure, y: f32, end: f32) {
 pub fn run(words: &Words, figure: &mut Figure, store: Store, outcome: &Outcome, is_asked: bool) {
     let (left, height, is_narrow) = (figure.left(), figure.height, figure.is_narrow);
     let now = figure.width - if is_narrow { 28.0 } else { 190.0 };
-    let span = if store.is_cut { READ_AT + 3 * HOP } else { READ_AT + 4 * HOP + 2 * store.distance.max(40) };
+    let span =
+        if store.is_cut { READ_AT + 3 * CLIENT_DELAY } else { READ_AT + 4 * CLIENT_DELAY + 2 * store.distance.max(40) };
     let x = |ms: usize| left + (now - left) * ms as f32 / span as f32;
-    let now = if is_asked { x(READ_AT + HOP) + 16.0 } else { now };
+    let now = if is_asked { x(READ_AT + CLIENT_DELAY) + 16.0 } else { now };
     let y = |lane: usize| 54.0 + (height - 96.0) * lane as f32 / 3.0;
     for side in 0..2 {
         figure.lane(words.nth("client", side), y(3 * side), now);
@@ -49,15 +50,15 @@ pub fn run(words: &Words, figure: &mut Figure, store: Store, outcome: &Outcome, 
         cut(words, figure, (y(1) + y(2)) / 2.0, now);
     }
     figure.now(now, &words.get("now"));
-    for flight in &outcome.flights {
-        if is_asked && flight.sent >= READ_AT {
+    for message in &outcome.messages {
+        if is_asked && message.sent >= READ_AT {
             continue;
         }
-        let (from, goal) = ((x(flight.sent), y(1 + flight.from)), y(2 - flight.from));
-        let name = words.nth("flight", flight.kind);
+        let (from, goal) = ((x(message.sent), y(1 + message.from)), y(2 - message.from));
+        let name = words.nth("flight", message.kind);
         // Nobody waits for the messages of a server that answers at once.
-        let is_awaited = store.way >> usize::from(flight.kind >= WRITE) & 1 == 1;
-        let (class, is_named) = (if is_awaited { "l-flow" } else { "l-due" }, is_awaited || flight.kind == WRITE);
+        let is_awaited = store.way >> usize::from(message.kind >= WRITE) & 1 == 1;
+        let (class, is_named) = (if is_awaited { "l-flow" } else { "l-due" }, is_awaited || message.kind == WRITE);
         if store.is_cut {
             let end = between(from, (from.0 + 50.0, goal), 0.4);
             figure.line(class, from, end);
@@ -66,7 +67,7 @@ pub fn run(words: &Words, figure: &mut Figure, store: Store, outcome: &Outcome, 
                 figure.text("l-note", (end.0 + 4.0, (from.1 + end.1) / 2.0), name);
             }
         } else {
-            let to = (x(flight.sent + store.distance), goal);
+            let to = (x(message.sent + store.distance), goal);
             figure.arrow(class, from, to, 2.0);
             if is_named {
                 figure.text("l-note l-mid", between(from, to, 0.25), name);
@@ -80,9 +81,9 @@ pub fn run(words: &Words, figure: &mut Figure, store: Store, outcome: &Outcome, 
         figure.path("l-bar l-lit", rounded(((from + to) / 2.0, client), (to - from, 18.0), 3.0));
         let kind = if answer.is_some() || bar.writes { usize::from(bar.writes) } else { OPEN_READ };
         figure.text("l-mid", (from + 10.0, client - 2.4 * inward), &words.fill("does", kind, &[&bar.value]));
-        figure.arrow("l-ink", (from, client + inward), (x(bar.call + HOP), server), 2.0);
+        figure.arrow("l-ink", (from, client + inward), (x(bar.call + CLIENT_DELAY), server), 2.0);
         if let Some(answer) = answer {
-            figure.arrow("l-ink", (x(answer - HOP), server), (to, client + inward), 2.0);
+            figure.arrow("l-ink", (x(answer - CLIENT_DELAY), server), (to, client + inward), 2.0);
         }
         if !is_hidden && !is_narrow {
             let (class, told) = outcome.told(words, "fate", bar);
@@ -91,7 +92,7 @@ pub fn run(words: &Words, figure: &mut Figure, store: Store, outcome: &Outcome, 
     }
     for server in 0..2 {
         // A holds the 1 when it passes it on, and B when it acknowledges it.
-        let holds = outcome.flights.iter().any(|flight| flight.from == server && flight.kind >= WRITE);
+        let holds = outcome.messages.iter().any(|message| message.from == server && message.kind >= WRITE);
         figure.token("l-token", (now, y(1 + server)), false, words.nth("sign", holds.into()));
     }
 }

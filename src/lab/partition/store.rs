@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use super::{A_ASKS, B_ASKS};
 use crate::catalog;
 use crate::lab::read::{Bar, Model};
 use crate::links::{DelayDistribution, Network};
@@ -10,13 +11,13 @@ use crate::sim::{ClientResponse, Effect};
 use crate::trace::Recording;
 
 /// Delay between a client and its server.
-pub const HOP: usize = 3;
+pub const CLIENT_DELAY: usize = 3;
 /// When the readers ask; Ann writes at 0.
 pub const READ_AT: usize = 16;
 /// Whoever has no answer by then waits. Nothing is sent again before.
-const HORIZON: usize = 1_000;
+const TIME_LIMIT: usize = 1_000;
 /// More events than three copies need.
-const EVENTS: u32 = 20;
+const MAX_EVENTS: u32 = 20;
 
 /// Settings of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -33,7 +34,7 @@ pub struct Store {
 }
 
 /// Message between servers.
-pub struct Flight {
+pub struct ServerMessage {
     pub from: usize,
     pub sent: usize,
     /// Place among the register's kinds of messages.
@@ -45,13 +46,13 @@ pub struct Flight {
 pub struct Outcome {
     /// Operation of each client that has one.
     pub bars: Vec<Bar>,
-    pub flights: Vec<Flight>,
+    pub messages: Vec<ServerMessage>,
     pub is_linearizable: bool,
 }
 
 /// How a client fared.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Fate {
+pub enum ClientResult {
     Stored,
     Right,
     Old,
@@ -60,12 +61,12 @@ pub enum Fate {
 
 impl Outcome {
     /// How the client of an operation fared.
-    pub fn fate(&self, bar: &Bar) -> Fate {
+    pub fn result(&self, bar: &Bar) -> ClientResult {
         match bar.answer {
-            None => Fate::Waits,
-            Some(_) if bar.writes => Fate::Stored,
-            Some(_) if self.is_linearizable => Fate::Right,
-            Some(_) => Fate::Old,
+            None => ClientResult::Waits,
+            Some(_) if bar.writes => ClientResult::Stored,
+            Some(_) if self.is_linearizable => ClientResult::Right,
+            Some(_) => ClientResult::Old,
         }
     }
 }
@@ -80,9 +81,9 @@ impl Store {
             .network(Network::of(DelayDistribution::Constant { micros: micros(self.distance) }))
             .variant("no-write-back")
             .set("single-writer", 1)
-            .set("resend", HORIZON as i64)
-            .set("read-quorum", 1 + (self.way & 1) as i64)
-            .set("write-quorum", 1 + (self.way >> 1) as i64);
+            .set("resend", TIME_LIMIT as i64)
+            .set("read-quorum", 1 + i64::from(self.way & B_ASKS != 0))
+            .set("write-quorum", 1 + i64::from(self.way & A_ASKS != 0));
         if self.is_cut {
             plan = plan
                 .then(When::At(Time::ZERO), Action::Fault(Fault::Isolate { group: vec![ProcessId(self.copies - 1)] }));
@@ -92,10 +93,10 @@ impl Store {
             let (writes, call) = if client == 0 { (true, 0) } else { (false, READ_AT) };
             bars.push(Bar { client: client.into(), writes, value: writes.into(), call, answer: None });
             let request = Action::Request { process: ProcessId(client), offer: writes.into(), argument: writes.into() };
-            plan = plan.then(When::At(Time(micros(call + HOP))), request);
+            plan = plan.then(When::At(Time(micros(call + CLIENT_DELAY))), request);
         }
         let mut run = Recording::new((entry.behaviour)(&plan), Rc::new(plan), Vec::new());
-        run.record_to(EVENTS);
+        run.record_to(MAX_EVENTS);
         observe(&run, bars)
     }
 }
@@ -109,15 +110,15 @@ fn observe(run: &Recording, mut bars: Vec<Bar>) -> Outcome {
                 && let Some(ClientResponse::Ends(value)) = run.algorithm().answer(&**indication)
                 && let Some(bar) = bars.iter_mut().find(|bar| bar.client == usize::from(row.process.0))
             {
-                bar.answer = Some(ms(row.at) + HOP);
+                bar.answer = Some(ms(row.at) + CLIENT_DELAY);
                 bar.value = value.map_or(bar.value, |value| value as usize);
             }
         }
     }
-    let flights = (0..run.messages()).filter_map(|serial| {
+    let messages = (0..run.messages()).filter_map(|serial| {
         let message = run.message(serial)?;
         let sent = ms(run.row(message.sent)?.at);
-        (sent < HORIZON).then_some(Flight { from: message.id.from.0.into(), sent, kind: message.kind.into() })
+        (sent < TIME_LIMIT).then_some(ServerMessage { from: message.id.from.0.into(), sent, kind: message.kind.into() })
     });
-    Outcome { is_linearizable: Model::Linearizable.allows(&bars), flights: flights.collect(), bars }
+    Outcome { is_linearizable: Model::Linearizable.allows(&bars), messages: messages.collect(), bars }
 }

@@ -1,21 +1,21 @@
 //! Screen of “What a partition costs”.
 
-use super::store::{Fate, Outcome, Store};
-use super::{A_ASKS, B_ASKS, MAX_DISTANCE, Stage, Trial, WAYS, picture};
+use super::store::{ClientResult, Outcome, Store};
+use super::{A_ASKS, B_ASKS, MAX_DISTANCE, PartitionLab, Stage, WAYS, picture};
 use crate::lab::{Button, Group, Screen, Slider, Verb, Words};
 
 fn heard(words: &Words, outcome: &Outcome) -> String {
     outcome.bars.iter().map(|bar| outcome.told(words, "cell", bar).1).collect::<Vec<_>>().join(". ")
 }
 
-impl Trial {
+impl PartitionLab {
     pub(super) fn ask(&self, words: &Words, screen: &mut Screen) {
         (screen.line, screen.sentence) = (words.get("copies"), words.get("told"));
         screen.offer(words.answers("guess"));
         picture::run(words, &mut screen.figure, self.store, &self.store.run(), true);
     }
 
-    pub(super) fn tell(&self, words: &Words, screen: &mut Screen) {
+    pub(super) fn show_result(&self, words: &Words, screen: &mut Screen) {
         let (store, outcome) = (self.store, self.store.run());
         let Some(ben) = outcome.bars.last() else { return };
         picture::run(words, &mut screen.figure, store, &outcome, false);
@@ -23,7 +23,7 @@ impl Trial {
         screen.sentence = match self.stage {
             Stage::TooEarly => words.fill("untried", self.tried.count_ones() as usize - 1, &[]),
             Stage::Claimed => words.fill("claimed", usize::from(store.ann_writes), &[]),
-            _ if outcome.fate(ben) == Fate::Old => words.fill("old", 0, &[&ben.value]),
+            _ if outcome.result(ben) == ClientResult::Old => words.fill("old", 0, &[&ben.value]),
             _ if waiting > 0 => words.fill("waiting", waiting - 1, &[&ben.value]),
             _ => words.fill("healed", store.way.count_ones() as usize, &[]),
         };
@@ -87,8 +87,8 @@ impl Trial {
         ]);
     }
 
-    pub(super) fn close(&self, words: &Words, screen: &mut Screen, given: Option<usize>) {
-        let outcome = self.is_understood().then(|| Trial::three_copies().run());
+    pub(super) fn show_last_question(&self, words: &Words, screen: &mut Screen, given: Option<usize>) {
+        let outcome = self.is_understood().then(|| PartitionLab::three_copies().run());
         picture::three(words, &mut screen.figure, outcome.as_ref());
         screen.line = words.fill("three", usize::from(given.is_some()), &[]);
         screen.sentence = words.fill("three", given.map_or(1, |given| given + 2), &[]);

@@ -101,7 +101,7 @@ pub(super) fn exists_for(bars: &[Bar], read: &Bar, value: usize) -> bool {
 }
 
 /// A read of a value that nobody has written yet.
-pub(super) fn premature(bars: &[Bar]) -> Option<&Bar> {
+pub(super) fn read_from_future(bars: &[Bar]) -> Option<&Bar> {
     bars.iter().find(|bar| !exists_for(bars, bar, bar.value))
 }
 

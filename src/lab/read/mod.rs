@@ -9,7 +9,7 @@ mod view;
 pub use import::import;
 pub use judge::{Bar, Model};
 
-use super::{Experiment, Marks, Move, Screen, Verb, Words};
+use super::{LabState, Marks, Move, Screen, Verb, Words};
 use judge::is_written;
 
 /// End of the time axis.
@@ -35,7 +35,7 @@ pub(super) struct Editor {
     puzzle: usize,
     is_asking: bool,
     /// Answers to the first question, a bit for each value.
-    said: u8,
+    guessed: u8,
 }
 
 impl Editor {
@@ -53,7 +53,7 @@ impl Editor {
             viewer,
             puzzle,
             is_asking: false,
-            said: 0,
+            guessed: 0,
         }
     }
 
@@ -125,8 +125,8 @@ impl Editor {
         let (mut next, number) = (self.clone(), made.number);
         match made.verb {
             Verb::Puzzle if number <= puzzles::PUZZLES => next = Editor::at(number),
-            Verb::Answer if self.is_asking && number < 3 => next.said ^= 1 << number,
-            Verb::Next if self.is_asking && self.said != 0 => next.is_asking = false,
+            Verb::Answer if self.is_asking && number < 3 => next.guessed ^= 1 << number,
+            Verb::Next if self.is_asking && self.guessed != 0 => next.is_asking = false,
             verb if self.is_asking && verb != Verb::Import => return None,
             Verb::Select => (next.selected, next.viewer) = (number, self.bars.get(number)?.client),
             Verb::Model => next.model = *Model::ALL.get(number)?,
@@ -147,7 +147,7 @@ impl Editor {
     }
 }
 
-impl Experiment for Editor {
+impl LabState for Editor {
     fn apply(&mut self, made: Move) -> Option<()> {
         self.after(made).map(|next| *self = next)
     }
@@ -157,6 +157,6 @@ impl Experiment for Editor {
     }
 
     fn show(&self, words: &Words, screen: &mut Screen) {
-        if self.is_asking { self.ask(words, screen) } else { self.tell(words, screen) }
+        if self.is_asking { self.ask(words, screen) } else { self.show_result(words, screen) }
     }
 }

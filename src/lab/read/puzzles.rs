@@ -1,6 +1,6 @@
 //! Puzzles: the history with which each begins, and what solves it.
 
-use super::judge::{Bar, Model, guarantees, premature};
+use super::judge::{Bar, Model, guarantees, read_from_future};
 
 /// Number of puzzles; they count from 1.
 pub const PUZZLES: usize = 8;
@@ -42,14 +42,17 @@ pub fn start(puzzle: usize) -> Vec<Bar> {
 /// Whether a history solves a puzzle. One that reads from the future solves none.
 pub fn solves(puzzle: usize, bars: &[Bar]) -> bool {
     let reads = || bars.iter().filter(|bar| !bar.writes);
-    let is_first = |place| Model::ALL.iter().position(|model| model.allows(bars)) == Some(place);
+    let strictest = || Model::ALL.into_iter().find(|model| model.allows(bars));
     let is_right_alone = |read: &Bar| {
         Model::Linearizable.allows(&bars.iter().copied().filter(|bar| bar.writes || bar == read).collect::<Vec<_>>())
     };
     match puzzle {
-        _ if premature(bars).is_some() => false,
-        1..=4 => is_first(puzzle),
-        5 => bars.len() == 2 && is_first(puzzle),
+        _ if read_from_future(bars).is_some() => false,
+        1 => strictest() == Some(Model::Linearizable),
+        2 => strictest() == Some(Model::Sequential),
+        3 => strictest() == Some(Model::Causal),
+        4 => strictest() == Some(Model::Session),
+        5 => bars.len() == 2 && strictest() == Some(Model::Eventual),
         6 => !Model::Linearizable.allows(bars) && reads().all(is_right_alone),
         7 => guarantees(bars) == [true, false, true, true],
         8 => {

@@ -1,10 +1,10 @@
 //! Screen of “What may a read return?”.
 
-use super::judge::{exists_for, guarantees, premature};
+use super::judge::{exists_for, guarantees, read_from_future};
 use super::puzzles::{self, PUZZLES};
 use super::{Bar, END, Editor, MAX_CLIENTS, MAX_VALUE, Model};
 use crate::history::{ClientView, SessionGuarantees};
-use crate::lab::{Button, Experiment, Group, LabKind, Move, Press, Screen, Verb, Words};
+use crate::lab::{Button, Group, LabKind, LabState, Move, Press, Screen, Verb, Words};
 
 /// How far a key or a button moves a bar.
 const NUDGE: usize = 4;
@@ -38,7 +38,7 @@ impl Editor {
         let answer = |value: usize| {
             Button::new(&value.to_string(), Verb::Answer.with(value))
                 .named(words.fill("name-answer", 0, &[&value]))
-                .pressed(self.said >> value & 1 == 1)
+                .pressed(self.guessed >> value & 1 == 1)
         };
         // Here a key is the value itself: “1” for the answer 0 would mislead.
         let mut answers: Vec<Button> =
@@ -50,7 +50,7 @@ impl Editor {
     }
 
     /// The history with its verdicts.
-    pub(super) fn tell(&self, words: &Words, screen: &mut Screen) {
+    pub(super) fn show_result(&self, words: &Words, screen: &mut Screen) {
         let views = self.model.explain(&self.bars);
         let reason = if views.is_none() { self.model.reason(&self.bars) } else { Vec::new() };
         self.edits(words, screen);
@@ -106,7 +106,7 @@ impl Editor {
     }
 
     fn sentence(&self, words: &Words, reason: &[Bar]) -> String {
-        if let Some(read) = premature(&self.bars) {
+        if let Some(read) = read_from_future(&self.bars) {
             return words.fill("premature", 0, &[&read.name(words)]);
         }
         if self.puzzle > 0 {
@@ -215,14 +215,14 @@ impl Editor {
     }
 
     fn free_play(&self, words: &Words, screen: &mut Screen) {
-        let said: Vec<usize> = (0..3).filter(|value| self.said >> value & 1 == 1).collect();
-        screen.line = if !said.is_empty() && self.bars == puzzles::start(0) {
-            let is_right = said == Editor::at(0).allowed(Model::Linearizable);
-            words.fill("said", usize::from(is_right), &[&either(words, &said)])
+        let guessed: Vec<usize> = (0..3).filter(|value| self.guessed >> value & 1 == 1).collect();
+        screen.line = if !guessed.is_empty() && self.bars == puzzles::start(0) {
+            let is_right = guessed == Editor::at(0).allowed(Model::Linearizable);
+            words.fill("said", usize::from(is_right), &[&either(words, &guessed)])
         } else {
             words.get("register")
         };
-        let task = if said.is_empty() { 0 } else { 1 + usize::from(self.allowed(Model::Linearizable) == [2]) };
+        let task = if guessed.is_empty() { 0 } else { 1 + usize::from(self.allowed(Model::Linearizable) == [2]) };
         screen.task = words.fill("turn", task, &[]);
         screen.foot.push(words.button("open", Press::Histories));
         screen.foot.push(words.button("puzzles", Verb::Puzzle.with(1)).leading());
@@ -247,7 +247,9 @@ impl Editor {
             screen.task = words.fill("turn", 0, &[]);
             return;
         }
-        if LabKind::Read.is_understood(screen.marks) || self.puzzle > LabKind::Read.needs().count_ones() as usize {
+        if LabKind::Read.is_understood(screen.marks)
+            || self.puzzle > LabKind::Read.required_marks().count_ones() as usize
+        {
             screen.foot.extend([words.way_on("read-on", 0), words.button("open", Press::Histories)]);
         }
         let next = if self.puzzle < PUZZLES {
