@@ -21,7 +21,7 @@ use web_sys::{CanvasPattern, CanvasRenderingContext2d, DomMatrix, HtmlCanvasElem
 
 /// Segments per path: between 32 and 256 was fastest for 500 to 10,000 lines.
 const BATCH: usize = 128;
-/// A disc counts for so many segments.
+/// Number of segments that a disc counts as in a batch.
 const DISC: usize = 4;
 /// Tiles of hatches are drawn this much larger than the screen needs, because they are turned afterwards.
 const TILE_SHARPNESS: f64 = 4.0;

@@ -20,7 +20,7 @@ impl Colours {
         Colours::new(theme.stroke(), |tone| theme.colour(tone).to_owned())
     }
 
-    /// For who asks for more contrast: no pale line, no second ink, hues as dark as text.
+    /// High-contrast colours: no pale line, no second ink, hues as dark as text.
     pub fn stronger(theme: Theme) -> Colours {
         Colours::new(theme.stroke(), |tone| theme.colour(tone.high_contrast()).to_owned())
     }
@@ -48,7 +48,7 @@ impl Colours {
     }
 }
 
-/// As light as the colour: the weights are those of television.
+/// Grey of the same luma as the colour.
 fn grey(colour: &str) -> String {
     let part = |at: usize| colour.get(at..at + 2).and_then(|digits| u32::from_str_radix(digits, 16).ok()).unwrap_or(0);
     let light = (part(1) * 299 + part(3) * 587 + part(5) * 114 + 500) / 1000;

@@ -11,7 +11,7 @@ use crate::scene::draw::path::{Path, PathSegment, Point, Rect, pt};
 use crate::scene::draw::text::{Font, FontTable, TextMeasure};
 use crate::scene::draw::theme::Tone;
 
-/// Colour, and how much of what is below it shows through: 1 for nothing.
+/// Colour with its opacity, from 0 to 1.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Ink {
     /// Red, green and blue.

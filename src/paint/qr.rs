@@ -4,12 +4,12 @@ use qrcodegen::{QrCode, QrCodeEcc, QrSegment, Version};
 
 use crate::scene::draw::path::{Path, Rect};
 
-/// Without so many light modules round it, readers do not find a code.
+/// Width of the light border, in modules. Scanners need it to find the code.
 const QUIET: i32 = 4;
 /// The largest code that is made has 97 modules a side. Projected as in a presentation, a larger one has modules so small
 /// that the last row of a room cannot read it.
 const LARGEST: u8 = 20;
-/// This one has 137: five pixels each on a projector of 720 lines.
+/// Largest version for a code that fills the wall: 137 modules, five pixels each on a projector of 720 lines.
 const LARGEST_ON_A_WALL: u8 = 30;
 
 /// The dark modules of a code, each one unit wide.

@@ -41,7 +41,7 @@ pub fn element(list: &DisplayList, colours: &Colours, options: &SvgOptions) -> S
     svg_in(list, colours, options).replacen(KERNING, "", 1)
 }
 
-/// Stands for what ends the names of a picture's parts until the whole picture is known. No text has this letter.
+/// Placeholder for the suffix of ids, which is known only when the picture is complete. No text has this character.
 const OWN: char = '\u{1}';
 
 /// The document in any colours.

@@ -31,7 +31,7 @@ enum Stage {
     Closing(Option<usize>),
 }
 
-/// The learner's way through the laboratory.
+/// State of the laboratory.
 pub(super) struct PartitionLab {
     store: Store,
     stage: Stage,

@@ -14,9 +14,9 @@ use crate::trace::Recording;
 pub const CLIENT_DELAY: usize = 3;
 /// When the readers ask; Ann writes at 0.
 pub const READ_AT: usize = 16;
-/// Whoever has no answer by then waits. Nothing is sent again before.
+/// Time after which a client without an answer counts as waiting. Nothing is sent again before.
 const TIME_LIMIT: usize = 1_000;
-/// More events than three copies need.
+/// Number of events that are recorded: enough for three copies.
 const MAX_EVENTS: u32 = 20;
 
 /// Settings of a run.
@@ -50,7 +50,7 @@ pub struct Outcome {
     pub is_linearizable: bool,
 }
 
-/// How a client fared.
+/// Result of a client's operation. In a history that is not linearizable every answered read counts as `Old`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ClientResult {
     Stored,

@@ -30,7 +30,7 @@ impl Bar {
 /// Consistency model. What one allows, all later ones allow.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Model {
-    /// Operations take effect in the order of their calls.
+    /// Operations take effect in the order of their calls; of two simultaneous calls, the one listed earlier is first.
     Strict,
     Linearizable,
     Sequential,
@@ -73,7 +73,7 @@ impl Model {
         self.explain(bars).is_some()
     }
 
-    /// Operations of a forbidden history of which none can be left out. A read keeps the writes of its value.
+    /// Minimal part of a forbidden history that is still forbidden. A read keeps the writes of its value.
     pub fn reason(self, bars: &[Bar]) -> Vec<Bar> {
         for gone in bars {
             let rest: Vec<Bar> = bars.iter().copied().filter(|bar| bar != gone).collect();

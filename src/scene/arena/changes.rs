@@ -15,7 +15,7 @@ use crate::scene::input::scene_input::SceneInput;
 use crate::scene::words::diff::{ValueChange, changes, grown};
 use crate::sim::World;
 
-/// So many lines stand at a process; the rest is counted.
+/// Greatest number of lines at a process; further changes are counted.
 const LINES: usize = 4;
 /// The widest that a line may be, a name and an old value of it, and how high it is, px.
 const WIDEST: f32 = 190.0;

@@ -21,7 +21,7 @@ pub struct DetailRows<'a> {
     pub erased: Vec<LogCell>,
 }
 
-/// Draws them, so many notes at most and as many rows as there is room for, and says which area they take.
+/// Draws the rows that fit, with a limit on the number of notes, and returns the area that they take.
 pub fn details(
     list: &mut DisplayList,
     input: &SceneInput<'_>,

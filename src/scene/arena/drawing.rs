@@ -16,7 +16,7 @@ use crate::scene::input::arrangement::{ArenaArrangement, ArenaLayout, ArenaOffse
 use crate::scene::input::scene_input::{SceneInput, Selection};
 use crate::sim::Action;
 
-/// Among more processes, missing links are not looked for: a plan has no room for so many rules.
+/// Greatest number of processes among which missing links are looked for: a plan cannot hold the rules for more.
 const SPARSE: u16 = 64;
 
 /// Draws the arena of this moment at this size.
@@ -38,7 +38,7 @@ pub fn arena(input: &SceneInput<'_>, width: f32, height: f32) -> DisplayList {
         ProcessId::all(input.count()).map(|process| process::beside(&mut beside, input, &geometry, process)).collect();
     let mut taken: Vec<Rect> = details.iter().flatten().copied().collect();
     let flight = Flight::new(input, &geometry, seam.as_ref(), &taken);
-    // Ways lead under what is written.
+    // Trails are drawn under the text.
     flight.trails(&mut list);
     list.items.append(&mut beside.items);
     partition::names(&mut list, input, &geometry, seam.as_ref(), &mut taken);
@@ -139,7 +139,7 @@ fn scripted(input: &SceneInput<'_>, by_hand: bool) -> Vec<u8> {
     }
 }
 
-/// So many groups have letters.
+/// Greatest number of groups by which processes are laid out.
 const MOST_GROUPS: u8 = 4;
 
 /// Group of each process: 0 if it leads or coordinates from the start, else 1. Empty if all are in one group.

@@ -57,7 +57,7 @@ impl FlightPath {
         FlightPath { lift: self.lift + by, ..self }
     }
 
-    /// Without so much at either end.
+    /// Same path, `by` px shorter at each end.
     pub fn inset(self, by: f32) -> FlightPath {
         let part = (by / self.from.distance(self.to).max(1.0)).min(0.45);
         let (from, to) = (self.at(part), self.at(1.0 - part));

@@ -8,13 +8,13 @@ use crate::scene::draw::path::{Point, pt};
 use crate::scene::draw::text::ROOM;
 use crate::scene::input::arrangement::{ArenaArrangement, ArenaLayout, ArenaOffset};
 
-/// Above this many, processes stand without what the portrait tells of them.
+/// Greatest number of processes that are drawn with their summaries by default.
 pub const DETAILED: u16 = 9;
 /// The most that are drawn as cards, where the person asks for a layout that has room for them.
 const CARDS: u16 = 16;
 /// A card's disc, and the circle of its timer around it.
 const DISC: f32 = 25.0;
-/// Cards stand at least so far from each other.
+/// Least distance between cards, px.
 const PITCH: f32 = 88.0;
 /// The least height of a picture with cards.
 const TALL: f32 = 150.0;
@@ -37,7 +37,7 @@ pub struct ArenaGeometry {
     /// Are processes cards, with timers and details?
     pub detailed: bool,
     pub scale: f32,
-    /// Of the picture.
+    /// Height of the picture, px.
     pub(super) height: f32,
 }
 
@@ -186,7 +186,7 @@ fn layout_of(layout: ArenaLayout, input: &LayoutInput<'_>) -> ArenaLayout {
     }
 }
 
-/// Seats everybody at least so far inside the picture, if it has room for that; best so far apart.
+/// Positions of all processes, with a margin of `room` if the picture allows it. `pitch`: preferred distance, px.
 fn position(layout: ArenaLayout, input: &LayoutInput<'_>, room: Point, pitch: f32) -> (ArenaLayout, ProcessPositions) {
     let edge = pt(room.x.min(input.width.max(0.0) / 2.0), room.y.min(input.height.max(0.0) / 2.0));
     let chosen = layout_of(layout, input);

@@ -12,11 +12,11 @@ pub struct LayoutInput<'a> {
     pub count: u16,
     pub width: f32,
     pub height: f32,
-    /// 1 on a laptop, 1.3 in a hall.
+    /// Size factor: 1 on a laptop, 1.3 on a projector.
     pub scale: f32,
     /// The links that there are, where some are missing.
     pub links: Option<&'a [(ProcessId, ProcessId)]>,
-    /// To which group each process belongs, from 0; nobody's business where it is empty.
+    /// Group of each process, from 0; empty if there are no groups.
     pub groups: &'a [u8],
     /// Does the script part the processes into these groups?
     pub parted: bool,
@@ -70,7 +70,7 @@ pub(super) const HEAD: f32 = 52.0;
 /// The widest details.
 const WIDE: f32 = 190.0;
 
-/// The distance of the nearest two; of a crowd an estimate would do, so it is asked for small numbers only.
+/// Least distance between two centres. It takes quadratic time, so large layouts estimate it instead.
 fn nearest(centres: &[Point]) -> f32 {
     let mut least = f32::MAX;
     for (index, at) in centres.iter().enumerate() {
@@ -184,8 +184,7 @@ fn table(count: u16, width: f32, height: f32) -> (u16, u16) {
     (best.0, best.1)
 }
 
-/// The middle of one of so many equal parts of a length, all parts together inside of `edge` on both sides, the outermost
-/// in the middle of theirs.
+/// Middle of part `index` when a length is divided into `of` equal parts, at least `edge` from both ends.
 fn part(index: f32, of: u16, length: f32, edge: f32) -> f32 {
     let each = length / f32::from(of.max(1));
     let inset = (each / 2.0).max(edge);
@@ -237,7 +236,7 @@ pub(super) fn columns(input: &LayoutInput<'_>, edge: Point, pitch: f32) -> Proce
         let outward = f32::from(group) * 2.0 - f32::from(many - 1);
         let step = if folds > 1 { (breadth * 0.45).max(pitch).min(breadth / f32::from(folds)) } else { 0.0 };
         let step = if folds > 2 { breadth / f32::from(folds) } else { step };
-        // The ends of a long column stand farther inside, by so much.
+        // Inward offset of the ends of a long column, px.
         let bow = if folds == 1 && rows > 2 { (width * 0.09).min((right - left) * 0.2) } else { 0.0 };
         for (place, index) in members.iter().enumerate() {
             let (column, row) = (place as u16 % folds, place as u16 / folds);

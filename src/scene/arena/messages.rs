@@ -83,7 +83,7 @@ impl<'a> Flight<'a> {
             };
         }
         let mut stacks: Map<(ProcessId, ProcessId), Stack> = Map::new();
-        // Seen with a process's eyes, no message is known to be on its way but those just sent.
+        // Through a lens, only the messages just sent are known to be in flight.
         if flying.len() > STACKED as usize && input.viewpoint().is_none() {
             for Flying { serial, row, progress, .. } in flying.iter().filter(|flying| !flying.gone) {
                 let stack = stacks.get_or_insert_with((row.id.from, row.id.to), Stack::default);
@@ -112,7 +112,7 @@ impl<'a> Flight<'a> {
         family_of(self.input.recording.algorithm().kinds(), row)
     }
 
-    /// The ways of all that flies.
+    /// Draws the trails of the messages in flight.
     pub fn trails(&self, list: &mut DisplayList) {
         let (input, geometry) = (self.input, self.geometry);
         for Flying { row, progress, gone, .. } in self.single() {
@@ -148,8 +148,8 @@ impl<'a> Flight<'a> {
     }
 }
 
-/// After what part of its way a token of this radius stands that has come so far: what lies under something written is left
-/// out of the way, as long as enough of it is free.
+/// Share of its path at which a token with this progress is drawn. Stretches under text are skipped, as long as enough
+/// of the path is free.
 fn uncovered_progress(flight_path: &FlightPath, progress: f32, radius: f32, beside: &[Rect]) -> f32 {
     const PARTS: u16 = 60;
     let part = |place: u16| f32::from(place) / f32::from(PARTS);

@@ -1,4 +1,4 @@
-//! The processes of the arena: a disc with the role's ring, the term, the timer, and what the portrait tells beside it.
+//! The processes of the arena: a disc with the role's ring, the term, the timer, and the summary beside it.
 
 use super::details::{DetailRows, details};
 use super::layout::{ArenaGeometry, NAMED};
@@ -114,7 +114,7 @@ pub fn erased(input: &SceneInput<'_>, process: ProcessId, now: &ProcessSummary) 
     before.cells
 }
 
-/// Every so many names around a ring of dots.
+/// Writes names around a ring of dots, leaving out those that would be too close.
 pub(super) fn names(list: &mut DisplayList, input: &SceneInput<'_>, geometry: &ArenaGeometry) {
     if geometry.disc >= NAMED * geometry.scale || geometry.layout != ArenaLayout::Ring {
         return;

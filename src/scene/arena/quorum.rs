@@ -8,7 +8,7 @@ use crate::scene::draw::text::{Font, FontWeight};
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::input::scene_input::{SceneInput, Selection};
 
-/// So many points stand for the circle around a member.
+/// Number of points that approximate the circle around a member.
 const AROUND: u16 = 24;
 
 /// Draws the quorums of the process that is selected and of the one under the pointer: with two of them one sees where

@@ -38,7 +38,7 @@ impl Chart<'_> {
         (row < self.share.rows).then_some(gap + row as f32 * (self.share.size + gap))
     }
 
-    /// The point of a chart at this place of the axis, and so high above its ground.
+    /// Point of a chart at this place of the axis, `up` px above its baseline.
     pub fn point(&self, ground: f32, along: f32, up: f32) -> Point {
         let across = if self.geometry.view.vertical { ground + up } else { ground + self.share.size - up };
         self.geometry.place(along, across)

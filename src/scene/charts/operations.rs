@@ -119,7 +119,7 @@ pub fn window(bars: &HistoryPicture<'_>, scale: HistoryScale, seen: Rect) -> Dis
 
 struct Picture<'a> {
     bars: &'a HistoryPicture<'a>,
-    /// In which order operations take effect, and of each how manieth it is, from 1.
+    /// Order in which operations take effect, and the rank of each in it, from 1.
     order: Vec<u32>,
     nth: Vec<u32>,
     scale: HistoryScale,
@@ -294,7 +294,7 @@ impl Picture<'_> {
         }
     }
 
-    /// A point on each bar, and how manieth it is.
+    /// Draws the linearization point of each bar, with its rank.
     fn points(&self, list: &mut DisplayList) {
         let Some(points) = self.bars.points else { return };
         let sight = self.sight();

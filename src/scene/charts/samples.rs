@@ -14,9 +14,9 @@ use crate::trace::{Recording, Viewpoint};
 
 /// Pixels from one moment that is read to the next.
 const GRAIN: f32 = 4.0;
-/// From so many events between them on, only moments that cost nothing to read are taken.
+/// Distance between samples, in events, from which only worlds that need no replay are read.
 const FAR: u32 = 64;
-/// So many moments are kept, and at most so many are read where lanes are read one by one.
+/// Greatest number of samples that are cached, and that are read for one picture lane by lane.
 const KEPT: usize = 4_000;
 const READ: usize = 2_000;
 /// Sample of one world for all charts.
@@ -45,7 +45,7 @@ pub const FLYING: [(&str, Option<Fill>, Fill); 5] = [
 ];
 
 impl ChartSample {
-    /// `viewpoint`: through which it is seen; what they cannot know is left out.
+    /// Sample of a world. With a `viewpoint`, what its process cannot know is left out.
     pub fn of(recording: &Recording, world: &World, event: u32, viewpoint: Option<&Viewpoint>) -> ChartSample {
         let algorithm = world.algorithm();
         let hides = |serial| {

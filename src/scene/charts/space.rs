@@ -14,8 +14,7 @@ const HIGH: [f32; 2] = [38.0, 58.0];
 const LOW: [f32; 2] = [22.0, 42.0];
 /// From one chart to the next.
 pub const GAP: f32 = 8.0;
-/// However many lanes there are, charts have this part of the room if they need it; however few, the diagram has at least
-/// that part of it, and so many pixels.
+/// Share of the picture that charts may always take; then the least share of the diagram, and its least size in px.
 const PART: f32 = 0.4;
 const LEFT: f32 = 0.45;
 const LEAST: f32 = 120.0;

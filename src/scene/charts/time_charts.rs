@@ -19,12 +19,12 @@ use crate::scene::words::sentence;
 use crate::sim::{Action, flags};
 use crate::trace::NEVER;
 
-/// At most so many processes have lines of their own.
+/// Greatest number of processes with lines of their own.
 const LINES: u16 = 12;
 /// The pixels of a step of the messages in flight, where they are counted one by one.
 const FINE: f32 = 2.0;
 
-/// Draws them for what the diagram shows, in their share of the room: a list that is as long as the diagram.
+/// Draws the charts for the events that the diagram shows, as a picture that is as long as the diagram.
 pub fn charts(
     input: &SceneInput<'_>,
     geometry: &DiagramGeometry,
@@ -101,7 +101,7 @@ struct Bar {
     done: Option<(u32, bool)>,
 }
 
-/// At most so many requests lie above each other.
+/// Greatest number of rows of requests.
 const BARS: usize = 4;
 
 impl Chart<'_> {

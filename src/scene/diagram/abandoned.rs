@@ -19,7 +19,7 @@ use crate::trace::NEVER;
 /// Opacity of an abandoned future.
 const OPACITY: f32 = 0.42;
 
-/// Draws the ghost, if there is one, under what is.
+/// Draws the abandoned future, if there is one, under the shown run.
 pub fn ghost(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>) {
     let Some(abandoned) = &input.ghost else { return };
     list.faded(OPACITY, |list| {

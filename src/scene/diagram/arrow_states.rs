@@ -10,7 +10,7 @@ use crate::scene::symbols::arrow::ArrowState;
 use crate::sim::{DeliveryStatus, EventKind, PendingEvent, flags};
 use crate::trace::{MessageRow, NEVER};
 
-/// With more messages in sight the lines are too many for badges.
+/// Greatest number of visible messages among which overtaking is marked.
 const MANY: usize = 400;
 
 /// The fate of a message that is drawn from one point to another. Where it crosses an earlier one of its link that it

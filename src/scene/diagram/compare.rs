@@ -17,16 +17,17 @@ use crate::trace::{ComparedSide, EventMatch, RunComparison};
 pub const FOLD: f32 = 64.0;
 const TITLE: f32 = 26.0;
 const STAMP: f32 = 24.0;
-/// Above so many events in sight their marks have no numbers.
+/// Least width of a step at which marks carry the number of their run, px.
 const LEGIBLE: f32 = 9.0;
 
 /// Two moments of two runs, to be drawn.
 pub struct ComparedMoments<'a> {
+    /// Input of the picture of each run.
     pub looks: [SceneInput<'a>; 2],
     /// The name of each run, and what happens in it first that does not happen in the other.
     pub titles: [(String, String); 2],
     pub comparison: &'a RunComparison,
-    /// The process that is asked about: can it tell the two apart? And what is to be said of that.
+    /// Process that may or may not tell the runs apart, and the sentence that says whether it can.
     pub twin: Option<(ProcessId, String)>,
     /// An event of one of the runs whose counterpart is to be shown.
     pub chosen: Option<(ComparedSide, u32)>,
@@ -86,7 +87,7 @@ pub fn compare(
     (list, geometry)
 }
 
-/// Draws both on the lanes of the first: what only the second has lies beside them, as a ghost does, and what differs has
+/// Draws both on the lanes of the first: what only the second has lies beside them, dotted, and what differs has
 /// a rhombus on the side of its run, above for the first and below for the second.
 pub fn overlay(
     moments: &ComparedMoments<'_>,

@@ -19,13 +19,13 @@ use crate::scene::words::short::badge_letter;
 use crate::sim::{EventKind, EventRow, ProcessStatus, flags};
 use crate::trace::density::{CLASSES, ClassCounts, EventClass, ProcessCondition};
 
-/// So many events in sight are looked at one by one.
+/// Greatest number of visible events that are counted one by one.
 const ONE_BY_ONE: u32 = 32_768;
-/// A column is at least so many pixels wide.
+/// Least width of a column, px.
 const COLUMN: f32 = 4.0;
 /// Bars of all lanes together, at most.
 const BARS: f32 = 3_000.0;
-/// Pins of one kind on one lane are at least so many pixels apart; nearer ones share one.
+/// Least distance between pins of one kind on one lane, px. Closer events share a pin.
 const APART: f32 = 10.0;
 
 /// Fills of the event classes. Hue is not the only difference: hatches and the order in which classes are stacked tell,
@@ -216,7 +216,7 @@ impl<'a> VisibleColumns<'a> {
         }
     }
 
-    /// A rectangle from here to there along a strip, `up` pixels above its ground line and so high.
+    /// Rectangle along a strip, `up` px above its baseline and `high` px high.
     fn area(&self, group: usize, (from, to): (f32, f32), up: f32, high: f32) -> Rect {
         let (across, thick) = self.strips[group];
         let ground = across + thick / 2.0;
@@ -407,7 +407,7 @@ impl<'a> VisibleColumns<'a> {
         }
     }
 
-    /// Has the process through whose eyes we look heard of this event?
+    /// Whether the process of the lens has heard of this event; always, without a lens.
     fn is_known(&self, event: u32, row: &EventRow) -> bool {
         let Some(viewpoint) = self.input.viewpoint() else { return true };
         row.at_process().and_then(|process| viewpoint.of(process)).is_some_and(|heard| event <= heard.event)
@@ -465,7 +465,7 @@ impl<'a> VisibleColumns<'a> {
     }
 }
 
-/// The middle of so many lanes, and how thick their strip is.
+/// Middle and thickness of the strip for a group of lanes, px.
 fn strip(geometry: &DiagramGeometry, first: u16, lanes: u16) -> (f32, f32) {
     let last = (first + lanes - 1).min(geometry.lanes().saturating_sub(1));
     let across = (geometry.across(first) + geometry.across(last)) / 2.0;

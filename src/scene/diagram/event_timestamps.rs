@@ -9,9 +9,9 @@ use crate::scene::input::scene_input::SceneInput;
 use crate::scene::input::timestamps::{TimestampKind, own_timestamp};
 use crate::sim::EventRow;
 
-/// Vectors of more processes would not be read.
+/// Greatest number of processes for which a vector is shown whole.
 const WRITTEN: u16 = 8;
-/// Wishes for the stamp of an event beside its mark.
+/// Adds the timestamp of an event to the labels.
 pub fn stamp(
     geometry: &DiagramGeometry,
     input: &SceneInput<'_>,

@@ -12,7 +12,7 @@ use crate::scene::symbols::mark::NOT_YET;
 use crate::sim::{EventKind, NO_MESSAGE};
 use crate::trace::MessageRow;
 
-/// So many events of hidden processes are looked through for one arrow.
+/// Greatest number of hidden events that are searched for one arrow.
 const LIMIT: u32 = 256;
 
 /// From a message that left a shown lane to one that arrived on another.
@@ -63,7 +63,7 @@ fn arrived(row: &MessageRow) -> bool {
     matches!(row.fate, Delivered | Ignored)
 }
 
-/// Draws those that end at an event between two others.
+/// Draws the arrows through hidden lanes that end at the events `from` to `to`.
 pub fn draw(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>, from: u32, to: u32) {
     if input.order.is_usual() || input.viewpoint().is_some() {
         return;

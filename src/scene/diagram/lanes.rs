@@ -16,9 +16,9 @@ use crate::sim::{EventKind, ProcessStatus, World};
 
 pub use super::lane_names::{names, skew};
 
-/// A line covers another that is nearer than so many pixels.
+/// Distance below which one line covers another, px.
 const COVERED: f32 = 0.7;
-/// A crown is repeated after so many steps.
+/// Distance between the crowns along a leader's lane, in steps.
 const REPEAT: f32 = 40.0;
 
 /// A stretch of a lane over which nothing lasting changes.

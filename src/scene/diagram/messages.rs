@@ -16,7 +16,7 @@ use crate::scene::words::{forged, sentence};
 use crate::sim::DeliveryStatus;
 use crate::trace::{MessageRow, NEVER};
 
-/// Below so many pixels a step a crowd's messages have no lines.
+/// Least width of a step at which thin messages have lines, px.
 const DENSE: f32 = 4.0;
 
 /// Draws one message. `overtakers`: messages that overtook another one, each with the point where the lines cross.

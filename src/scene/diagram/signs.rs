@@ -12,9 +12,9 @@ use crate::scene::input::geometry::DiagramGeometry;
 use crate::scene::input::scene_input::{SceneInput, Selection};
 use crate::sim::{EventKind, EventRow, flags};
 
-/// From so many pixels a step on, what an event wrote and what it noted is shown.
+/// Least width of a step at which writes to disk and important changes have signs, px.
 pub const NOTES: f32 = 16.0;
-/// From so many on, everything is.
+/// Least width of a step at which all signs are shown, px.
 pub const ALL: f32 = 34.0;
 
 /// Draws the signs of an event at its place.

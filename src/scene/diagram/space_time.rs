@@ -1,7 +1,7 @@
 //! The space-time diagram: a lane for each process, a glyph for each event, an arrow for each message.
 //!
-//! What has happened by the playhead is drawn in full; what is recorded beyond it is a pale promise. The cost is
-//! bounded by what can be seen, not by what was recorded.
+//! Events up to the playhead are drawn in full, later ones pale. The cost is bounded by what is visible, not by what
+//! was recorded.
 
 use super::event::{TAB, glyph_of, state_of};
 use super::event_timestamps::stamp;

@@ -9,7 +9,7 @@ use crate::scene::input::geometry::DiagramGeometry;
 use crate::scene::input::scene_input::SceneInput;
 use crate::sim::{EventKind, World};
 
-/// Looking back for a recovery gives up after so many events of the process.
+/// Greatest number of a process's events that are searched for its last recovery.
 const BACK: usize = 64;
 
 /// Until when a process that is up at `event` has heard from nobody since it recovered; `None` when it has, or never

@@ -14,7 +14,7 @@ use crate::scene::words::sentence;
 use crate::scene::words::short::rough;
 use crate::trace::MessageRow;
 
-/// More ticks than this on one lane are a grey line.
+/// Greatest number of ticks on one lane; more would merge into a grey line.
 const MAX_TICKS: u64 = 300;
 
 /// Draws the time axis, its footnote and the playhead.

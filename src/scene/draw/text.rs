@@ -63,8 +63,8 @@ impl Font {
         Font { weight, ..self }
     }
 
-    /// In a picture that is drawn so many times as large as in the workbench. What is drawn for a room can be read from its last
-    /// row, even the smallest text.
+    /// Font for a picture that is enlarged by this factor. On a projector it has a least size, which the last row can
+    /// read.
     pub fn scaled(self, by: f32) -> Font {
         let size = self.size * by;
         Font { size: if by >= ROOM { size.max(LEAST_IN_ROOM) } else { size }, ..self }

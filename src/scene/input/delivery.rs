@@ -28,5 +28,5 @@ pub(in crate::scene) fn fault(input: &SceneInput<'_>, serial: u32, kind: EventKi
     events[..until].iter().rev().take(FAULTS).copied().find(befell)
 }
 
-/// Faults are looked for among so many of the last ones.
+/// Number of recent interesting events that are searched for a fault.
 pub(in crate::scene) const FAULTS: usize = 256;

@@ -5,13 +5,13 @@ use crate::model::{IndicationKind, MessageFamily, Set};
 use crate::sim::{EventKind, EventRow, flags};
 use crate::trace::{MessageRow, Recording};
 
-/// Fewer events are no run.
+/// Least number of events in a folded stretch.
 const LEAST: u32 = 4;
 
-/// A longer run is several, so that one mark never stands for too much.
+/// Greatest number of events in a folded stretch; a longer one is divided.
 const MOST: u32 = 400;
 
-/// Run: its first and its last event, and how many steps fewer everything from its end on has room for.
+/// Folded stretch. `saved`: number of steps that it and all earlier ones take off the axis.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::scene) struct Run {
     pub first: u32,

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use crate::model::ProcessId;
 
-/// No lane is so far off that this could be one.
+/// Position that stands for a hidden lane.
 const HIDDEN: u16 = u16::MAX;
 
 /// The processes whose lanes are shown, from the first lane on. The usual order is all of them by number.
@@ -70,7 +70,7 @@ impl LaneOrder {
         LaneOrder::of(&lanes, count)
     }
 
-    /// With the lane of this process so many places further on, or back when negative.
+    /// Order with the lane of this process moved `by` places; negative is towards the first.
     pub fn moved(&self, process: ProcessId, by: i32, count: u16) -> LaneOrder {
         let mut lanes = self.lanes(count);
         if let Some(place) = lanes.iter().position(|lane| *lane == process) {

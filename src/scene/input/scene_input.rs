@@ -58,7 +58,7 @@ pub struct SceneInput<'a> {
     pub selection: Selection,
     pub hover: Option<HitTarget>,
     pub measure: &'a dyn TextMeasure,
-    /// 1 on a laptop, 1.5 in a hall.
+    /// Size factor: 1 on a laptop, 1.5 on a projector.
     pub scale: f32,
     /// Only the algorithm itself is drawn, not what it stands on.
     pub folded: bool,
@@ -75,9 +75,9 @@ pub struct SceneInput<'a> {
     /// Read it by [`SceneInput::viewpoint`].
     #[doc(hidden)]
     pub eyes: Option<Rc<Viewpoint>>,
-    /// While two forks are set side by side: which of the events after this one the other has too.
+    /// In a comparison of forks: their last shared event, and for each later one whether the other fork has it too.
     pub tied: Option<(u32, Rc<Vec<bool>>)>,
-    /// The future that an act has done away with.
+    /// Abandoned future: the events that an action in the past has replaced.
     pub ghost: Option<AbandonedFuture<'a>>,
 }
 

@@ -64,7 +64,7 @@ impl TimeAxis {
     }
 }
 
-/// Of so many visible events the nearest to a place is found by looking at each.
+/// Greatest number of visible events that are searched one by one.
 pub(in crate::scene) const FEW: u32 = 4096;
 
 /// Puts the events of a recording on an axis.

@@ -5,7 +5,7 @@ use crate::clocks::Timestamp;
 use crate::sim::{DynAlgorithm, flags};
 use crate::trace::Recording;
 
-/// Of so many events the stamps are at hand.
+/// Number of events whose timestamps are cached.
 const KEPT: u32 = 4_096;
 
 /// Clock whose timestamps are shown.
@@ -62,7 +62,7 @@ impl TimestampKind {
 #[derive(Clone, Default)]
 pub struct TimestampCache {
     scan: Option<TimestampScan>,
-    /// The first event that has a page.
+    /// First event in `timestamps`.
     first: u32,
     timestamps: std::collections::VecDeque<Option<EventTimestamps>>,
 }

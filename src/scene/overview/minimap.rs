@@ -11,7 +11,7 @@ use crate::sim::{EventKind, flags};
 pub const HEIGHT: f32 = 20.0;
 /// Pixels of a column.
 const COLUMN: f32 = 3.0;
-/// The frame is never narrower, so that it can be seen and caught.
+/// Least width of the frame, px, so that it can be seen and dragged.
 const FRAME: f32 = 8.0;
 
 /// Draws it along the bottom of a picture. `window`: the first and the last event that the diagram shows. `span`: the
@@ -27,7 +27,7 @@ pub fn minimap(list: &mut DisplayList, input: &SceneInput<'_>, window: (u32, u32
     let x = |event: f32| area.x + event / last * area.w;
     list.fill_rect(area, Fill::Solid(Tone::Raised));
     let columns = (area.w / COLUMN).max(1.0) as u32;
-    // Through the eyes of a process nothing is told of what it has not heard of.
+    // A lens shows nothing that its process has not heard of.
     let all = input.viewpoint().is_none();
     let rates = if all { rates(input, columns) } else { vec![1.0; columns as usize] };
     let (least, most) =

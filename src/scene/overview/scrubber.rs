@@ -14,7 +14,7 @@ pub const MARGIN: f32 = 16.0;
 /// Distance of the first branch's line from the upper edge, and from one track to the next, px.
 pub const TOP: f32 = 16.0;
 pub const PITCH: f32 = 24.0;
-/// Landmarks nearer to each other than this would cover one another.
+/// Least distance between landmarks, px.
 const ROOM: f32 = 15.0;
 
 /// Run of the tree, each in a row of its own. The first row is the first branch.

@@ -67,7 +67,7 @@ pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, now: &Now, layout: &
     heading(list, input, now, layout, (waits, holds));
 }
 
-/// Room of one process right of now.
+/// Area of one process right of now.
 pub fn held_area<'a>(
     list: &DisplayList,
     input: &'a SceneInput<'a>,

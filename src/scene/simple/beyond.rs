@@ -9,7 +9,7 @@ use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::input::scene_input::SceneInput;
 use crate::sim::Shape;
 
-/// From so many processes on their discs have no names and stand closer.
+/// Least number of processes at which discs have no names and stand closer.
 const NAMELESS: usize = 65;
 
 /// Kind of picture beyond the line of now.

@@ -5,7 +5,7 @@ use std::f32::consts::TAU;
 use crate::scene::draw::display_list::{DisplayList, Fill, Stroke};
 use crate::scene::draw::path::{Path, Point};
 
-/// A bent way is drawn as so many straight pieces.
+/// Number of straight pieces in a curve.
 const PIECES: u8 = 24;
 
 /// Points along a way, at equal parts of it.

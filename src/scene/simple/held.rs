@@ -9,19 +9,19 @@ use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::input::scene_input::{SceneInput, tint_of};
 use crate::sim::{Held, HeldCell, HeldCount, PendingEvent};
 
-/// More dots than these are only counted.
+/// Greatest number of dots; a larger count is written as a number.
 const MOST_DOTS: u16 = 9;
-/// More cells than these are left out, the oldest first.
+/// Greatest number of cells; the oldest are left out.
 const MOST_CELLS: usize = 5;
 /// From what stands on the lane to a count under it, px on a laptop.
 const UNDER: f32 = 31.0;
 
-/// Room of one process right of now, on a phone under it. What is drawn takes its part of it.
+/// Area of one process right of now, on a phone under it. It shrinks by what is drawn into it.
 pub struct HeldArea<'a> {
     pub input: &'a SceneInput<'a>,
     pub layout: &'a Layout,
     pub process: ProcessId,
-    /// Where the room begins: its left end on the lane, on a phone the middle of its upper end.
+    /// Start of the free area: its left end on the lane, on a phone the middle of its upper end.
     pub at: Point,
     /// Its right end, and its lower one.
     pub end: f32,

@@ -95,10 +95,10 @@ const BEYOND: f32 = 606.0;
 const BEYOND_IN_A_ROOM: f32 = 580.0;
 /// Height under now on a phone, px.
 const UNDER_NOW: f32 = 176.0;
-/// The same where a ring, a tree or a field of all processes stands there.
+/// Width right of now, and height under it on a phone, for a ring, a tree or a field of all processes, px.
 const BEYOND_WITH_ALL: f32 = 726.0;
 const UNDER_NOW_WITH_ALL: f32 = 296.0;
-/// Part of a room's width right of now then.
+/// Share of a projector's width right of now for a picture of all processes.
 const OF_A_ROOM_WITH_ALL: f32 = 0.54;
 
 /// Width of the ways from now to the answers, px.
@@ -272,8 +272,8 @@ impl Layout {
         seen.or(self.columns.last()).map_or(0, |column| column.first)
     }
 
-    /// The boxes of so many buttons beyond the playhead: beside each other on a phone, else under each other, the middle of
-    /// them on the lane of a process as far as there is room.
+    /// Boxes of `count` buttons beyond the playhead. On a phone they form a row; elsewhere a column, centred on the
+    /// lane of the process as far as it fits.
     pub fn buttons(&self, process: ProcessId, count: usize) -> Vec<Rect> {
         let [width, height, pitch, edge] = self.sizes().button;
         let count = count.max(1) as f32;

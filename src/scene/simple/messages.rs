@@ -24,7 +24,7 @@ use crate::trace::MessageRow;
 
 /// Opacity of what can change nothing any more while a run is watched.
 pub const IDLE_OPACITY: f32 = 0.26;
-/// In a run with more messages on their way it is not asked which of them would change nothing.
+/// Greatest number of pending events at which messages are tested for whether they would be ignored.
 const MOST_ASKED: usize = 120;
 
 /// State of a message as it is known at the playhead.

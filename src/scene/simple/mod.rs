@@ -1,9 +1,8 @@
-//! A run for a first look: large lanes, words at the events, and nothing of what comes after the playhead.
+//! Picture of the calm view: large lanes, words at the events, and nothing that comes after the playhead.
 //!
-//! The sheet is white as far as the run has come. There the processes stand on the line of now. Beyond it stands what they
-//! wait for or hold, or the answers to a question, and no trace of the
-//! recorded future: what is drawn is made from events up to the playhead alone, and a message that is under way ends
-//! there. [`Layout`] says where lanes, playhead and answers are, so that buttons can stand at them.
+//! The past is a white area, the *paper*. It ends at the playhead, the *line of now*, on which the processes stand.
+//! Beyond that line is what they wait for or hold, or the answers to a question. [`Layout`] has the positions of lanes,
+//! playhead and answers, so that the interface can put its buttons there.
 
 // In reading order; each uses those above it. (Empty lines keep rustfmt from sorting them.)
 
@@ -160,7 +159,7 @@ fn edge(list: &mut DisplayList, layout: &Layout) {
     }
 }
 
-/// Makes the lines drawn since `from` so many times as thick: those of the marks have one width at every size.
+/// Multiplies the line widths of the items from index `from` on. Symbols do not scale their own lines.
 fn thicken(list: &mut DisplayList, from: usize, times: f32) {
     for item in list.items.iter_mut().skip(from) {
         match item {

@@ -73,7 +73,7 @@ fn disc(
 pub enum Place {
     Now {
         is_lit: bool,
-        /// So close to the sign of now that nothing fits between them.
+        /// Whether the sign of now leaves no space for a crown above the disc.
         is_under_sign: bool,
         is_room: bool,
     },
@@ -81,7 +81,7 @@ pub enum Place {
     Shape { is_lit: bool },
 }
 
-/// Draws a process with its role, its name and what ails it.
+/// Draws a process with its role, its name and the sign of its fault.
 pub fn process(
     list: &mut DisplayList,
     input: &SceneInput<'_>,

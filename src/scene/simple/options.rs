@@ -74,8 +74,8 @@ pub struct Now {
     pub drawer: Drawer,
 }
 
-/// Functions that only a run that is watched needs. Only who makes a [`Now`] has them: so a page that asks a question, and
-/// shows none, can do without all that they draw.
+/// Drawing functions of a watched run. Only [`Now`] refers to them, so the first part of the page's download, which
+/// asks a question, does not contain their code.
 #[derive(Clone, Copy)]
 pub struct Drawer {
     /// Draws the processes on the line of now, and what stands beyond it.

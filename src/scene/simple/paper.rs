@@ -16,21 +16,21 @@ const WRITTEN: f32 = 34.0;
 /// Distance from now at which the newest event rests, px: farther if its messages must be seen leaving.
 const REST: f32 = 84.0;
 const REST_OF_SENDER: f32 = 150.0;
-/// The same on a paper that has to hold what is named.
+/// The same distances while named events must stay in view, px.
 const CLOSE_REST: f32 = 52.0;
 const CLOSE_REST_OF_SENDER: f32 = 90.0;
 /// Position of now for which the steps are made, px.
 const USUAL_NOW: f32 = 760.0;
-/// What lies more events back than this is not kept in view.
+/// Greatest age of an event that is kept in view, in events.
 const FARTHEST: u32 = 2_000;
 /// Places are worked out from an event on that is this many events back at least, and a multiple of `BLOCK`.
 const BACK: u32 = 96;
 const BLOCK: u32 = 128;
-/// More lanes than these would be too close to each other.
+/// Greatest number of processes that all have lanes. More stand in a field beyond now.
 pub const MOST_LANES: usize = 12;
 /// Lanes that remain if there are more, or where all processes stand beyond now: those of the processes that acted last.
 const ACTIVE_LANES: usize = 5;
-/// So many there are at least, that a run does not begin with a single one.
+/// Least number of lanes, so that a run does not begin with a single one.
 const FEWEST_LANES: usize = 3;
 
 /// The processes that have a lane, from the first on: all, or those that acted last. `apart`: all of them stand beyond now.

@@ -16,7 +16,7 @@ use crate::scene::words::sentence;
 use crate::sim::{PendingEvent, Shape};
 use crate::trace::MessageRow;
 
-/// The way to an event is followed back over so many messages.
+/// Greatest number of messages in the causal chain that is drawn.
 const MOST_STEPS: usize = 12;
 
 /// A process at one of its places.

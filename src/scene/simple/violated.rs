@@ -22,8 +22,7 @@ pub struct NewViolation {
     whose: Vec<ProcessId>,
 }
 
-/// The first property that the newest event breaks: the sentence over the picture speaks of the same one. Through the eyes of
-/// one process none is seen.
+/// First violation of the newest event, which the sentence over the picture also names. A lens shows none.
 pub fn broken(input: &SceneInput<'_>) -> Option<NewViolation> {
     let first = input.world.violations().iter().find(|broken| broken.event == input.event)?;
     let acted = input.acting_process();

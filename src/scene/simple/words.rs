@@ -13,13 +13,13 @@ use crate::scene::words::{recorded, sentence};
 use crate::sim::{Effect, EventKind, EventRow, flags};
 use crate::trace::MessageRow;
 
-/// More words than these are not read.
+/// Greatest number of labels in a picture.
 const MOST: usize = 40;
 
 /// From one line to the next, in sizes of the text.
 const LINE: f32 = 1.2;
 
-/// A longer sentence is none for a picture.
+/// Greatest length of a label taken from an algorithm, in bytes.
 const SHORT: usize = 26;
 
 /// Importance of a label. Higher ranks get their places first.
@@ -32,7 +32,7 @@ pub enum Rank {
     Note,
 }
 
-/// A text that looks for a place beside its mark.
+/// Label that is still to be placed beside its mark.
 struct PendingLabel {
     text: String,
     at: Point,
@@ -225,7 +225,7 @@ pub fn word(input: &SceneInput<'_>, options: &Options, event: u32, row: &EventRo
     if let Some(note) = options.notes.get(&event) {
         return (note.clone(), Rank::Note);
     }
-    // Of a clock its time is what there is to see.
+    // A clock algorithm shows its timestamps instead of words.
     if let Some(time) = options.now.as_ref().and_then(|now| (now.drawer.time)(input, event)) {
         return (time, Rank::Note);
     }

@@ -33,7 +33,7 @@ pub enum ArrowState {
         second: Point,
         count: u16,
     },
-    /// The user holds it back, for so many steps so far.
+    /// The user has held it back for this number of steps.
     Held {
         steps: u32,
     },
@@ -111,7 +111,7 @@ pub struct ArrowSpec<'a> {
     pub label: &'a str,
     pub emphasis: ArrowEmphasis,
     pub presence: ArrowPresence,
-    /// 1 on a laptop, 1.5 in a hall.
+    /// Size factor: 1 on a laptop, 1.5 on a projector.
     pub scale: f32,
     /// Colour behind the arrow, for hollow heads.
     pub ground: Tone,
@@ -230,7 +230,7 @@ impl<'a> ArrowSpec<'a> {
 /// Draws one message.
 pub fn arrow(list: &mut DisplayList, spec: &ArrowSpec) {
     let opacity = match spec.presence {
-        // What is said of this very message is no promise.
+        // An emphasised message is opaque even beyond the playhead.
         _ if matches!(spec.emphasis, ArrowEmphasis::Path | ArrowEmphasis::Offending) => 1.0,
         ArrowPresence::Full => 1.0,
         ArrowPresence::Future => NOT_YET,
@@ -256,7 +256,7 @@ pub fn arrow(list: &mut DisplayList, spec: &ArrowSpec) {
 fn emphasis(list: &mut DisplayList, spec: &ArrowSpec) {
     let Some(tone) = spec.emphasis.tone().filter(|_| spec.emphasis != ArrowEmphasis::Offending) else { return };
     let (from, to) = spec.segment();
-    // Under a promise there is no more than a hint of it: what has happened must stand out.
+    // Fainter beyond the playhead, so that the past stands out.
     let (opacity, width) = if spec.presence == ArrowPresence::Future { (0.22, 4.0) } else { (0.35, 7.0) };
     list.faded(opacity, |list| list.line(from, to, Stroke::new(tone, width).round()));
 }
@@ -491,7 +491,7 @@ fn held(list: &mut DisplayList, spec: &ArrowSpec, at: Point, steps: u32) {
     list.text(count.halo(spec.ground));
 }
 
-/// The arrival that was not to be.
+/// Draws where a delayed message would have arrived.
 fn original_arrival(list: &mut DisplayList, spec: &ArrowSpec, original: Point) {
     let s = spec.scale;
     let direction = (original - spec.from).unit();
@@ -502,7 +502,7 @@ fn original_arrival(list: &mut DisplayList, spec: &ArrowSpec, original: Point) {
     list.path(triangle(tip, direction, s), Some(Fill::Solid(spec.ground)), Some(edge));
 }
 
-/// A spring from the arrival that was not to be to the real one.
+/// Draws a zigzag from the original arrival to the delayed one.
 fn spring(list: &mut DisplayList, spec: &ArrowSpec, original: Point) {
     let s = spec.scale;
     let back = spec.direction() * (10.0 * s);

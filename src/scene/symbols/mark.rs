@@ -24,7 +24,7 @@ pub enum MarkState {
     Concurrent,
     /// Beyond the playhead.
     NotYet,
-    /// Not in the knowledge of the process whose eyes we use.
+    /// Unknown to the process of the lens.
     Unknown,
 }
 

@@ -5,7 +5,7 @@ use crate::model::{IndicationKind, ProcessId, QuorumProgress, Value};
 use crate::sim::{Effect, EventKind, World, flags};
 use crate::trace::{Recording, ReplayedEvent};
 
-/// So many variables that a crash has erased are named.
+/// Greatest number of variables that are named as lost in a crash.
 const NAMED: usize = 2;
 
 /// Consequence of an event; `None` for a step that decides nothing yet.

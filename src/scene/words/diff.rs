@@ -2,9 +2,9 @@
 
 use crate::model::{ProcessId, Value, Variable};
 
-/// Entries of a list that changed in place are told one by one up to so many.
+/// Greatest number of changed entries of a list that are told one by one.
 const PLACES: usize = 3;
-/// So many entries that came or went are named, and a value is written out up to so many characters.
+/// Greatest number of added or removed entries that are named, and greatest length of a value in characters.
 const NAMED: usize = 6;
 const LETTERS: usize = 60;
 

@@ -5,7 +5,7 @@ use crate::model::{ProcessId, Time};
 use crate::sim::World;
 use crate::trace::Viewpoint;
 
-/// Opacity of hearsay.
+/// Opacity of a state that the process of the lens has only heard of.
 pub const HEARSAY: f32 = 0.62;
 
 /// Last news that one process has of another, and its age by the clock of the first.

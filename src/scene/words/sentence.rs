@@ -118,7 +118,7 @@ pub fn event_label(input: &SceneInput<'_>, number: u32) -> String {
     format!("Step {number}. {}", event(input.recording, number))
 }
 
-/// About what can be hit: a crowd's picture holds no sentences, they are made where one is asked for.
+/// Sentence for a mark. Crowded pictures store none, so it is made on demand.
 pub fn hit(input: &SceneInput<'_>, id: HitTarget) -> String {
     match id {
         HitTarget::Event(number) => event_label(input, number),
@@ -148,7 +148,7 @@ pub(in crate::scene) fn sent_by<'a>(recording: &'a Recording, row: &EventRow) ->
     (row.first_sent..row.first_sent + u32::from(row.sent)).filter_map(|serial| recording.message(serial)).collect()
 }
 
-/// Messages of several kinds are named up to so many; more are counted.
+/// Greatest number of message kinds that a sentence names; with more, it counts the messages.
 const NAMED: usize = 3;
 
 /// Messages that an event sent, in their order: "RequestVote to A, B", "VOTE: yes to D", "UPDATE to B, C and REPLY to E".

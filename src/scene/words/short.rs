@@ -23,7 +23,7 @@ pub(in crate::scene) fn badge_letter(input: &SceneInput<'_>) -> char {
     badges.next().map_or('T', |badge| badge.letter)
 }
 
-/// So many microseconds in a few characters.
+/// Duration in a few characters.
 pub fn rough(micros: u64) -> String {
     if micros < 10_000_000 { Time(micros).to_string() } else { format!("{} s", micros / 1_000_000) }
 }

@@ -95,7 +95,7 @@ fn arrived(before: &World, serial: u32) -> Option<std::rc::Rc<dyn crate::sim::Dy
     })
 }
 
-/// What contradicts a promise in this event.
+/// Sentence for the first violation in this event.
 fn violated(recording: &Recording, event: u32) -> Option<String> {
     let broken = recording.head().violations().iter().find(|broken| broken.event == event)?;
     let what = sentence::capital(broken.violation.sentence.trim_end_matches('.'));
