@@ -3,6 +3,7 @@
 
 use crate::model::ProcessId;
 use crate::scene::draw::display_list::{Dash, DisplayList, HitShape, HitTarget, Stroke};
+use crate::scene::draw::path::Point;
 use crate::scene::draw::theme::Tone;
 use crate::scene::input::geometry::DiagramGeometry;
 use crate::scene::input::scene_input::SceneInput;
@@ -11,7 +12,7 @@ use crate::scene::symbols::mark::NOT_YET;
 use crate::sim::{EventKind, NO_MESSAGE};
 use crate::trace::MessageRow;
 
-/// So many events of hidden processes are looked through for one arrow.
+/// Greatest number of hidden events that are searched for one arrow.
 const LIMIT: u32 = 256;
 
 /// From a message that left a shown lane to one that arrived on another.
@@ -62,9 +63,9 @@ fn arrived(row: &MessageRow) -> bool {
     matches!(row.fate, Delivered | Ignored)
 }
 
-/// Draws those that end at an event between two others.
-pub fn draw(list: &mut DisplayList, frame: &DiagramGeometry, input: &SceneInput<'_>, from: u32, to: u32) {
-    if input.order.is_usual() || input.eyes.is_some() {
+/// Draws the arrows through hidden lanes that end at the events `from` to `to`.
+pub fn draw(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>, from: u32, to: u32) {
+    if input.order.is_usual() || input.viewpoint().is_some() {
         return;
     }
     for (event, row) in input.recording.rows(from, to) {
@@ -78,9 +79,9 @@ pub fn draw(list: &mut DisplayList, frame: &DiagramGeometry, input: &SceneInput<
         for (source, serial) in path.sources {
             let Some(first) = input.recording.message(serial).filter(|_| serial != NO_MESSAGE) else { continue };
             let presence = if event as f32 > input.moment { ArrowPresence::Future } else { ArrowPresence::Full };
-            let a = frame.point(input.ruler.place(first.sent as f32, source), source.0);
-            let b = frame.point(input.ruler.place(event as f32, last.id.to), last.id.to.0);
-            edge(list, frame, (a, b), presence);
+            let a = geometry.point(input.time_scale().place(first.sent as f32, source), source.0);
+            let b = geometry.point(input.time_scale().place(event as f32, last.id.to), last.id.to.0);
+            edge(list, geometry, (a, b), presence);
             let says = format!(
                 "Through {}: what {source} sent at step {} could have influenced what {} received at step {event}.",
                 names.join(", "),
@@ -92,13 +93,8 @@ pub fn draw(list: &mut DisplayList, frame: &DiagramGeometry, input: &SceneInput<
     }
 }
 
-fn edge(
-    list: &mut DisplayList,
-    frame: &DiagramGeometry,
-    (a, b): (crate::scene::draw::path::Point, crate::scene::draw::path::Point),
-    presence: ArrowPresence,
-) {
-    let s = frame.glyph_scale();
+fn edge(list: &mut DisplayList, geometry: &DiagramGeometry, (a, b): (Point, Point), presence: ArrowPresence) {
+    let s = geometry.glyph_scale();
     let along = (b - a).unit();
     let tip = b - along * (5.0 * s);
     let (back, side) = (tip - along * (7.0 * s), along.perp() * (3.4 * s));

@@ -15,7 +15,7 @@ use crate::scene::draw::text::TextMeasure;
 use crate::scene::draw::theme::Hue;
 use crate::scene::symbols::arrow::{ArrowEmphasis, ArrowFamily, Verdict};
 use crate::scene::symbols::mark::MarkState;
-use crate::sim::{DeliveryStatus, EventRow, World, flags};
+use crate::sim::{ArmedTimer, DeliveryStatus, EventRow, Host, World, flags};
 use crate::trace::{MessageRow, NEVER, Recording, Viewpoint};
 
 /// Selection of the person.
@@ -46,7 +46,8 @@ impl Selection {
 /// Moment of one run, to be drawn.
 pub struct SceneInput<'a> {
     pub recording: &'a Recording,
-    /// Time scale of the diagram: the places of events.
+    /// Read it by [`SceneInput::time_scale`].
+    #[doc(hidden)]
     pub ruler: TimeScale<'a>,
     /// Position of the playhead, in events; between two whole numbers while a step is animated.
     pub moment: f32,
@@ -57,7 +58,7 @@ pub struct SceneInput<'a> {
     pub selection: Selection,
     pub hover: Option<HitTarget>,
     pub measure: &'a dyn TextMeasure,
-    /// 1 on a laptop, 1.5 in a hall.
+    /// Size factor: 1 on a laptop, 1.5 on a projector.
     pub scale: f32,
     /// Only the algorithm itself is drawn, not what it stands on.
     pub folded: bool,
@@ -71,11 +72,12 @@ pub struct SceneInput<'a> {
     pub arrangement: ArenaArrangement,
     /// Causal marks, if they are wanted.
     pub causal: Option<Rc<CausalOverlay>>,
-    /// Through whose eyes the run is seen, when it is not shown whole.
+    /// Read it by [`SceneInput::viewpoint`].
+    #[doc(hidden)]
     pub eyes: Option<Rc<Viewpoint>>,
-    /// While two forks are set side by side: which of the events after this one the other has too.
+    /// In a comparison of forks: their last shared event, and for each later one whether the other fork has it too.
     pub tied: Option<(u32, Rc<Vec<bool>>)>,
-    /// The future that an act has done away with.
+    /// Abandoned future: the events that an action in the past has replaced.
     pub ghost: Option<AbandonedFuture<'a>>,
 }
 
@@ -122,8 +124,34 @@ impl<'a> SceneInput<'a> {
         }
     }
 
+    /// Time scale of the diagram: the places of events.
+    pub fn time_scale(&self) -> &TimeScale<'a> {
+        &self.ruler
+    }
+
+    /// Knowledge of the process whose lens is on; `None` if the whole run is shown.
+    pub fn viewpoint(&self) -> Option<&Viewpoint> {
+        self.eyes.as_deref()
+    }
+
+    /// Number of processes.
     pub fn count(&self) -> u16 {
         self.recording.plan().processes
+    }
+
+    /// Process of the newest event; `None` for an event of the network.
+    pub(in crate::scene) fn acting_process(&self) -> Option<ProcessId> {
+        self.recording.row(self.event)?.at_process()
+    }
+
+    /// Message that the newest event is about.
+    pub(in crate::scene) fn newest_message(&self) -> Option<&'a MessageRow> {
+        self.recording.message(self.recording.row(self.event)?.message)
+    }
+
+    /// Timer of a host that is due next. A recorded run has none to show: its timers stand for events still to come.
+    pub(in crate::scene) fn next_timer<'h>(&self, host: &'h Host) -> Option<&'h ArmedTimer> {
+        host.timers.iter().min_by_key(|timer| timer.due).filter(|_| self.world.algorithm().recorded().is_none())
     }
 
     /// The processes whose lanes are shown, from the first lane on.
@@ -151,11 +179,11 @@ impl<'a> SceneInput<'a> {
             let hidden = |row: &MessageRow| self.is_hidden(row.id.from) || self.is_hidden(row.id.to);
             serials.retain(|&serial| self.recording.message(serial).is_none_or(|row| !hidden(row)));
         }
-        if let Some(folds) = &self.ruler.folds {
+        if let Some(folds) = &self.time_scale().folds {
             serials.retain(|&serial| self.recording.message(serial).is_none_or(|row| !folds.swallows(row)));
         }
-        if let Some(eyes) = &self.eyes {
-            serials.retain(|&serial| self.recording.message(serial).is_some_and(|row| eyes.knows(row)));
+        if let Some(viewpoint) = self.viewpoint() {
+            serials.retain(|&serial| self.recording.message(serial).is_some_and(|row| viewpoint.knows(row)));
         }
         if self.folded {
             let kinds = self.recording.algorithm().kinds();
@@ -228,7 +256,7 @@ impl<'a> SceneInput<'a> {
 
     /// Is nothing known of what became of this message?
     pub fn is_end_unknown(&self, row: &MessageRow) -> bool {
-        self.eyes.is_some() && row.ended == NEVER
+        self.viewpoint().is_some() && row.ended == NEVER
     }
 
     /// Has the message ended by now?

@@ -3,14 +3,13 @@
 use std::rc::Rc;
 
 use super::options::Screen;
+use super::paper::MOST_LANES;
 use crate::model::ProcessId;
 use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::input::scene_input::SceneInput;
 use crate::sim::Shape;
 
-/// More processes than these stand in a field.
-const MOST_LANES: usize = 12;
-/// From so many processes on their discs have no names and stand closer.
+/// Least number of processes at which discs have no names and stand closer.
 const NAMELESS: usize = 65;
 
 /// Kind of picture beyond the line of now.
@@ -39,11 +38,11 @@ pub struct Field {
 impl Beyond {
     /// Kind of picture for this run, which is the same at all of its moments.
     pub fn of(input: &SceneInput<'_>) -> Beyond {
-        if input.eyes.is_some() {
+        if input.viewpoint().is_some() {
             // What all have together is known to nobody.
             return Beyond::Rows;
         }
-        let acted = input.recording.row(input.event).and_then(|row| row.at_process());
+        let acted = input.acting_process();
         let shown = input.lanes();
         match input.world.shape(acted) {
             Some(shape) if shown.len() <= 2 * MOST_LANES => Beyond::Shape(Rc::new(shape)),
@@ -53,7 +52,7 @@ impl Beyond {
     }
 
     /// Whether there is one picture of all processes, and lanes only for those who take part.
-    pub fn is_one(&self) -> bool {
+    pub fn shows_all(&self) -> bool {
         *self != Beyond::Rows
     }
 

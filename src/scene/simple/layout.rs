@@ -95,10 +95,10 @@ const BEYOND: f32 = 606.0;
 const BEYOND_IN_A_ROOM: f32 = 580.0;
 /// Height under now on a phone, px.
 const UNDER_NOW: f32 = 176.0;
-/// The same where a ring, a tree or a field of all processes stands there.
+/// Width right of now, and height under it on a phone, for a ring, a tree or a field of all processes, px.
 const BEYOND_WITH_ALL: f32 = 726.0;
 const UNDER_NOW_WITH_ALL: f32 = 296.0;
-/// Part of a room's width right of now then.
+/// Share of a projector's width right of now for a picture of all processes.
 const OF_A_ROOM_WITH_ALL: f32 = 0.54;
 
 /// Width of the ways from now to the answers, px.
@@ -122,6 +122,7 @@ pub struct Layout {
     /// From one lane to the next.
     pub(super) pitch: f32,
     lanes: Vec<(ProcessId, f32)>,
+    /// Events on the paper. Invariant: none is the start, and none lies after the playhead.
     pub(super) columns: Vec<Column>,
     playhead: f32,
     /// What stands beyond the line of now, and where.
@@ -135,9 +136,9 @@ impl Layout {
         let (screen, sizes) = (options.screen, sizes(options.screen));
         let watched = options.now.is_some();
         let mut beyond = if watched { Beyond::of(input) } else { Beyond::Rows };
-        let playhead = playhead(options, beyond.is_one(), (width, height));
+        let playhead = playhead(options, beyond.shows_all(), (width, height));
         let shown = match watched {
-            true => paper::lanes(input, beyond.is_one(), (playhead - sizes.start) * 1.6 / sizes.marks),
+            true => paper::lanes(input, beyond.shows_all(), (playhead - sizes.start) * 1.6 / sizes.marks),
             // Any of them may be an answer.
             false => input.lanes(),
         };
@@ -197,6 +198,16 @@ impl Layout {
     /// The lanes from the first on, each with its place.
     pub fn lanes(&self) -> &[(ProcessId, f32)] {
         &self.lanes
+    }
+
+    /// Size of text and gaps right of now, as a factor on a laptop's.
+    pub(super) fn scale(&self) -> f32 {
+        if self.is_room() { 1.5 } else { 1.0 }
+    }
+
+    /// Position of a point along time, px.
+    pub(super) fn along_of(&self, point: Point) -> f32 {
+        if self.is_down() { point.y } else { point.x }
     }
 
     /// The direction of time.
@@ -261,8 +272,8 @@ impl Layout {
         seen.or(self.columns.last()).map_or(0, |column| column.first)
     }
 
-    /// The boxes of so many buttons beyond the playhead: beside each other on a phone, else under each other, the middle of
-    /// them on the lane of a process as far as there is room.
+    /// Boxes of `count` buttons beyond the playhead. On a phone they form a row; elsewhere a column, centred on the
+    /// lane of the process as far as it fits.
     pub fn buttons(&self, process: ProcessId, count: usize) -> Vec<Rect> {
         let [width, height, pitch, edge] = self.sizes().button;
         let count = count.max(1) as f32;

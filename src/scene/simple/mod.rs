@@ -1,9 +1,8 @@
-//! A run for a first look: large lanes, words at the events, and nothing of what comes after the playhead.
+//! Picture of the calm view: large lanes, words at the events, and nothing that comes after the playhead.
 //!
-//! The sheet is white as far as the run has come. There the processes stand on the line of now. Beyond it stands what they
-//! wait for or hold, or the answers to a question, and no trace of the
-//! recorded future: what is drawn is made from events up to the playhead alone, and a message that is under way ends
-//! there. [`Layout`] says where lanes, playhead and answers are, so that buttons can stand at them.
+//! The past is a white area, the *paper*. It ends at the playhead, the *line of now*, on which the processes stand.
+//! Beyond that line is what they wait for or hold, or the answers to a question. [`Layout`] has the positions of lanes,
+//! playhead and answers, so that the interface can put its buttons there.
 
 // In reading order; each uses those above it. (Empty lines keep rustfmt from sorting them.)
 
@@ -64,7 +63,7 @@ pub use thumbnail::thumbnail;
 
 use crate::clocks::Timestamp;
 use crate::scene::draw::display_list::{DisplayList, DrawItem, Fill, ItemGroup, Stroke};
-use crate::scene::draw::path::{Path, Rect};
+use crate::scene::draw::path::{Path, PathSegment, Point, Rect, pt};
 use crate::scene::draw::theme::Tone;
 use crate::scene::input::scene_input::SceneInput;
 use crate::scene::input::timestamps::own_timestamp;
@@ -155,13 +154,12 @@ pub fn event_words(input: &SceneInput<'_>, event: u32) -> String {
 fn edge(list: &mut DisplayList, layout: &Layout) {
     let sheet = layout.sheet();
     if sheet.y > 0.0 {
-        let corners = [sheet.y, sheet.y].map(|y| y + 0.5);
-        let from = crate::scene::draw::path::pt(0.0, corners[0]);
-        list.line(from, crate::scene::draw::path::pt(sheet.right(), corners[1]), Stroke::new(Tone::Hairline, 1.0));
+        let y = sheet.y + 0.5;
+        list.line(pt(0.0, y), pt(sheet.right(), y), Stroke::new(Tone::Hairline, 1.0));
     }
 }
 
-/// Makes the lines drawn since `from` so many times as thick: those of the marks have one width at every size.
+/// Multiplies the line widths of the items from index `from` on. Symbols do not scale their own lines.
 fn thicken(list: &mut DisplayList, from: usize, times: f32) {
     for item in list.items.iter_mut().skip(from) {
         match item {
@@ -177,12 +175,7 @@ fn thicken(list: &mut DisplayList, from: usize, times: f32) {
 }
 
 /// A soft way from one point to another that leaves and arrives along the direction of time.
-fn bend(
-    from: crate::scene::draw::path::Point,
-    to: crate::scene::draw::path::Point,
-    time: crate::scene::draw::path::Point,
-) -> Path {
-    use crate::scene::draw::path::PathSegment;
+fn bend(from: Point, to: Point, time: Point) -> Path {
     let length = (to - from).x * time.x + (to - from).y * time.y;
     Path(vec![
         PathSegment::Move(from),

@@ -6,7 +6,7 @@
 use super::mark::{NOT_YET, UNKNOWN};
 use super::token::{diamond, token};
 use crate::scene::draw::display_list::{Anchor, Dash, DisplayList, Fill, Glyph, Stroke, Text};
-use crate::scene::draw::glyph::GlyphKind;
+use crate::scene::draw::glyph::{GlyphKind, LOST_AT};
 use crate::scene::draw::path::{Path, Point, Rect, pt, zigzag};
 use crate::scene::draw::text::{Font, FontWeight};
 use crate::scene::draw::theme::{Hue, Tone};
@@ -19,7 +19,7 @@ pub enum ArrowState {
     /// `ArrowSpec::progress` says where it is.
     InFlight,
     Delivered,
-    /// Lost on the way; `progress` says where (0.62 by custom).
+    /// Lost on the way; `progress` says where.
     Lost,
     /// Stopped at the seam of a partition, whose middle is `seam` of the way. The bar lies `along` the seam.
     Cut {
@@ -33,7 +33,7 @@ pub enum ArrowState {
         second: Point,
         count: u16,
     },
-    /// The user holds it back, for so many steps so far.
+    /// The user has held it back for this number of steps.
     Held {
         steps: u32,
     },
@@ -111,7 +111,7 @@ pub struct ArrowSpec<'a> {
     pub label: &'a str,
     pub emphasis: ArrowEmphasis,
     pub presence: ArrowPresence,
-    /// 1 on a laptop, 1.5 in a hall.
+    /// Size factor: 1 on a laptop, 1.5 on a projector.
     pub scale: f32,
     /// Colour behind the arrow, for hollow heads.
     pub ground: Tone,
@@ -128,7 +128,7 @@ impl<'a> ArrowSpec<'a> {
             family,
             verdict: None,
             fate: ArrowState::Delivered,
-            progress: 0.62,
+            progress: LOST_AT,
             original: None,
             label: "",
             emphasis: ArrowEmphasis::None,
@@ -181,8 +181,8 @@ impl<'a> ArrowSpec<'a> {
     /// Place of the label: beside the mark that ended the message, else beside the middle of the line.
     pub fn label_place(&self) -> (Point, Anchor) {
         let (end, s) = (self.end(), self.scale);
-        let face = Font::MARK.scaled(s);
-        let beside = |at: Point, by: f32| (at + pt(by * s, face.baseline_offset()), Anchor::Start);
+        let font = Font::MARK.scaled(s);
+        let beside = |at: Point, by: f32| (at + pt(by * s, font.baseline_offset()), Anchor::Start);
         match self.fate {
             ArrowState::Lost | ArrowState::ReceiverDown => beside(end, 12.0),
             // On the sender's side of the seam.
@@ -230,7 +230,7 @@ impl<'a> ArrowSpec<'a> {
 /// Draws one message.
 pub fn arrow(list: &mut DisplayList, spec: &ArrowSpec) {
     let opacity = match spec.presence {
-        // What is said of this very message is no promise.
+        // An emphasised message is opaque even beyond the playhead.
         _ if matches!(spec.emphasis, ArrowEmphasis::Path | ArrowEmphasis::Offending) => 1.0,
         ArrowPresence::Full => 1.0,
         ArrowPresence::Future => NOT_YET,
@@ -242,12 +242,12 @@ pub fn arrow(list: &mut DisplayList, spec: &ArrowSpec) {
         if !spec.label.is_empty() {
             let (at, anchor) = spec.label_place();
             let lost = matches!(spec.fate, ArrowState::Lost);
-            let (face, tone) = if lost {
+            let (font, tone) = if lost {
                 (Font::MARK.weight(FontWeight::Label), Tone::TextHue(Hue::Red))
             } else {
                 (Font::MARK.mono(), Tone::Ink1)
             };
-            list.text(Text::new(spec.label, at, face.scaled(spec.scale), tone).anchor(anchor).halo(spec.ground));
+            list.text(Text::new(spec.label, at, font.scaled(spec.scale), tone).anchor(anchor).halo(spec.ground));
         }
     });
 }
@@ -256,7 +256,7 @@ pub fn arrow(list: &mut DisplayList, spec: &ArrowSpec) {
 fn emphasis(list: &mut DisplayList, spec: &ArrowSpec) {
     let Some(tone) = spec.emphasis.tone().filter(|_| spec.emphasis != ArrowEmphasis::Offending) else { return };
     let (from, to) = spec.segment();
-    // Under a promise there is no more than a hint of it: what has happened must stand out.
+    // Fainter beyond the playhead, so that the past stands out.
     let (opacity, width) = if spec.presence == ArrowPresence::Future { (0.22, 4.0) } else { (0.35, 7.0) };
     list.faded(opacity, |list| list.line(from, to, Stroke::new(tone, width).round()));
 }
@@ -272,7 +272,7 @@ fn draw(list: &mut DisplayList, spec: &ArrowSpec) {
         }
         ArrowState::InFlight => {
             if let Some(original) = spec.original {
-                ghost(list, spec, original);
+                original_arrival(list, spec, original);
                 spring(list, spec, original);
             }
             // A token that has hardly left, or is about to land, leaves no room for a line on that side.
@@ -320,9 +320,9 @@ fn draw(list: &mut DisplayList, spec: &ArrowSpec) {
                 x if x < -0.5 => (6.0, Anchor::End),
                 _ => (10.0, Anchor::Middle),
             };
-            let face = Font::MARK.mono().scaled(s);
-            let at = line + aside * (by * s) + pt(0.0, face.baseline_offset());
-            list.text(Text::new(format!("×{count}"), at, face, Tone::Ink1).anchor(anchor).halo(spec.ground));
+            let font = Font::MARK.mono().scaled(s);
+            let at = line + aside * (by * s) + pt(0.0, font.baseline_offset());
+            list.text(Text::new(format!("×{count}"), at, font, Tone::Ink1).anchor(anchor).halo(spec.ground));
         }
         ArrowState::Held { steps } => {
             body(list, spec, start, end, Dash::None);
@@ -330,7 +330,7 @@ fn draw(list: &mut DisplayList, spec: &ArrowSpec) {
             held(list, spec, end, steps);
         }
         ArrowState::Delayed { original } => {
-            ghost(list, spec, original);
+            original_arrival(list, spec, original);
             draw(list, &ArrowSpec { fate: ArrowState::Delivered, ..*spec });
             spring(list, spec, original);
         }
@@ -491,8 +491,8 @@ fn held(list: &mut DisplayList, spec: &ArrowSpec, at: Point, steps: u32) {
     list.text(count.halo(spec.ground));
 }
 
-/// The arrival that was not to be.
-fn ghost(list: &mut DisplayList, spec: &ArrowSpec, original: Point) {
+/// Draws where a delayed message would have arrived.
+fn original_arrival(list: &mut DisplayList, spec: &ArrowSpec, original: Point) {
     let s = spec.scale;
     let direction = (original - spec.from).unit();
     let tip = original - direction * (spec.to_reach.min(4.0) + 0.6 * s);
@@ -502,7 +502,7 @@ fn ghost(list: &mut DisplayList, spec: &ArrowSpec, original: Point) {
     list.path(triangle(tip, direction, s), Some(Fill::Solid(spec.ground)), Some(edge));
 }
 
-/// A spring from the arrival that was not to be to the real one.
+/// Draws a zigzag from the original arrival to the delayed one.
 fn spring(list: &mut DisplayList, spec: &ArrowSpec, original: Point) {
     let s = spec.scale;
     let back = spec.direction() * (10.0 * s);

@@ -57,7 +57,7 @@ pub fn in_step<T>(
     recording: &Recording,
     row: &EventRow,
     replayed: &ReplayedEvent,
-    look: impl FnOnce(&ProcessStep<'_>) -> T,
+    read: impl FnOnce(&ProcessStep<'_>) -> T,
 ) -> Option<T> {
     let process = row.at_process().unwrap_or(ProcessId(0));
     let state = |world: &'_ World| world.host(process).and_then(|host| host.state.clone());
@@ -84,7 +84,7 @@ pub fn in_step<T>(
     };
     let before = was.as_deref().filter(|_| !matches!(row.kind, EventKind::Start | EventKind::Recover));
     let processes = recording.plan().processes;
-    Some(look(&ProcessStep { process, processes, before, after: &*is, cause, step: &replayed.step }))
+    Some(read(&ProcessStep { process, processes, before, after: &*is, cause, step: &replayed.step }))
 }
 
 /// Content of a message that was on its way in this world.
@@ -95,7 +95,7 @@ fn arrived(before: &World, serial: u32) -> Option<std::rc::Rc<dyn crate::sim::Dy
     })
 }
 
-/// What contradicts a promise in this event.
+/// Sentence for the first violation in this event.
 fn violated(recording: &Recording, event: u32) -> Option<String> {
     let broken = recording.head().violations().iter().find(|broken| broken.event == event)?;
     let what = sentence::capital(broken.violation.sentence.trim_end_matches('.'));
@@ -107,6 +107,7 @@ fn general(recording: &Recording, (event, row): (u32, &EventRow), replayed: &Rep
     let process = row.process;
     let message = recording.message(row.message);
     let ends = message.map(|message| (message.id.from, message.id.to));
+    let about_message = |fate: &str| ends.map(|(from, to)| format!("{from}’s message to {to} {fate}"));
     let reason = replayed.step.effects.ignored.map(|ignored| ignored.reason);
     Some(match row.kind {
         _ if row.has(flags::CRASHED) => crashed_within(recording, row),
@@ -145,31 +146,13 @@ fn general(recording: &Recording, (event, row): (u32, &EventRow), replayed: &Rep
             let (from, to) = ends?;
             format!("{from}’s message was damaged on its way: {to} cannot read it.")
         }
-        EventKind::Drop => {
-            let (from, to) = ends?;
-            format!("{from}’s message to {to} is lost on its way, and neither of them notices.")
-        }
-        EventKind::Hold => {
-            let (from, to) = ends?;
-            format!("{from}’s message to {to} is held back on its way.")
-        }
-        EventKind::Release => {
-            let (from, to) = ends?;
-            format!("{from}’s message to {to} is no longer held back, and goes on.")
-        }
-        EventKind::Delay => {
-            let (from, to) = ends?;
-            format!("{from}’s message to {to} is slow: it comes later.")
-        }
-        EventKind::Duplicate => {
-            let (from, to) = ends?;
-            format!("{from}’s message to {to} is doubled: a copy of it is on its way too.")
-        }
-        EventKind::Corrupt => {
-            let (from, to) = ends?;
-            format!("{from}’s message to {to} is damaged on its way.")
-        }
-        EventKind::Byzantine => return lies(recording, event),
+        EventKind::Drop => about_message("is lost on its way, and neither of them notices.")?,
+        EventKind::Hold => about_message("is held back on its way.")?,
+        EventKind::Release => about_message("is no longer held back, and goes on.")?,
+        EventKind::Delay => about_message("is slow: it comes later.")?,
+        EventKind::Duplicate => about_message("is doubled: a copy of it is on its way too.")?,
+        EventKind::Corrupt => about_message("is damaged on its way.")?,
+        EventKind::Byzantine => return byzantine(recording, event),
         EventKind::Cut | EventKind::Heal => return network(recording, event),
         EventKind::Deliver => {
             let (from, to) = ends?;
@@ -202,8 +185,7 @@ fn has_stored(host: &Host) -> bool {
 
 fn crashed_within(recording: &Recording, row: &EventRow) -> String {
     let process = row.process;
-    let serials = row.first_sent..row.first_sent + u32::from(row.sent);
-    let sent: Vec<ProcessId> = serials.filter_map(|serial| Some(recording.message(serial)?.id.to)).collect();
+    let sent: Vec<ProcessId> = sentence::sent_by(recording, row).iter().map(|message| message.id.to).collect();
     match sent.is_empty() {
         true => format!("{process} crashes in the middle of a step: none of its messages has left."),
         false => {
@@ -248,7 +230,7 @@ fn network(recording: &Recording, event: u32) -> Option<String> {
 }
 
 /// Who lies from now on, or no longer does.
-fn lies(recording: &Recording, event: u32) -> Option<String> {
+fn byzantine(recording: &Recording, event: u32) -> Option<String> {
     let Action::Fault(Fault::Byzantine { processes, to, strategy, .. }) = recording.act(event)? else { return None };
     let (who, whom) = (sentence::names(processes), sentence::names(to));
     let may = if to.is_empty() { "all others".to_owned() } else { whom };
