@@ -141,7 +141,7 @@ pub(in crate::session) fn names(processes: u16) -> Vec<String> {
     ProcessId::all(processes).map(|process| process.to_string()).collect()
 }
 
-/// A whole number of the smallest unit, with so many digits behind the point and no idle zeros.
+/// Decimal text of `value`, which counts the smallest unit: `digits` digits behind the point, without trailing zeros.
 fn written(value: i64, digits: u32) -> String {
     let one = 10u64.pow(digits);
     let (whole, rest) = (value.unsigned_abs() / one, value.unsigned_abs() % one);

@@ -61,7 +61,7 @@ pub enum SessionMessage {
     Causality(CausalityMessage),
     /// Two branches side by side, and the ghost of the one that was left.
     Compare(CompareMessage),
-    /// Through whose eyes the run is seen.
+    /// Shows only what one process can know, or everything.
     Lens(LensMessage),
     /// Questions inside the run, and what they hide.
     Question(QuestionMessage),

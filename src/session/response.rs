@@ -11,7 +11,7 @@ use crate::session::run::playback::PlaybackMessage;
 use crate::session::session::{Notice, Session, Workspace};
 use crate::session::shown::Shown;
 
-/// What is to be done after a message to a tool: the wishes in their order, then the notice.
+/// Response of a tool to a message: changes that the session makes in their order, then a notice.
 #[derive(Default)]
 pub(super) struct Response {
     pub wishes: Vec<Wish>,

@@ -32,7 +32,7 @@ use crate::trace::BranchTree;
 /// Events a second while playing.
 pub const SPEEDS: [f32; 9] = [0.25, 0.5, 1.0, 2.0, 4.0, 10.0, 50.0, 250.0, 1000.0];
 pub(super) const USUAL_SPEED: usize = 2;
-/// After an act, so many events are recorded ahead, so that its consequences can be seen as a promise.
+/// Number of events that are recorded ahead after an act, so that the diagram shows its consequences.
 pub(super) const AHEAD: u32 = 24;
 
 /// A sentence for the person.

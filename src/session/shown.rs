@@ -275,7 +275,7 @@ impl Shown {
         look
     }
 
-    /// About what can be hit in a picture of the playhead.
+    /// Sentence about a mark in the picture of the playhead.
     pub fn sentence_of(&self, hit: HitTarget) -> String {
         match hit {
             HitTarget::Other(event) => self.sentence_beside(event),

@@ -18,11 +18,11 @@ use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::sim::{EventKind, PropertyStatus};
 
-/// Vectors and matrices are written out for so many processes, longer ones would not be read.
+/// Most processes for which vectors and matrices are written out. Nobody would read longer ones.
 const WRITTEN: u16 = 10;
-/// The lattice of global states has no more than so many.
+/// Most global states in the lattice.
 const MAX_STATES: u32 = 600;
-/// An explanation lists so many events at most, the last ones.
+/// Most events that an explanation lists: the last ones.
 const LISTED: usize = 30;
 
 /// Choices about causality: the pinned event, the cut and the moved event.
@@ -40,7 +40,7 @@ pub struct CausalityState {
     pub explained: Option<u8>,
 }
 
-/// An act of the person on what this panel shows.
+/// Messages about causality.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CausalityMessage {
     /// Remembers the event that is looked at, to compare others with it; the same one again forgets it.
@@ -52,11 +52,11 @@ pub enum CausalityMessage {
     /// The greatest consistent cut inside this one.
     Narrow,
     NoCut,
-    /// Lets the cut pass this process after so many of its events.
+    /// Sets the number of this process's events that lie inside the cut.
     Cut(ProcessId, u32),
-    /// Moves the cut's handle at the process that is looked at by so many events.
+    /// Moves the cut's handle at the focused process by this number of events.
     Handle(i32),
-    /// Draws the event that is looked at so many places later.
+    /// Draws the focused event later by this number of places.
     Slide(i32),
     /// Draws this event at this place.
     SlideTo(u32, u32),
@@ -100,7 +100,7 @@ pub struct CutView {
     pub handled: ProcessId,
 }
 
-/// Event among all others.
+/// Causal relations of the focused event.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct CausalityView {
     pub event: u32,
@@ -118,7 +118,7 @@ pub struct CausalityView {
 /// The global states that the run could have gone through.
 #[derive(Clone, Debug, Default)]
 pub struct StatesView {
-    /// After this event the first of them was: 0, unless there are too many since the start.
+    /// Event of the first global state: 0, unless there are too many since the start.
     pub from: u32,
     pub lattice: CutLattice,
     /// The places of the cuts that the run went through.

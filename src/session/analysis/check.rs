@@ -30,11 +30,13 @@ pub fn not_promised(world: &World, found: &Counterexample, property: u8) -> Vec<
     info.map_or(Vec::new(), |info| world.plan().not_promised(&*behaviour, info))
 }
 
-/// A page searches no more states than this at a time, and takes no more memory.
+/// Most states of a search in the page.
 const MOST_STATES: u32 = 5_000_000;
-/// About ten seconds.
+/// Default limit of states, which takes about ten seconds.
 const USUAL_STATES: u32 = 500_000;
+/// Most memory of a search in the page, in bytes.
 const BYTES: usize = 1 << 30;
+/// Most steps of a searched run.
 const DEPTH: u32 = 1_000;
 
 /// Messages to the checker.
@@ -111,19 +113,20 @@ impl Default for CheckPanel {
     }
 }
 
-/// Search.
+/// Search that was started, with its results so far.
 #[derive(Clone)]
 pub struct CheckJob {
-    /// Tells it from those before it, whose late answers are not for it.
+    /// Number of the job, by which late answers to earlier jobs are recognised.
     pub number: u32,
     pub task: CheckTask,
-    /// The run that is searched, as text, and its title.
+    /// Title of the run that is searched.
     pub title: String,
     /// The algorithm of that run, and whether it breaks a rule.
     pub algorithm: &'static str,
     pub breaks: bool,
     pub running: bool,
     pub failed: bool,
+    /// Latest progress that the search has reported.
     pub news: CheckProgress,
     /// By goal: its property's name.
     pub names: Vec<String>,
@@ -135,7 +138,7 @@ pub struct CheckJob {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CheckTask {
     document: String,
-    /// `None`: before anything but what the script says of the system itself.
+    /// Event after which the search begins. `None`: at the start, after the script's initial faults.
     from: Option<u32>,
     properties: Vec<u8>,
     /// Free, by the clock, or as each property needs it.
@@ -155,17 +158,17 @@ pub struct CheckProgress {
     pub depth: u32,
     pub waiting: usize,
     pub bytes: usize,
-    /// Worked for so many milliseconds.
+    /// Time spent on the search, ms.
     pub millis: u64,
     pub over: bool,
     /// Pace and budget of the round under way.
     pub free: bool,
     pub budget: String,
-    /// Up to renaming of these processes states were counted; empty if each counts.
+    /// Interchangeable processes: states that differ only by their names counted once.
     pub alike: Vec<String>,
     /// Limit that ended the search.
     pub limit: Option<String>,
-    /// By goal.
+    /// Result for each goal.
     pub answers: Vec<PropertyReply>,
 }
 
@@ -185,7 +188,7 @@ pub enum PropertyReply {
         /// None of its steps can be left out.
         minimal: bool,
         free: bool,
-        /// After so many events it goes round for ever.
+        /// Number of events before the cycle that repeats for ever.
         round: Option<u32>,
         /// Assumptions without which the property is not promised, and which the run or what was found does not meet.
         #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -204,7 +207,7 @@ pub struct CoverageReply {
     pub budget: String,
     pub states: u32,
     pub depth: u32,
-    /// Was that all there is within the budget?
+    /// Whether every state within the budget was searched.
     pub whole: bool,
     /// Limit that ended the search.
     pub limit: Option<String>,
@@ -293,7 +296,7 @@ impl CheckTask {
 }
 
 impl RunningCheck {
-    /// Goes on until `now` says that so many milliseconds have passed, or the search is over.
+    /// Searches for `millis` milliseconds by the clock `now`, or until the search is over.
     pub fn work(&mut self, millis: f64, now: impl Fn() -> f64) -> CheckProgress {
         let began = now();
         let mut over = false;

@@ -8,14 +8,14 @@ use crate::model::{Map, ProcessId};
 use crate::sim::{Action, ClientResponse, Effect, EventKind, flags};
 use crate::trace::Recording;
 
-/// So many events of a run are played again to hear what they answered.
+/// Most events that are replayed to find the answers to clients.
 const REPLAYED: u32 = 2_000;
 
 pub(in crate::session) struct ClientHistory {
     pub history: History,
     /// The event in which each operation was called.
     pub calls: Vec<u32>,
-    /// The run is longer than what was listened to.
+    /// Whether later answers are left out, because the run is too long.
     pub cut: bool,
 }
 

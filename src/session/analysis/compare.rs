@@ -21,11 +21,11 @@ use crate::trace::{Alignment, ComparedSide, EventMatch, RunComparison};
 /// Beginning of the notice after a fork, unless it is known what comes of it.
 const CHANGED: &str = "You changed the past.";
 
-/// The table of what differs has at most so many rows.
+/// Most rows in the table of differences.
 const ROWS: usize = 60;
 /// Names of the two runs. Letters would look like processes.
 const RUNS: [&str; 2] = ["run 1", "run 2"];
-/// So many events are compared anew in a frame without being noticed.
+/// Number of events that can be compared anew in each frame without a noticeable delay.
 const USUAL_COMPARED: u32 = 2_000;
 
 /// Other branches in the picture: the comparison and the abandoned future.
@@ -44,9 +44,9 @@ pub struct ComparisonSetup {
     pub align: Alignment,
     /// The process of which it is asked whether it could tell the two apart.
     pub twin: Option<ProcessId>,
-    /// Is it told why they differ?
+    /// Whether the explanation of the difference is shown.
     pub explained: bool,
-    /// Are both drawn on the same lanes?
+    /// Whether both runs are drawn on the same lanes.
     pub overlaid: bool,
 }
 
@@ -75,7 +75,7 @@ pub(in crate::session) struct ComparisonCache {
     lengths: (u32, u32),
     comparison: RunComparison,
     same: [Rc<Vec<bool>>; 2],
-    /// Of the second, what is not the same in the first.
+    /// Events of the second run that have no equal in the first.
     own: Rc<Vec<u32>>,
     columns: [Rc<Vec<u32>>; 2],
 }
@@ -92,6 +92,7 @@ pub struct DifferenceView {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct KnowledgeView {
     pub process: ProcessId,
+    /// Whether both runs look the same to the process so far.
     pub twin: bool,
     pub sentence: String,
     pub chosen: bool,
@@ -114,7 +115,7 @@ pub struct CompareView {
     pub more: usize,
     pub twins: Vec<KnowledgeView>,
     pub explained: Option<Vec<String>>,
-    /// Only so much of longer runs is compared.
+    /// Whether a run is too long to be compared to its end.
     pub cut: bool,
 }
 
@@ -129,7 +130,7 @@ impl Shown {
         parent.or_else(child)
     }
 
-    /// Both forks as far as they are recorded; what was worked out before is kept.
+    /// Comparison with another fork, as far as both are recorded. It is cached and extended.
     fn parallel(&self, other: usize) -> Rc<ComparisonCache> {
         let recordings = [self.recording(), &self.run.branches.get(other).recording];
         let pair = (self.run.branch, other);
@@ -328,7 +329,7 @@ impl Shown {
         KnowledgeView { process, twin: alike.is_twin(), sentence, chosen }
     }
 
-    /// About an event of the fork beside, or of the ghost.
+    /// Sentence about an event of the compared fork, or of the abandoned future.
     pub(in crate::session) fn sentence_beside(&self, event: u32) -> String {
         let other = self.comparison.compare.map(|compare| compare.other).or(self.comparison.ghost);
         let Some(branch) = other.and_then(|other| self.run.branches.list().get(other)) else { return String::new() };
@@ -339,7 +340,7 @@ impl Shown {
         }
     }
 
-    /// Says that the playhead of the other has its place, for those who do not see it.
+    /// Sentence about the playhead of the other run, for screen readers.
     pub(in crate::session) fn spoken_beside(&self) -> Option<String> {
         let compare = self.comparison.compare?;
         let linked = self.linked();
@@ -349,7 +350,7 @@ impl Shown {
 }
 
 impl Session {
-    /// A comparison takes the room of some other things. Whoever asks for them then is told so.
+    /// Whether `what` can be shown. While forks are compared it cannot, and a notice says so.
     pub(in crate::session) fn has_room_for(&mut self, what: &str) -> bool {
         let free = self.comparison.compare.is_none();
         if !free {
@@ -475,7 +476,7 @@ impl Session {
         self.run.branches.get_mut(other).recording.record_to(wanted);
     }
 
-    /// The way in, from a fork's row or from the search.
+    /// Message that compares the shown fork with another.
     pub fn compare_with(other: usize) -> SessionMessage {
         SessionMessage::Compare(CompareMessage::With(other))
     }

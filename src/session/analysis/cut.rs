@@ -11,12 +11,13 @@ use crate::session::shown::Shown;
 use crate::sim::{NO_MESSAGE, PendingEvent};
 use crate::trace::MessageRow;
 
-/// So many messages are named on the picture, and so many are marked or listed.
+/// Most messages that are named in the picture.
 const NAMED: usize = 3;
+/// Most messages that are marked or listed.
 const LISTED: usize = 40;
 /// Most events that are replayed to describe the channels of a cut. Longer replays would take too long.
 const REPLAYED: u32 = 20_000;
-/// A cut through more processes is not written out.
+/// Most processes of a cut that are written out.
 const WRITTEN: usize = 20;
 
 impl Shown {
@@ -28,7 +29,7 @@ impl Shown {
         }
     }
 
-    /// Of how many events of this process the last one stands at or before this place.
+    /// Number of this process's events that stand at or before this place on the time axis.
     pub fn events_before(&self, ruler: &TimeScale<'_>, process: ProcessId, place: f32) -> u32 {
         let history = self.recording().causal_order();
         history.events_of(process).partition_point(|event| ruler.place(*event as f32, process) <= place) as u32
@@ -114,7 +115,7 @@ impl Shown {
 }
 
 impl Session {
-    /// Lets the cut pass this process after so many of its events. Where there is none, it begins at the playhead.
+    /// Lets the cut pass this process after its `nth` event. A new cut begins at the playhead.
     pub(in crate::session) fn cut_at(&mut self, process: ProcessId, nth: u32) {
         let history = self.recording().causal_order();
         let begun = self.causality.cut.is_none();
@@ -130,7 +131,7 @@ impl Session {
         self.set_cut(cut, process);
     }
 
-    /// Moves the handle of a process by so many events.
+    /// Moves the cut's handle at the focused process by `by` events.
     pub(in crate::session) fn move_handle(&mut self, by: i32) {
         let process = self.handled();
         let nth = match &self.causality.cut {

@@ -17,12 +17,13 @@ use crate::session::response::{Response, Wish};
 use crate::session::shown::Shown;
 use crate::sim::prelude::ClientObject;
 
-/// A page reads no longer text than this, in bytes.
+/// Longest history that the page reads, in bytes.
 pub const LONGEST: usize = 1 << 20;
-/// A judgement takes so many steps at first, a few hundredths of a second, and at most so many.
+/// Limit of search steps for a first judgement, which takes a few hundredths of a second.
 const FIRST: u64 = 100_000;
+/// Limit of search steps when the person asks for a longer judgement.
 const MOST: u64 = 1_000_000;
-/// So many operations are listed in words.
+/// Most operations that are listed in words.
 const ROWS: usize = 1_000;
 /// Configurations remembered meanwhile, 16 MB or less.
 const MEMORY: usize = 1 << 18;
@@ -96,7 +97,7 @@ pub struct JudgedHistory {
     pub model: SequentialSpec,
     /// Of the run: the event of each call.
     calls: Vec<u32>,
-    /// Not everything that was answered is in it.
+    /// Whether later answers are left out, because the run is too long.
     pub cut: bool,
     /// The place of the consistency that was asked for, and how many steps that may take.
     asked: usize,
@@ -107,6 +108,7 @@ pub struct JudgedHistory {
     /// The points at first, and as they stand now. Only an order in real time has any.
     first: Option<LinearizationPoints>,
     pub points: Option<LinearizationPoints>,
+    /// Reason why the order of the points does not explain the history.
     pub misfit: Option<OrderError>,
     pub chosen: Option<u32>,
 }
@@ -124,7 +126,7 @@ pub enum JudgementStatus {
 pub struct OrderView {
     pub title: String,
     pub rows: Vec<(u32, String)>,
-    /// So many are left out at the end.
+    /// Number of operations that are left out at the end.
     pub more: usize,
 }
 
@@ -209,7 +211,7 @@ impl JudgedHistory {
         self.judge();
     }
 
-    /// Holds the points against the model.
+    /// Checks the order of the points against the model.
     fn judge(&mut self) {
         let judged = self.points.as_ref().map(|points| {
             check_order(&self.history, self.model, self.history.initial.as_ref(), &points.order())

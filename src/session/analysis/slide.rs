@@ -1,4 +1,4 @@
-//! The rubber band: the event that is looked at is drawn elsewhere on its lane, as far as causality permits.
+//! Sliding an event: it is drawn elsewhere on its lane, as far as causality permits.
 
 use std::rc::Rc;
 
@@ -9,7 +9,7 @@ use crate::session::session::Session;
 use crate::session::shown::Shown;
 
 impl Shown {
-    /// The ruler of the diagram as it is shown.
+    /// Time scale of the diagram as it is shown.
     pub fn ruler(&self) -> TimeScale<'_> {
         self.ruler_on(self.view.looks.axis)
     }
@@ -85,7 +85,7 @@ impl Shown {
 }
 
 impl Session {
-    /// Moves the event that is looked at by so many places.
+    /// Moves the focused event by `by` places.
     pub(in crate::session) fn slide_by(&mut self, by: i32) {
         let event = self.looked_at();
         let at = self.causality.slide.filter(|(shift, _)| shift.event == event).map_or(event, |(shift, _)| shift.to);

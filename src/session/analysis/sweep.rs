@@ -7,10 +7,10 @@ use crate::session::shown::Shown;
 use crate::sim::BuiltinScenario;
 use crate::sweep::{FOREVER, FinalStatus, RunOutcome, SweepPlan, SweepSummary};
 
-/// A page holds no more outcomes than this.
+/// Most seeds of a sweep in the page.
 pub const MOST_SEEDS: u32 = 10_000;
 const USUAL_SEEDS: u32 = 200;
-/// So many rows of the table are shown at first, and more at a time.
+/// Number of rows that the table shows at first, and adds each time more are asked for.
 const ROWS: usize = 100;
 
 /// Messages to the panel of sweeps.
@@ -41,13 +41,13 @@ pub enum SweepMessage {
 pub enum SweepSorting {
     #[default]
     Seed,
-    /// The worst first.
+    /// By outcome, worst first.
     Outcome,
-    /// The most first.
+    /// By number of messages, most first.
     Messages,
-    /// The latest first.
+    /// By time of the decision, latest first.
     Decision,
-    /// The longest first.
+    /// By number of events, most first.
     Events,
 }
 
@@ -68,7 +68,7 @@ impl Default for SweepPanel {
 /// Plan under many seeds, as far as it has come. The seeds are 1, 2, 3 and so on.
 #[derive(Clone)]
 pub struct SweepJob {
-    /// Tells it from those before it, whose late answers are not for it.
+    /// Number of the job, by which late answers to earlier jobs are recognised.
     pub number: u32,
     pub job: SweepPlan,
     pub title: String,
@@ -78,6 +78,7 @@ pub struct SweepJob {
     pub workers: Option<u32>,
     /// In the order of their arrival.
     pub outcomes: Vec<RunOutcome>,
+    /// Summary of the outcomes so far.
     pub tally: SweepSummary,
     pub order: SweepSorting,
     /// Places in `outcomes`, in the order of the table.

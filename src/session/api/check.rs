@@ -37,7 +37,7 @@ pub struct ProgressRecord {
     pub rounds: usize,
     /// Number of the requested properties that have been found violated.
     pub found: usize,
-    /// Of how many of these it is shown that no schedule has fewer steps.
+    /// Number of those for which it is proved that no schedule has fewer steps.
     pub shortest: usize,
 }
 
@@ -53,9 +53,9 @@ pub struct CheckRecord {
     pub states: u64,
     pub transitions: u64,
     pub depth: u32,
-    /// Of the last round.
+    /// Budget of the last round.
     pub budget: String,
-    /// Up to renaming of these processes states were counted there.
+    /// Interchangeable processes: states that differ only by their names counted once.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub alike: Vec<String>,
     pub exhausted: bool,
@@ -65,7 +65,7 @@ pub struct CheckRecord {
     pub millis: u64,
     pub states_per_second: u64,
     pub peak_bytes: usize,
-    /// Move by move.
+    /// Shortest schedule that violates a property, move by move.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub schedule: Vec<MoveRecord>,
 }
@@ -87,7 +87,7 @@ pub struct PropertyRecord {
     /// None of its steps can be left out.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub minimal: Option<bool>,
-    /// After so many events it goes round for ever.
+    /// Number of events before the cycle that repeats for ever.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub round: Option<u32>,
     /// If it is violated: assumptions without which it is not promised, and which the run or what was found does not meet.
@@ -154,7 +154,7 @@ impl Session {
             .ok_or_else(|| "the search could not begin".to_owned())
     }
 
-    /// Does it, or tells what the person would read.
+    /// Applies a message. The error is the notice with which it was refused.
     pub fn apply_or_explain(&mut self, message: SessionMessage) -> Result<(), String> {
         self.update(message);
         match &self.feedback.notice {

@@ -15,7 +15,7 @@ use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::sim::{Action, DeliveryStatus, PropertyStatus};
 
-/// Longer texts are no actions.
+/// Longest JSON text of an action, in bytes.
 const MAX_ACTION: usize = 100_000;
 
 #[derive(Clone, Debug, Serialize)]
@@ -176,7 +176,7 @@ pub fn summary(session: &Shown) -> SummaryRecord {
         let name = kinds.get(usize::from(row.kind)).map_or("message", |kind| kind.name);
         *by_kind.get_or_insert_with(name, || 0) += 1;
     }
-    // Some promises are broken only by the end: the lamps know, the list of breaches does not.
+    // A property that only the end of the run violates has that status, but is not in the list of violations.
     let violation = |(info, lamp): (&crate::sim::PropertyInfo<&str>, PropertyStatus)| match lamp {
         PropertyStatus::Broken { event, .. } => {
             let not_promised = recording.plan().not_promised(&**recording.algorithm(), info);

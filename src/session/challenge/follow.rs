@@ -7,7 +7,7 @@ use crate::session::session::Session;
 use crate::session::{Phase, RunMessage};
 use crate::trace::Decision;
 
-/// After so many different attempts somebody who tries what is impossible is told so.
+/// Number of different failed attempts after which an impossible challenge says that it is impossible.
 const ENOUGH: usize = 3;
 
 impl OpenChallenge {
@@ -29,7 +29,7 @@ impl OpenChallenge {
 }
 
 impl Session {
-    /// After any message.
+    /// Judges the open challenge again after a message.
     pub(in crate::session) fn follow_challenge(&mut self, message: &SessionMessage) {
         if !self.is_in_challenge() {
             return;

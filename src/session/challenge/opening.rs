@@ -54,16 +54,16 @@ pub(in crate::session) struct OpenChallenge {
     pub place: usize,
     /// Number of opened runs when it began. Another number means that the person looks at another run.
     pub opened: u32,
-    /// With which plan the run began, and after which event the person does.
+    /// Plan with which the run began, and the event after which the person may act.
     pub plan: Rc<Plan>,
     pub start: u32,
     /// What was done in the run that is shown.
     pub attempt: Attempt,
-    /// Its fragment.
+    /// Fragment of the link to the attempt.
     pub link: String,
     /// Open until the goal is reached, then running to the event that shows it.
     pub phase: Phase,
-    /// That event.
+    /// Event that shows that the goal is reached.
     pub outcome: u32,
     /// Whether the acts are somebody else's: a solution that was asked for, or that of a link.
     pub is_shown: bool,

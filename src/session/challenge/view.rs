@@ -18,7 +18,7 @@ pub struct ChallengeRow {
     pub ask: String,
     /// Name of the algorithm.
     pub algorithm: &'static str,
-    /// So many acts at most.
+    /// Most acts that are allowed.
     pub acts: u16,
     pub is_solved: bool,
 }
@@ -26,7 +26,7 @@ pub struct ChallengeRow {
 /// The challenge that is open.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ChallengeView {
-    /// From 1, and of how many.
+    /// Number of the challenge, from 1, and the number of all.
     pub number: usize,
     pub count: usize,
     /// What the person begins with. `None`: something has happened since, and the sentence of the step stands there; or the goal
@@ -40,7 +40,7 @@ pub struct ChallengeView {
     pub phase: Phase,
     /// Acts that count.
     pub allow: Vec<Verb>,
-    /// So many were done, of so many at most.
+    /// Number of acts so far, and the most that are allowed.
     pub done: usize,
     pub most: u16,
     /// Why an act does not count, or what to do now.

@@ -48,7 +48,7 @@ const NO_KEYS: [&str; 12] = [
     "Process",
     "Unidentified",
 ];
-/// Longer names of keys there are none.
+/// Longest name of a key, in characters.
 const LONGEST: usize = 24;
 
 impl Keymap {

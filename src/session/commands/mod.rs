@@ -1,4 +1,4 @@
-//! Every command by name and key, and every field that can be set.
+//! Every command by name and key.
 
 pub(in crate::session) mod command;
 pub(in crate::session) mod former;

@@ -14,13 +14,14 @@ use crate::session::shown::Shown;
 use crate::sim::BuiltinScenario;
 use crate::trace::Recording;
 
-/// Cards stand in rows of so many where there is room.
+/// Number of cards in a row where there is room.
 const ROW: usize = 3;
 
-/// To read a question, to answer it and to see what follows takes about so many seconds, and so many to look at an event.
+/// Estimated time to read a question, answer it and see what follows, in seconds.
 const QUESTION_S: usize = 40;
+/// Estimated time to look at an event, in seconds.
 const EVENT_S: usize = 3;
-/// Of a long run so many events are looked at: the others are passed over.
+/// Most events that count for the estimate: a reader skips the rest of a long run.
 const MOST_EVENTS: u32 = 40;
 
 /// Runs to begin an algorithm with, where that is not the first of its list: ids of algorithm and scenario.

@@ -11,7 +11,7 @@ use crate::session::session::Session;
 use crate::session::{ChallengeMessage, LessonMessage};
 use crate::session::{Command, Density, Panel, PanelMessage, QuestionMessage, RunMessage, commands, key_name};
 
-/// A group shows no more answers than this.
+/// Most results that a group shows.
 const MOST: usize = 8;
 
 /// Number of the first move of a laboratory, beyond all commands, lessons and challenges.
@@ -22,7 +22,7 @@ const FIRST_MOVE: u16 = 10_000;
 pub struct FoundGroupView {
     pub title: &'static str,
     pub answers: Vec<FoundView>,
-    /// So many more were found.
+    /// Number of further results.
     pub more: usize,
 }
 

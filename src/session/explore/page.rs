@@ -10,7 +10,7 @@ use crate::session::session::Session;
 use crate::session::{Panel, SessionMessage};
 use crate::sim::BuiltinScenario;
 
-/// So many letters of a search are kept.
+/// Longest text of a search, in characters.
 const LONGEST_QUERY: usize = 200;
 
 /// Messages to Explore.
@@ -22,7 +22,7 @@ pub enum ExploreMessage {
     Search(String),
     /// A letter that was typed before the search had the keyboard.
     Type(String),
-    /// Chooses an answer so many further down.
+    /// Moves the choice down by this number of results, or up when negative.
     Choose(i32),
     /// The texts have arrived that the first download leaves out.
     Learn(Glossary),

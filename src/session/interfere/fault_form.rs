@@ -1,4 +1,4 @@
-//! Interference beyond the five verbs: what is put together from a few numbers first, then done.
+//! Fault form: faults that need numbers, such as omission rates, clock steps and partitions.
 
 use crate::faults::{ByzantineStrategy, EffectFilter, Fault};
 use crate::links::CutPolicy;
@@ -13,7 +13,7 @@ use crate::session::shown::Shown;
 use crate::session::{ActMessage, QuickActionView};
 use crate::sim::Action;
 
-/// Of more processes not every one has a field of its own.
+/// Most processes that have a field of their own.
 const LISTED: u16 = 24;
 /// Most processes whose messages are offered for a replay.
 const REPLAYED: u16 = 12;
@@ -39,7 +39,7 @@ pub enum FormAction {
     Partition,
 }
 
-/// Every deed with the name under which the search finds it.
+/// Every action of the fault form, with the name under which the search finds it.
 pub const DEEDS: [(FormAction, &str); 14] = [
     (FormAction::OmitSending, "Send omission: the process loses messages that it sends"),
     (FormAction::OmitReceiving, "Receive omission: the process loses messages that reach it"),
@@ -57,7 +57,7 @@ pub const DEEDS: [(FormAction, &str); 14] = [
     (FormAction::Partition, "Split the network into groups"),
 ];
 
-/// The numbers of the deeds, as last set.
+/// Values of the fault form, as last set.
 #[derive(Clone, Debug, PartialEq)]
 pub struct FaultForm {
     /// Of a thousand messages, how many are omitted.
@@ -96,7 +96,7 @@ impl Default for FaultForm {
 }
 
 impl Shown {
-    /// The process that deeds are about.
+    /// Process that the form's faults strike.
     fn target_process(&self) -> Option<ProcessId> {
         let process = match self.selection.selection {
             Selection::Nothing => None,
@@ -107,7 +107,7 @@ impl Shown {
         process.filter(|process| process.0 < self.recording().plan().processes)
     }
 
-    /// The link that deeds are about: the selected one, or that to the first other process.
+    /// Link that the form's faults strike: the selected one, or that to the first other process.
     fn aimed_link(&self, from: ProcessId) -> (ProcessId, ProcessId) {
         match self.selection.selection {
             Selection::Link(from, to) => (from, to),
@@ -142,7 +142,7 @@ impl Shown {
         self.recording().algorithm().kinds().iter().map(|kind| kind.name.to_owned()).collect()
     }
 
-    /// The fault that a deed means now, or why it means none.
+    /// Fault that an action of the form means now, or why it means none.
     fn deed(&self, deed: FormAction) -> Result<Fault, String> {
         let draft = &self.selection.draft;
         if deed == FormAction::Partition {
@@ -198,7 +198,7 @@ impl Shown {
         DEEDS.iter().filter_map(|(deed, _)| self.deed(*deed).ok()).map(Action::Fault).collect()
     }
 
-    /// Fault forms for the selection, beyond the five verbs.
+    /// Groups of the fault form for the selection.
     pub fn deed_groups(&self) -> Vec<GroupView> {
         let (recording, draft, world) = (self.recording(), &self.selection.draft, self.world());
         let count = recording.plan().processes;
@@ -348,7 +348,7 @@ impl Shown {
 }
 
 impl Session {
-    /// Does a deed. The panel in which it was put together closes, so that it can be seen.
+    /// Applies an action of the form, and closes its panel so that the result can be seen.
     pub(in crate::session) fn apply_form_action(&mut self, deed: FormAction) {
         match self.deed(deed) {
             Ok(fault) => {
@@ -361,7 +361,7 @@ impl Session {
         }
     }
 
-    /// Sets a number of the draft. Is it one?
+    /// Sets a field of the fault form. Returns whether the form has this field.
     pub(in crate::session) fn draft(&mut self, knob: FieldId, value: i64) -> bool {
         let place = usize::try_from(value).unwrap_or(usize::MAX);
         let share = u16::try_from(value).unwrap_or(u16::MAX);

@@ -29,9 +29,9 @@ pub struct NextUpRow {
     pub message: Option<u32>,
 }
 
-/// At most so many rows: a person reads no more, and hundreds of processes have thousands.
+/// Most rows: a person reads no more, and hundreds of processes have thousands.
 const ROWS: usize = 24;
-/// At most so many requests, for the same reason.
+/// Most requests in the list.
 const REQUESTS: usize = 12;
 
 impl Shown {

@@ -1,4 +1,4 @@
-//! The five verbs and what each means for what is selected.
+//! Quick actions, and what each means for the selection.
 
 use crate::faults::Fault;
 use crate::model::{MILLISECOND, MessageId, ProcessId};
@@ -30,7 +30,7 @@ pub enum QuickAction {
     NewDisk,
 }
 
-/// A message is delayed by this much at a time.
+/// Delay that one press adds to a message, µs.
 pub const DELAY: u64 = 20 * MILLISECOND;
 
 impl Shown {

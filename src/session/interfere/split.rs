@@ -9,7 +9,7 @@ use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::sim::Action;
 
-/// So many processes have a box to tick; of more, a line or the arena chooses.
+/// Most processes that have a box to tick. Further ones are chosen in the arena.
 const TICKED: u16 = 12;
 
 /// Messages that choose the sides of a network split.
@@ -91,7 +91,7 @@ impl Session {
         }
     }
 
-    /// Takes the choice away. Is there one?
+    /// Closes the choice of sides.
     pub(in crate::session) fn end_split(&mut self) {
         (self.selection.split, self.selection.group) = (Split::default(), Set::new());
     }

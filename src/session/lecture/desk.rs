@@ -29,18 +29,18 @@ pub enum LectureMessage {
     Copy(LectureName),
     /// Deletes one of the person's own, by its place.
     Delete(u16),
-    /// Takes that back.
+    /// Restores the lecture that was deleted last.
     PutBack,
     /// Adds what is shown to the lecture that is looked at, else to the newest; without any, it begins one.
     Add,
-    /// The same for what stands in *Draw*.
+    /// Adds the drawing of *Draw* to the same lecture as `Add` would.
     AddDrawing,
     /// Takes a step out of it, by its place.
     Remove(u16),
-    /// Moves a step by so many places.
+    /// Moves the step at this place by a number of places.
     Move(u16, i8),
     Write(LectureField, String),
-    /// Counts this many hands more for an answer, by its place, in the last vote.
+    /// Adds a number of votes to the answer at this place, in the last round of voting.
     Count(u16, i16),
     /// The room votes again.
     VoteAgain,
@@ -70,7 +70,7 @@ pub struct LectureDesk {
     /// Their file could not be had.
     pub(in crate::session) is_missing: bool,
     pub(in crate::session) own: Vec<Lecture>,
-    /// Another number after each change, so that the browser keeps it.
+    /// Number of changes, by which the page knows when to store them.
     pub noted: u32,
     pub(in crate::session) looked: Option<LectureName>,
     pub(in crate::session) open: Option<OpenLecture>,

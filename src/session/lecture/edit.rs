@@ -73,7 +73,7 @@ impl Session {
         }
     }
 
-    /// Changes the lecture that is looked at. Is it the person's own?
+    /// Changes the selected lecture. Returns whether the person has one of their own to change.
     fn with_looked(&mut self, change: impl FnOnce(&mut Lecture)) -> bool {
         let desk = &mut self.workspace.lectures;
         let own = match desk.looked {

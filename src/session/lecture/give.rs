@@ -143,7 +143,7 @@ impl Session {
         true
     }
 
-    /// Does what the remote's key for “on” does in a lecture. Is one given?
+    /// Goes on in the lecture. Returns false if none is given, or if the run has steps left before its question.
     pub(in crate::session) fn go_on_in_lecture(&mut self) -> bool {
         let Some(at) = self.workspace.lectures.open.as_ref().map(|open| open.at) else { return false };
         let event = self.playback.event;
@@ -172,7 +172,7 @@ impl Session {
         true
     }
 
-    /// Does what the key for “back” does. Is a lecture given, and is nothing of this step before?
+    /// Goes back in the lecture. Returns false if none is given, or if its question is to be asked again.
     pub(in crate::session) fn go_back_in_lecture(&mut self) -> bool {
         let Some(at) = self.workspace.lectures.open.as_ref().map(|open| open.at) else { return false };
         let from = match self.lecture_step().map(|step| &step.show) {

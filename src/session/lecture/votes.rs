@@ -3,7 +3,7 @@
 use crate::model::Map;
 use crate::session::session::Session;
 
-/// More hands are not counted for one answer.
+/// Most votes for one answer.
 const MOST: u16 = 999;
 
 /// For each question, by its words: the votes, and in each vote the hands for each answer.

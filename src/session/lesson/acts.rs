@@ -7,9 +7,9 @@ use crate::scene::words::sentence;
 use crate::session::shown::Shown;
 use crate::sim::{Action, PendingEvent, World};
 
-/// So much longer takes a message that is delayed.
+/// Delay that is added to a message, µs.
 const DELAY: u64 = 100 * MILLISECOND;
-/// More than so many things of one kind are not offered.
+/// Most acts of one kind that are offered.
 const MOST: usize = 16;
 
 /// Possible acts of one verb.

@@ -24,7 +24,7 @@ impl Shown {
 }
 
 impl Session {
-    /// After an act of the person.
+    /// Marks the open beat again after a message.
     pub(in crate::session) fn follow_lesson(&mut self, message: &SessionMessage) {
         if matches!(message, SessionMessage::Lesson(_)) || self.workspace.learning.open.is_none() {
             return;

@@ -35,7 +35,7 @@ pub enum LessonMessage {
     Hint,
     /// Writes something into a blank, by its place from 0.
     Fill(u16, String),
-    /// Lets the cut pass this process after so many of its events, its start included.
+    /// Sets the number of this process's events that lie inside the cut, its start included.
     Cut(ProcessId, u32),
     /// Marks the blanks, or the cut.
     Check,
@@ -109,7 +109,7 @@ pub(in crate::session) struct OpenBeat {
     pub beat: usize,
     /// Number of opened runs when the beat began. Another number means that the person looks at another run.
     pub opened: u32,
-    /// With which plan the run began, and after which event the person does.
+    /// Plan with which the run began, and the event after which the person may act.
     pub plan: Rc<Plan>,
     pub start: u32,
     pub phase: Phase,

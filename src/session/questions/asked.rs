@@ -26,7 +26,7 @@ pub enum QuestionMessage {
     Answer(Given),
     /// Votes for an answer in front of others, by its place, without being told what happens; or takes that back.
     Vote(Option<u16>),
-    /// Lets the cut that is drawn pass a process after so many of its events, the start included.
+    /// Sets the number of this process's events that lie inside the drawn cut, its start included.
     MoveCut(ProcessId, u32),
     /// Goes at once to where the run was to play on to.
     Arrive,

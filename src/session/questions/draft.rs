@@ -7,9 +7,9 @@ use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::sim::PropertyKind;
 
-/// So many answers can be written.
+/// Most answers that the form takes.
 pub const MOST_DRAFTED: usize = 4;
-/// Of the processes so many are offered, from the first on. A file may speak of all.
+/// Most processes that the form offers, from the first on. A file may speak of all.
 const MOST_PROCESSES: usize = 8;
 
 /// Condition under which an answer is right.

@@ -33,7 +33,7 @@ impl Shown {
         let history = self.recording().causal_order();
         let all = history.at(asked.stop);
         let cut = match &asked.given {
-            // Through the eyes of one process there is no whole run to cut.
+            // Under a lens there is no whole run to cut.
             _ if !asked.wants_cut() || self.lens.eyes.is_some() => return None,
             Some(Given::Cut(lanes)) => Frontier(lanes.clone()),
             // Who chose one of those on offer has drawn none.
@@ -48,7 +48,7 @@ impl Shown {
 }
 
 impl Session {
-    /// Lets the cut pass this process after so many of its events, the start included.
+    /// Sets the number of this process's events that lie inside the cut, its start included.
     pub(in crate::session) fn move_cut(&mut self, process: ProcessId, events: u32) {
         let Some(asked) = self.questions.asked.as_ref().filter(|asked| asked.phase == Phase::Open && asked.wants_cut())
         else {

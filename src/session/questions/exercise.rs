@@ -11,7 +11,7 @@ use crate::session::questions::draft::{AnswerDraft, MOST_DRAFTED};
 use crate::session::session::Session;
 use crate::session::shown::Shown;
 
-/// In characters: the sentences of a question.
+/// Longest sentence of a question, in characters.
 const LONGEST: usize = 300;
 
 /// Messages that edit the exercise.

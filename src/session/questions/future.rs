@@ -1,4 +1,4 @@
-//! The hidden future: what is shown is a session of its own, over what has happened alone.
+//! Hiding the future: the page reads a `Shown` whose recording ends at the playhead.
 //!
 //! So nothing on the page, be it a picture, a sentence or an exported file, has anything else to draw upon.
 

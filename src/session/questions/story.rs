@@ -12,7 +12,7 @@ use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::session::{PlaybackMessage, PresentMessage};
 
-/// A talk has no patience for more, not counting those that somebody has named.
+/// Most steps of a story, not counting those that a question or a note names.
 const MOST_STEPS: usize = 30;
 
 impl Shown {
@@ -44,7 +44,7 @@ impl Shown {
         steps.iter().copied().collect()
     }
 
-    /// Behind the curtain nothing moves.
+    /// Whether a message is ignored because it would move the run while the screen is blanked.
     pub(in crate::session) fn is_behind_curtain(&self, message: &SessionMessage) -> bool {
         let moves = match message {
             SessionMessage::Playback(message) => {
@@ -132,7 +132,7 @@ impl Session {
         }
     }
 
-    /// And what the one for “back” does.
+    /// Goes to the previous step of the story, for the remote's key for “back”.
     pub(in crate::session) fn tell_back(&mut self) {
         if self.go_back_in_lecture() {
             return;

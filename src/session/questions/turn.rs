@@ -67,7 +67,7 @@ impl Session {
         });
     }
 
-    /// Another run takes the place of this one, or a fork leaves it. Is it possible?
+    /// Applies the change, as a new run or as a fork. Returns whether that was possible.
     fn make(&mut self, turn: &Turn) -> bool {
         let Some(turned) = turn.change.made_in(self.recording()) else { return false };
         if turn.change.is_new_run() {

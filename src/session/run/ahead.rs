@@ -4,7 +4,7 @@ use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::trace::{MAX_EVENTS, Recording};
 
-/// A search for the next event of some kind gives up after so many.
+/// Most events that are recorded in search of the next one of some kind.
 const SEARCH: u32 = 10_000;
 
 /// Result of a search ahead.
@@ -85,7 +85,7 @@ impl Session {
             self.playback.played_out.filter(|place| *place == (self.run.branch, self.playback.event));
     }
 
-    /// Playing goes on by so many events. It ends with the run, and where the run only repeats itself.
+    /// Plays `events` further events. Playing ends with the run, and where the run only repeats itself.
     pub(in crate::session) fn play_on(&mut self, events: u32) {
         let stretch = self.playback.stretch.filter(|_| self.is_watched());
         let events = stretch.map_or(events, |(_, mark)| events.min(mark.saturating_sub(self.playback.event)));

@@ -9,9 +9,9 @@ use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::trace::{BranchFuture, Recording, RemovedBranch};
 
-/// So many forks have a track of their own; the others are in the list.
+/// Most forks that have a track of their own; the others are in the list.
 const TRACKS: usize = 3;
-/// So many acts can be gone back to.
+/// Most entries of the undo stack.
 const KEPT: usize = 200;
 
 /// Messages to forks, beyond switching to one.

@@ -90,7 +90,7 @@ pub(in crate::session) fn word(process: ProcessId) -> String {
     process.letter().to_ascii_lowercase()
 }
 
-/// So many events a fork is recorded that was made by the act of this event in a run of that length.
+/// Length to which a fork is recorded that was made at `event` in a run of `length` events.
 pub(in crate::session) fn ahead_of(event: u32, length: u32) -> u32 {
     length.min(event.saturating_add(4 * AHEAD)).max(event.saturating_add(AHEAD))
 }

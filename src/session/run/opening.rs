@@ -11,7 +11,7 @@ use crate::session::session::{AHEAD, Session};
 use crate::session::shown::Shown;
 use crate::session::{LectureMessage, Zoom};
 
-/// So many events are made again in one slice.
+/// Number of events that are replayed in one slice.
 const SLICE: u32 = 5_000;
 
 /// A document whose run is being made again.
@@ -33,7 +33,7 @@ impl Opening {
 pub enum OpenMessage {
     /// Begins with a link's fragment, a whole link or the text of a file. What is short is open at once.
     Begin(String),
-    /// One slice more. It has taken so many milliseconds so far.
+    /// Replays one more slice. The number is the time spent so far, ms.
     Go(u32),
     Stop,
 }
@@ -59,7 +59,7 @@ impl Session {
         }
     }
 
-    /// Is there anything to stop?
+    /// Stops opening a document. Returns whether one was being opened.
     pub(in crate::session) fn stop_opening(&mut self) -> bool {
         let stopped = self.opening.take().is_some();
         if stopped {
@@ -149,7 +149,7 @@ impl Session {
         }
     }
 
-    /// Records the shown branch until there are so many events, or nothing more can happen.
+    /// Records the shown branch until it has `events` events, or nothing more can happen.
     pub fn record_to(&mut self, events: u32) {
         self.recording_mut().record_to(events);
     }

@@ -5,7 +5,7 @@ use crate::session::session::{SPEEDS, Session};
 /// Messages that move the playhead.
 #[derive(Clone, Debug, PartialEq)]
 pub enum PlaybackMessage {
-    /// So many events forward, or back when negative.
+    /// Steps forward by this number of events, or back when negative.
     Step(i32),
     /// To this event.
     Seek(u32),
@@ -15,7 +15,7 @@ pub enum PlaybackMessage {
     NextInteresting,
     PreviousInteresting,
     TogglePlay,
-    /// Playing goes on by so many events.
+    /// Plays this number of further events.
     Tick(u32),
     Faster,
     Slower,

@@ -10,12 +10,12 @@ use crate::session::shown::Shown;
 use crate::sim::{Action, Plan, ScriptEntry, ScriptEntryStatus, flags};
 use crate::trace::Decision;
 
-/// A longer script is shown by its first entries; a person cannot edit ten thousand.
+/// Most entries of the script that are shown: the first ones.
 const SHOWN: usize = 200;
-/// Of a larger system every link cannot be listed.
+/// Most processes for which every link is offered.
 const LISTED: u16 = 9;
 
-/// Change of the script.
+/// Change of the script. `cue` is the place of an entry in it.
 #[derive(Clone, Debug, PartialEq)]
 pub enum ScriptMessage {
     /// The entry is due right before this event's time.
@@ -48,13 +48,14 @@ pub struct NewEntryForm {
     pub process: Option<ProcessId>,
     /// Occurrence that counts, from 1.
     pub count: u32,
-    /// So many milliseconds after the playhead, or after what it waits for.
+    /// Time after the playhead, or after the event that the entry waits for, ms.
     pub ms: u64,
 }
 
-/// End of a track.
+/// Entry of the script, at one end of a track.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ScriptEntryView {
+    /// Place of the entry in the script.
     pub cue: u32,
     /// "crash B at 120 ms".
     pub sentence: String,

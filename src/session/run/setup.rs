@@ -12,9 +12,9 @@ use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::sim::Plan;
 
-/// The single links of more processes do not fit into a table.
+/// Most processes whose links fit into the table.
 const TABLE: u16 = 9;
-/// Clocks are listed of so many processes at most.
+/// Most processes whose clocks are listed.
 const CLOCKS: u16 = 24;
 
 /// A directed link.

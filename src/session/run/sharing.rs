@@ -34,7 +34,7 @@ impl Shown {
         self.run.branches.list().len() == 1 && self.begins_as_shipped()
     }
 
-    /// The same, whatever forks there are beside it.
+    /// Whether the first branch is the shipped scenario, whatever forks there are beside it.
     fn begins_as_shipped(&self) -> bool {
         let first = &self.run.branches.get(0).recording;
         let is_same = |shipped: &BuiltinScenario| shipped.plan == **first.plan() && shipped.title == self.run.title;

@@ -15,7 +15,7 @@ pub enum ArenaMessage {
     /// Lays the arena out anew.
     SetLayout(ArenaLayout),
     NextLayout,
-    /// Moves a process from where its layout puts it by so many thousandths of the arena's width and height.
+    /// Sets a process's offset from its place in the layout, in thousandths of the arena's width and height.
     MoveTo(ProcessId, ArenaOffset),
     /// Moves it on from where it stands now.
     MoveBy(ProcessId, ArenaOffset),

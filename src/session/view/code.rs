@@ -25,7 +25,7 @@ pub struct SourceView {
     pub lit: Vec<u32>,
 }
 
-/// So many events are looked through for one that names a step.
+/// Number of events on each side that are searched for one that names a step.
 const NEAR: u32 = 200;
 
 impl Shown {

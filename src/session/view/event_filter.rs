@@ -10,7 +10,7 @@ use crate::session::shown::Shown;
 use crate::sim::{EventKind, EventRow, flags};
 use crate::trace::{ExchangePattern, Recording};
 
-/// So many events before and after the playhead are searched, which takes less than half a second.
+/// Number of events that are searched on each side of the playhead, which takes less than half a second.
 const REACH: u32 = 100_000;
 /// Longest text that is searched for, in characters.
 const LONGEST: usize = 200;

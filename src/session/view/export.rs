@@ -16,6 +16,7 @@ use crate::session::shown::Shown;
 #[derive(Clone, Debug, PartialEq)]
 pub struct ExportOptions {
     pub views: ExportViews,
+    /// Colours of the picture.
     pub ink: ExportColours,
     /// In the picture's own pixels.
     pub width: u32,
@@ -41,14 +42,14 @@ pub enum ExportViews {
     Arena,
 }
 
-/// In which colours.
+/// Colours of an exported picture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ExportColours {
     Theme(Theme),
     Greys,
 }
 
-/// Part of a [`ExportOptions`].
+/// Field of [`ExportOptions`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ExportField {
     Views,
@@ -118,7 +119,7 @@ impl Shown {
         self.figure_with(figure, moment, |diagram| diagram)
     }
 
-    /// The same with a diagram that was changed by `finish`.
+    /// Like [`Shown::figure`], with a diagram that was changed by `finish`.
     pub fn figure_with(
         &self,
         figure: &ExportOptions,
@@ -164,7 +165,7 @@ impl Shown {
             page_frame::head("", "", width, scale)
         };
         let mut marks = if figure.legend { self.legend() } else { Vec::new() };
-        // Lamps stay on the page.
+        // An exported picture does not show the status of properties.
         marks.retain(|entry| entry.mark < LegendMark::Holds);
         [head, page_frame::foot(&marks, width, scale)]
     }

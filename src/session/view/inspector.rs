@@ -1,4 +1,4 @@
-//! View data of the page: lamps, the inspector, the setup, the lists.
+//! View data of the page: properties, the inspector, the setup, the lists.
 
 use crate::faults::{ByzantineStrategy, Fault};
 use crate::model::{ProcessId, Set, Value, Variable, interned};
@@ -11,7 +11,7 @@ use crate::session::{ActMessage, Panel, PanelMessage, QuickAction, RunMessage, S
 use crate::sim::{Action, EventRow, Host, ProcessStatus, PropertyKind, PropertyStatus, World, flags};
 use crate::trace::NEVER;
 
-/// Of a longer list the inspector shows the last so many.
+/// Most items of a list that the inspector shows: the last ones.
 const ITEMS: usize = 24;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -65,10 +65,12 @@ pub struct InspectorView {
     pub step: String,
     pub changes: Vec<String>,
     pub process: Option<ProcessId>,
+    /// State of the process in one line.
     pub standing: String,
     pub variables: Vec<VariableView>,
     /// Fields of the selected message.
     pub fields: Vec<VariableView>,
+    /// Quick actions on the selection.
     pub verbs: Vec<QuickActionView>,
     /// For a process: every link to another one.
     pub links: Vec<LinkView>,
@@ -82,6 +84,7 @@ pub struct LinkView {
 }
 
 impl Shown {
+    /// Every property with its status at the playhead. Under a lens there are none.
     pub fn lamps(&self) -> Vec<PropertyView> {
         // No process can judge the whole.
         if self.lens.eyes.is_some() {
@@ -443,7 +446,7 @@ fn fault_verb(world: &World, name: String, key: &'static str, fault: Fault) -> Q
     QuickActionView { name, key, message: SessionMessage::Act(ActMessage::Action(action)), refused }
 }
 
-/// The door to what needs more than a key.
+/// Button that opens the fault form.
 fn more() -> QuickActionView {
     QuickActionView {
         name: "More faults".to_owned(),

@@ -16,9 +16,9 @@ pub enum LaneMessage {
     /// Hides the lane of the selected process.
     Hide,
     ShowAll,
-    /// Moves the lane of the selected process so many places on, or back when negative.
+    /// Moves the lane of the selected process on by this number of places, or back when negative.
     Move(i32),
-    /// Moves the lane of this process so many places on, or back when negative.
+    /// Moves the lane of a process on by this number of places, or back when negative.
     Drag(ProcessId, i32),
     /// Puts processes that can reach each other next to each other, or all back in the usual order.
     Group,
@@ -62,7 +62,7 @@ impl Shown {
 }
 
 impl Session {
-    /// Carries it out; the playhead and the selection stay.
+    /// Arranges the lanes. The playhead and the selection stay.
     pub(in crate::session) fn arrange(&mut self, act: LaneMessage) {
         let count = self.recording().plan().processes;
         let order = &self.view.looks.lanes;

@@ -12,12 +12,12 @@ use crate::sim::{
 };
 use crate::trace::MessageRow;
 
-/// So many events before the playhead, and behind it, are looked through before the diagram was laid out.
+/// Numbers of events before and after the playhead that count as visible until the diagram is laid out.
 const BEFORE: u32 = 60;
 const BEHIND: u32 = 30;
-/// Of a long run that is looked at from afar, so many of the events that have pins.
+/// Most events with pins that are examined when a long run is zoomed out.
 const PINS: usize = 2_500;
-/// So many messages of a family are called by their names.
+/// Most kinds of message that are named for one family.
 const NAMES: usize = 4;
 
 impl Shown {

@@ -17,7 +17,7 @@ use crate::session::{CausalityMessage, Panel, PlaybackMessage, SelectionMessage}
 use crate::sim::EventRow;
 use crate::trace::{KnownRun, Recording, Viewpoint};
 
-/// Through whose eyes the run is to be seen.
+/// Messages that turn the lens on and off.
 #[derive(Clone, Debug, PartialEq)]
 pub enum LensMessage {
     /// Shows only what the selected process can know, or everything again.
@@ -26,7 +26,7 @@ pub enum LensMessage {
     SeeAs(Option<ProcessId>),
 }
 
-/// Through whose eyes the run is seen.
+/// Lens: limits what is shown to the knowledge of one process.
 #[derive(Clone, Default)]
 pub struct Lens {
     /// The process; `None`: everything is seen.
@@ -70,7 +70,7 @@ impl Shown {
         others.take(24).map(|other| (other, crate::scene::words::knowledge::last_heard_sentence(eyes, other))).collect()
     }
 
-    /// The time: simulated, or what the clock of the process shows through whose eyes the run is seen.
+    /// Time at the playhead: simulated time, or under a lens the clock of its process.
     pub fn clock_text(&self) -> String {
         match self.lens.eyes.as_deref() {
             Some(eyes) => self.recording().clock(self.playback.event, eyes.process).to_string(),
@@ -97,7 +97,7 @@ impl Session {
         }
     }
 
-    /// Through the eyes of the process that is looked at, or everything again.
+    /// Turns the lens on for the selected process, or turns it off.
     pub(in crate::session) fn turn_lens(&mut self) {
         let at = |event: u32| self.recording().row(event).and_then(EventRow::at_process);
         let chosen = match self.selection.selection {

@@ -26,7 +26,7 @@ pub enum Panel {
     /// Every fork, with what can be done with it.
     Forks,
     Setup,
-    /// Fault forms, beyond the five verbs.
+    /// Faults that need numbers.
     Interfere,
     Card,
     Keys,

@@ -151,7 +151,7 @@ impl Session {
         }
     }
 
-    /// Leaves the presentation, or first what lies over it. Is there one?
+    /// Leaves the presentation, or first closes what lies over it. Returns whether there was one.
     fn leave(&mut self) -> bool {
         if let Some(presenting) = &mut self.view.presenting {
             for cover in [&mut presenting.votes, &mut presenting.code] {

@@ -6,9 +6,9 @@ use crate::scene::words::consequence;
 use crate::session::shown::Shown;
 use crate::sim::World;
 
-/// Of the pseudocode so many lines are shown.
+/// Most lines of the pseudocode that are shown.
 const LINES: usize = 4;
-/// So many events of the process are looked through for the last change.
+/// Most events of the process that are searched for the last change.
 const LOOKED_AT: usize = 300;
 
 /// Explanation of a name of the algorithm.

@@ -10,13 +10,13 @@ use crate::session::shown::Shown;
 /// Messages that move and zoom the diagram. No word on the page depends on them.
 #[derive(Clone, Debug, PartialEq)]
 pub enum DiagramMessage {
-    /// So many stops larger, or smaller when negative.
+    /// Zooms in by this number of levels, or out when negative.
     Zoom(i32),
     /// Zooms by the factor `times`. The place `at` on the time axis stays where it is.
     ZoomAt { times: f32, at: f32 },
-    /// Shifts the diagram by so many pixels along its time axis.
+    /// Shifts the diagram along its time axis by this distance, px.
     Pan(f32),
-    /// Scrolls by so many quarters of the visible part.
+    /// Scrolls by this number of quarters of the visible part.
     Page(i32),
     /// Brings an event to the middle of the diagram.
     Centre(u32),
@@ -68,10 +68,13 @@ pub struct DiagramState {
 
 /// Largest zoom, in pixels a step.
 pub const LARGEST: f32 = 240.0;
-/// A run opens with steps at least and at most so many pixels apart; for a finger a little more at least.
+/// Least distance between steps when a run opens, px.
 const NARROWEST: f32 = 16.0;
+/// Least distance between steps on a touch screen, px.
 const FINGER: f32 = 24.0;
+/// Least distance between steps in a run of many processes, px.
 const CROWDED: f32 = 11.0 / 3.0;
+/// Greatest distance between steps when a run opens, px.
 const WIDEST: f32 = LARGEST;
 /// Zoom levels of keys and buttons, in pixels a step. Smaller levels halve the last.
 const LEVELS: [f32; 13] = [LARGEST, 170.0, 120.0, 84.0, 60.0, 48.0, 34.0, 23.0, 16.0, 11.0, 8.0, 5.5, 4.0];
@@ -84,7 +87,7 @@ pub struct DiagramExtent {
     pub places: f32,
     /// Pixels of a place when the whole run is shown.
     pub least: f32,
-    /// Of the picture, and how much larger than on a laptop it is drawn.
+    /// Size of the picture, px, and how much larger than on a laptop it is drawn.
     pub size: (f32, f32),
     pub scale: f32,
 }
@@ -127,7 +130,7 @@ impl Shown {
         if self.view.looks.touched { FINGER } else { NARROWEST }
     }
 
-    /// Pixels from one place to the next where the whole run takes at least so many, and `usual` ones are enough.
+    /// Distance between steps at the chosen zoom, px. At `least` the whole run fits; at `usual` marks can be told apart.
     pub(in crate::session) fn pixels(&self, least: f32, usual: f32) -> f32 {
         let least = least.clamp(f32::MIN_POSITIVE, WIDEST);
         match self.diagram.zoom {
@@ -206,13 +209,13 @@ impl Shown {
         );
     }
 
-    /// Shifts the diagram by so many pixels.
+    /// Shifts the diagram along its time axis.
     pub(in crate::session) fn pan(&mut self, pixels: f32) {
         let Some(shown) = self.diagram.shown.get() else { return };
         self.show(shown.view.first + pixels / shown.view.per_step, shown);
     }
 
-    /// Shifts the diagram by so many quarters of what it shows.
+    /// Scrolls by quarters of the visible part.
     pub(in crate::session) fn leaf(&mut self, quarters: i32) {
         let Some(shown) = self.diagram.shown.get() else { return };
         self.show(shown.view.first + shown.places * quarters as f32 / 4.0, shown);

@@ -134,7 +134,7 @@ impl Shown {
         Ending::of(&recording.world_at(self.end_of_branch(branch)))
     }
 
-    /// The same, in which a property counts as reached also if that only takes some more events: a story ends when the
+    /// End of a branch, at which a property also counts as reached if that only takes some more events: a story ends when the
     /// outcome is known, and the others may not have heard of it yet.
     fn settled_ending(&self, branch: usize) -> Ending {
         let (recording, end) = (&self.run.branches.get(branch).recording, self.end_of_branch(branch));

@@ -8,7 +8,7 @@ use crate::session::shown::Shown;
 use crate::sim::{EventKind, EventRow, flags};
 use crate::trace::Branch;
 
-/// More marks than these cannot be told apart.
+/// Most marks of a story. More could not be told apart.
 const MOST: usize = 7;
 /// Weight from which on an event decides something: who leads, what breaks.
 const DECIDES: u8 = 6;
@@ -29,7 +29,7 @@ impl Shown {
         self.end_of_branch(self.run.branch)
     }
 
-    /// The same for another branch. That of a changed run is the last event that decides something.
+    /// Event at which the story of a branch ends. In a changed run it is the last one that decides something.
     pub(in crate::session) fn end_of_branch(&self, branch: usize) -> u32 {
         let Branch { recording, parent, .. } = self.run.branches.get(branch);
         let shipped = self.run.shipped.as_ref().filter(|_| branch == 0);

@@ -8,7 +8,7 @@ use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::session::{Phase, QuestionMessage, SessionMessage};
 
-/// After so many runs of one algorithm its summary is offered.
+/// Number of runs of one algorithm after which its summary is offered.
 const ENOUGH: usize = 3;
 /// Most sentences of a summary: the last ones that were seen.
 const MOST: usize = 6;

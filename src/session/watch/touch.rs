@@ -106,7 +106,7 @@ impl Shown {
         TouchChoice { refused, ..TouchChoice::new(name, icon, ActMessage::Action(action).into()).going_on() }
     }
 
-    /// The same with the key that does it, by its usual one.
+    /// Adds its key to a choice. `key` is the default one; the person's own takes its place.
     fn keyed(&self, choice: TouchChoice, key: &str) -> TouchChoice {
         TouchChoice { key: Some(self.view.keymap.shown(key)), ..choice }
     }

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-/// More programs are not kept: the one that was opened longest ago goes.
+/// Most programs that are kept. The one that was opened longest ago goes first.
 const MOST: usize = 60;
 /// Longest text of all of them that is read, in bytes.
 const MAX_KEPT: usize = 4 << 20;
@@ -14,11 +14,11 @@ pub struct KeptProgram {
     pub run: String,
 }
 
-/// All of them, the one that was opened last first.
+/// Kept programs, most recently opened first.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct KeptPrograms {
     pub list: Vec<KeptProgram>,
-    /// Another number after each change, so that the browser keeps it.
+    /// Number of changes, by which the page knows when to store them.
     pub noted: u32,
     /// Name of the one that is open.
     pub open: Option<String>,

@@ -12,9 +12,9 @@ use crate::scene::simple::{Layout, Options, Screen, simple};
 use crate::scene::words::telling;
 use crate::session::shown::Shown;
 
-/// So many events are looked through for those of a line. A run that is watched has fewer.
+/// Most events that are searched for those of a line. A run that is watched has fewer.
 const LOOKED_AT: u32 = 2_000;
-/// A small picture has room for so many events.
+/// Most events in a small picture.
 const SMALL: u32 = 24;
 
 /// The branch, its length, the playhead and the line for which events were found, and the events.
