@@ -22,6 +22,7 @@ pub mod lesson;
 pub mod links;
 pub mod model;
 pub mod scene;
+pub mod session;
 pub mod sim;
 pub mod sweep;
 pub mod trace;

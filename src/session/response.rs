@@ -54,9 +54,8 @@ impl Response {
 
 impl Session {
     /// Gives a message to a tool, and does what it wants to be done.
-    pub(super) fn ask_tool(&mut self, tool: impl FnOnce(&mut Workspace, &Shown) -> Response) {
-        let (workspace, shown) = self.tools_and_shown();
-        let response = tool(workspace, shown);
+    pub(super) fn ask_tool(&mut self, tool: impl FnOnce(&mut Workspace) -> Response) {
+        let response = tool(&mut self.workspace);
         self.respond(response);
     }
 
@@ -86,7 +85,7 @@ impl Session {
                 self.view.panel = Panel::None;
             }
             Wish::Timestamps(stamp) => {
-                if self.opening.is_none() && self.recording().plan().recorded.is_some() {
+                if self.run.opening.is_none() && self.recording().plan().recorded.is_some() {
                     self.view.looks.stamp = stamp;
                 }
             }

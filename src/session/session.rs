@@ -19,7 +19,7 @@ use crate::session::lesson::learning::{Learning, LessonMessage};
 use crate::session::message::SessionMessage;
 use crate::session::questions::asked::QuestionMessage;
 use crate::session::run::branches::UndoStack;
-use crate::session::run::opening::{OpenMessage, Opening};
+use crate::session::run::opening::OpenMessage;
 use crate::session::shown::{Shown, View};
 use crate::session::tools;
 use crate::session::view::event_filter::EventFilter;
@@ -47,17 +47,12 @@ pub struct Notice {
 ///
 /// All that can be read of what is shown can be read of the session too.
 pub struct Session {
-    shown: Shown,
     /// What one process can know at the playhead, while a lens is on.
     pub(super) seen: Option<LensView>,
     /// What has happened by now, while the future is hidden.
     pub(super) past: Option<Box<Shown>>,
     /// What can be gone back on.
     pub(super) undo: UndoStack,
-    /// Document that replaces the run as soon as its run has been replayed.
-    pub opening: Option<Opening>,
-    /// The fragment of the run that was shown before this one.
-    pub left: String,
     pub workspace: Workspace,
     pub feedback: Feedback,
 }
@@ -66,34 +61,32 @@ impl Deref for Session {
     type Target = Shown;
 
     fn deref(&self) -> &Shown {
-        &self.shown
+        &self.workspace.shown
     }
 }
 
 impl DerefMut for Session {
     fn deref_mut(&mut self) -> &mut Shown {
-        &mut self.shown
+        &mut self.workspace.shown
     }
 }
 
 impl From<Shown> for Session {
     fn from(shown: Shown) -> Session {
         Session {
-            shown,
             seen: None,
             past: None,
             undo: UndoStack::default(),
-            opening: None,
-            left: String::new(),
-            workspace: Workspace::default(),
+            workspace: Workspace::new(shown),
             feedback: Feedback::default(),
         }
     }
 }
 
-/// Tools of the person, which outlive the shown run. Each keeps its own state.
-#[derive(Default)]
+/// The shown run and the tools of the person, which outlive it. Each tool keeps its own state.
 pub struct Workspace {
+    /// The whole run, to which the session dereferences. The page draws [`Session::visible`], which has no way back to it.
+    pub(crate) shown: Shown,
     /// Library of runs and its search.
     pub explore: Explore,
     /// The search of all that could happen.
@@ -121,6 +114,29 @@ pub struct Workspace {
     pub awaited: Option<Next>,
     /// Algorithms whose questions could not be had.
     pub(super) missing: Set<String>,
+}
+
+impl Workspace {
+    pub(crate) fn new(shown: Shown) -> Workspace {
+        Workspace {
+            shown,
+            explore: Explore::default(),
+            checks: CheckPanel::default(),
+            sweeps: SweepPanel::default(),
+            histories: HistoryPanel::default(),
+            events: EventFilter::default(),
+            drawing: DrawingPanel::default(),
+            reading: ReadingPanel::default(),
+            writing: WritingPanel::default(),
+            shares_undone: false,
+            learning: Learning::default(),
+            lectures: LectureDesk::default(),
+            challenges: Challenges::default(),
+            labs: Labs::default(),
+            awaited: None,
+            missing: Set::new(),
+        }
+    }
 }
 
 /// Notices to the person.
@@ -153,11 +169,6 @@ impl Session {
 
     pub fn free_run(entry: &'static CatalogEntry) -> Session {
         Shown::free_run(entry).into()
-    }
-
-    /// The person's tools, and what they may look at.
-    pub(super) fn tools_and_shown(&mut self) -> (&mut Workspace, &Shown) {
-        (&mut self.workspace, &self.shown)
     }
 
     /// Does what the person asks. Every refusal becomes a notice, and nothing else changes.
@@ -272,9 +283,9 @@ impl Session {
 
     /// Opens another run. The browser can go back to the one that is left.
     pub(super) fn open_run(&mut self, next: Shown) {
-        self.left = self.fragment();
+        self.run.left = self.fragment();
         // Nobody waits any longer for what was to be opened before.
-        (self.workspace.awaited, self.workspace.learning.awaited, self.opening) = (None, None, None);
+        (self.workspace.awaited, self.workspace.learning.awaited, self.run.opening) = (None, None, None);
         self.workspace.challenges.awaited = None;
         self.undo = UndoStack::default();
         self.replace(next);
@@ -293,8 +304,9 @@ impl Session {
         (next.view.picture.from, next.view.picture.to) = (None, None);
         next.playback.jumps = self.playback.jumps + 1;
         next.run.opened = self.run.opened;
+        (next.run.opening, next.run.left) = (self.run.opening.take(), std::mem::take(&mut self.run.left));
         (self.seen, self.past) = (None, None);
-        let before = std::mem::replace(&mut self.shown, next);
+        let before = std::mem::replace(&mut self.workspace.shown, next);
         name_processes(self.recording().plan().process_names());
         self.speak();
         before

@@ -85,13 +85,13 @@ fn apply_tool(session: &mut Session, message: SessionMessage) {
         }
         SessionMessage::Explore(message) => session.update_explore(message),
         SessionMessage::Check(message) => {
-            session.ask_tool(|tools, shown| tools.checks.update(message, shown));
+            session.ask_tool(|tools| tools.checks.update(message, &tools.shown));
             session.follow_search();
         }
-        SessionMessage::Sweep(message) => session.ask_tool(|tools, shown| tools.sweeps.update(message, shown)),
-        SessionMessage::History(message) => session.ask_tool(|tools, shown| tools.histories.update(message, shown)),
-        SessionMessage::Events(message) => session.ask_tool(|tools, shown| tools.events.update(message, shown)),
-        SessionMessage::Draw(message) => session.ask_tool(|tools, shown| tools.drawing.update(message, shown)),
+        SessionMessage::Sweep(message) => session.ask_tool(|tools| tools.sweeps.update(message, &tools.shown)),
+        SessionMessage::History(message) => session.ask_tool(|tools| tools.histories.update(message, &tools.shown)),
+        SessionMessage::Events(message) => session.ask_tool(|tools| tools.events.update(message, &tools.shown)),
+        SessionMessage::Draw(message) => session.ask_tool(|tools| tools.drawing.update(message, &tools.shown)),
         SessionMessage::Read(message) => session.update_reading(message),
         SessionMessage::Write(message) => session.update_writing(message),
         SessionMessage::Playback(_)

@@ -189,7 +189,7 @@ impl Component for App {
         } else if entrance::is_simple(&session) {
             session.update(entrance::first_question());
         }
-        let (opened, visits) = (session.run.opened, session.opening.is_some());
+        let (opened, visits) = (session.run.opened, session.run.opening.is_some());
         (session.view.looks.code, session.view.looks.theme) = (browser::code_docked(), browser::theme());
         session.view.looks.touched = browser::matches("(pointer: coarse), (max-width: 500px)");
         session.view.keymap = Keymap::read(&browser::keymap());
@@ -392,7 +392,7 @@ impl Component for App {
             }
             AppMessage::Fragment => {
                 self.address_timer = None;
-                if self.session.borrow().opening.is_some() {
+                if self.session.borrow().run.opening.is_some() {
                     // The address is that of what is being opened.
                     return false;
                 }

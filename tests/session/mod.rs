@@ -8,6 +8,7 @@ mod event_list;
 mod exercises;
 mod explore;
 mod finding;
+mod former_names;
 mod inquiries;
 mod lens;
 mod keys;

@@ -107,21 +107,21 @@ fn a_long_run_opens_in_slices_and_can_be_stopped() {
     let landing = session.fragment();
     let begin = |session: &mut Session| session.update(RunMessage::Opening(OpenMessage::Begin(text.clone())));
     begin(&mut session);
-    let (done, all) = session.opening.as_ref().expect("there is more to do").progress();
+    let (done, all) = session.run.opening.as_ref().expect("there is more to do").progress();
     assert!(done > 0 && done < all && all == 60_001, "{done} of {all}");
     assert_eq!(session.fragment(), landing);
     // The page lives on meanwhile.
     session.update(PlaybackMessage::Step(1));
-    assert!(session.opening.is_some());
+    assert!(session.run.opening.is_some());
     session.update(RunMessage::Opening(OpenMessage::Stop));
-    assert!(session.opening.is_none());
+    assert!(session.run.opening.is_none());
     assert_eq!(session.feedback.notice.as_ref().expect("told").text, "Stopped. This is still the run from before.");
     // Escape stops it too, and nothing else.
     begin(&mut session);
     session.update(PanelMessage::Close);
-    assert!(session.opening.is_none());
+    assert!(session.run.opening.is_none());
     begin(&mut session);
-    while session.opening.is_some() {
+    while session.run.opening.is_some() {
         session.update(RunMessage::Opening(OpenMessage::Go(0)));
     }
     assert_eq!((session.run.title.as_str(), session.playback.event), ("Far", 60_000));

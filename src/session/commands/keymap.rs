@@ -210,7 +210,7 @@ impl Session {
                 self.causality.cut.is_some()
             }
             SessionMessage::View(ViewMessage::ToggleLayers) => self.layers().len() > 1,
-            SessionMessage::Run(RunMessage::Opening(_)) => self.opening.is_some(),
+            SessionMessage::Run(RunMessage::Opening(_)) => self.run.opening.is_some(),
             SessionMessage::Causality(CausalityMessage::ExplainNext) => {
                 self.lamps().iter().any(|lamp| lamp.state == StatusTone::Broken)
             }

@@ -165,7 +165,7 @@ impl Session {
                 let files = std::mem::take(panel).files;
                 self.view.panel = Panel::History;
                 for (name, text) in files {
-                    self.ask_tool(|tools, shown| tools.histories.update(HistoryMessage::Read { name, text }, shown));
+                    self.ask_tool(|tools| tools.histories.update(HistoryMessage::Read { name, text }, &tools.shown));
                 }
             }
             ReadMessage::Open => {

@@ -123,9 +123,9 @@ impl Session {
             }
             LateMessage::Ask => self.ask_when_too_late(),
             LateMessage::Tell(guess) => {
-                let (tools, shown) = self.tools_and_shown();
+                let tools = &mut self.workspace;
                 let Some(inquiry) = &mut tools.labs.late else { return };
-                let run = shown.recording();
+                let run = tools.shown.recording();
                 let curve =
                     LateCurve::sampled(|event| run.world_at(event), inquiry.property, run.first(), inquiry.last);
                 (inquiry.guess, inquiry.curve) = (guess, Some(curve));

@@ -22,7 +22,7 @@ impl Session {
     /// Is there nothing to show but what is on its way?
     pub fn is_coming(&self) -> bool {
         let is_awaited = self.workspace.awaited.is_some() || self.workspace.learning.awaited.is_some();
-        (self.run.is_stand_in && (is_awaited || self.opening.is_some())) || self.has_failed()
+        (self.run.is_stand_in && (is_awaited || self.run.opening.is_some())) || self.has_failed()
     }
 
     /// Whether a file could not be had for which something waits.

@@ -42,7 +42,7 @@ impl Session {
     /// Opens a link or a file in one go.
     pub(in crate::session) fn open(&mut self, text: &str) {
         self.begin_opening(text);
-        while self.opening.is_some() {
+        while self.run.opening.is_some() {
             self.go_on(0);
         }
     }
@@ -61,7 +61,7 @@ impl Session {
 
     /// Stops opening a document. Returns whether one was being opened.
     pub(in crate::session) fn stop_opening(&mut self) -> bool {
-        let stopped = self.opening.take().is_some();
+        let stopped = self.run.opening.take().is_some();
         if stopped {
             self.notify("Stopped. This is still the run from before.".to_owned());
         }
@@ -89,7 +89,7 @@ impl Session {
         let OpenedDocument { document, warnings } = opened;
         match DocumentReplay::new(document) {
             Ok(growth) => {
-                self.opening = Some(Opening { growth, warnings, exercise });
+                self.run.opening = Some(Opening { growth, warnings, exercise });
                 self.go_on(0);
             }
             Err(error) => self.not_opened(&error),
@@ -97,9 +97,9 @@ impl Session {
     }
 
     fn go_on(&mut self, spent: u32) {
-        let Some(mut opening) = self.opening.take() else { return };
+        let Some(mut opening) = self.run.opening.take() else { return };
         match opening.growth.go(SLICE, Duration::from_millis(spent.into())) {
-            Ok(false) => self.opening = Some(opening),
+            Ok(false) => self.run.opening = Some(opening),
             Ok(true) => self.arrive(opening),
             Err(error) => self.not_opened(&error),
         }
@@ -107,7 +107,7 @@ impl Session {
 
     /// Refuses a document with a sentence. The run stays as it was.
     fn not_opened(&mut self, error: &DocumentError) {
-        self.opening = None;
+        self.run.opening = None;
         self.refuse(format!("Not opened: {error}."));
     }
 

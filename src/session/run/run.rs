@@ -3,7 +3,7 @@
 use crate::catalog::CatalogEntry;
 use crate::links::Network;
 use crate::scene::input::scene_input::Selection;
-use crate::session::run::opening::OpenMessage;
+use crate::session::run::opening::{OpenMessage, Opening};
 use crate::session::session::{AHEAD, Session};
 use crate::session::shown::Shown;
 use crate::sim::BuiltinScenario;
@@ -54,6 +54,10 @@ pub struct Run {
     pub is_stand_in: bool,
     /// Number of this run among those that were opened, from 0.
     pub opened: u32,
+    /// Document that replaces this run as soon as its own run has been replayed.
+    pub opening: Option<Opening>,
+    /// Fragment of the run that was shown before this one.
+    pub left: String,
 }
 
 impl Run {
@@ -67,6 +71,8 @@ impl Run {
             branches,
             is_stand_in: false,
             opened: 0,
+            opening: None,
+            left: String::new(),
         }
     }
 }

@@ -222,7 +222,7 @@ fn nothing_of_one_scenario_stays_in_the_next() {
     assert_eq!(session.view.looks, other.view.looks);
     assert_eq!(session.film(), other.film());
     assert_eq!(session.view.picture.width, 640, "how pictures are saved is the person's choice");
-    assert_eq!((session.run.opened, session.left.is_empty()), (1, false));
+    assert_eq!((session.run.opened, session.run.left.is_empty()), (1, false));
 }
 
 #[test]

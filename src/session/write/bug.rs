@@ -33,7 +33,7 @@ impl Session {
         self.playback.playing = false;
         self.workspace.checks = self.workspace.checks.anew();
         self.workspace.checks.budget = budget;
-        self.ask_tool(|tools, shown| tools.checks.update(CheckMessage::Start, shown));
+        self.ask_tool(|tools| tools.checks.update(CheckMessage::Start, &tools.shown));
         let started = self.workspace.checks.last.as_ref().filter(|check| check.running).map(|check| check.number);
         (self.workspace.writing.search, self.selection.line) = (started, None);
     }
@@ -81,7 +81,7 @@ impl Session {
         let Some((_, goal)) = found.min() else { return };
         let (states, own) = (check.news.states, self.document().to_json().unwrap_or_default());
         let open = self.workspace.writing.kept.open.clone();
-        self.ask_tool(|tools, shown| tools.checks.update(CheckMessage::Open(goal), shown));
+        self.ask_tool(|tools| tools.checks.update(CheckMessage::Open(goal), &tools.shown));
         let writing = &mut self.workspace.writing;
         (writing.bug, writing.search, writing.kept.open) = (Some(FoundBug { states, own }), None, open);
         self.explain_here();

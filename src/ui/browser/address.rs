@@ -79,7 +79,7 @@ impl App {
     pub(in crate::ui) fn follow_opened(&mut self) {
         let (opened, left) = {
             let session = self.session.borrow();
-            (session.run.opened, session.left.clone())
+            (session.run.opened, session.run.left.clone())
         };
         let before = std::mem::replace(&mut self.opened, opened);
         if before != opened {
@@ -97,7 +97,7 @@ impl App {
             self.write_address(true);
         }
         // It may take a while until that run is open.
-        self.visits &= self.session.borrow().opening.is_some();
+        self.visits &= self.session.borrow().run.opening.is_some();
     }
 
     /// Writes the address of the run that is shown. `new`: as one more in the browser's history.

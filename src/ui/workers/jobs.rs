@@ -60,7 +60,7 @@ impl BackgroundJobs {
             self.told = told.map(|text| (text.clone(), timer()));
         }
         self.files.fetch(&wanted, &act);
-        if wanted.opening.is_some() {
+        if wanted.run.opening.is_some() {
             self.slice = Some(self.next_slice(session.clone(), act.clone()));
         } else {
             self.slice = None;
@@ -75,7 +75,7 @@ impl BackgroundJobs {
         Timeout::new(0, move || {
             let (before, began) = (spent.get(), browser::now());
             let mut worked = 0.0;
-            while session.borrow().opening.is_some() && worked < SLICE {
+            while session.borrow().run.opening.is_some() && worked < SLICE {
                 session.borrow_mut().update(RunMessage::Opening(OpenMessage::Go((before + worked) as u32)));
                 worked = browser::now() - began;
             }
