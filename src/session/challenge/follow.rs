@@ -135,7 +135,7 @@ impl Session {
         for act in acts {
             self.recording_mut().record_to(act.after + 1);
             self.seek(act.after);
-            if self.act(&act.action) {
+            if self.act(&act.action).is_err() {
                 break;
             }
         }

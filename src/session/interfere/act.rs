@@ -24,6 +24,9 @@ pub enum ActMessage {
     Primary,
 }
 
+/// Refusal of an act. The notice of the session has the reason.
+pub(in crate::session) struct Refused;
+
 impl Session {
     pub(in crate::session) fn update_act(&mut self, message: ActMessage) {
         match message {
@@ -33,7 +36,7 @@ impl Session {
             }
             ActMessage::Quick(quick) => match self.action_for(quick) {
                 Ok(action) => {
-                    if !self.act(&action) && quick == QuickAction::Isolate {
+                    if self.act(&action).is_ok() && quick == QuickAction::Isolate {
                         self.end_split();
                     }
                 }
@@ -52,9 +55,8 @@ impl Session {
         }
     }
 
-    /// Makes this happen at the playhead. If it happens next anyway, that is one step; else the run forks. Was it
-    /// refused?
-    pub(in crate::session) fn act(&mut self, action: &Action) -> bool {
+    /// Makes this happen at the playhead. If it happens next anyway, that is one step; else the run forks.
+    pub(in crate::session) fn act(&mut self, action: &Action) -> Result<(), Refused> {
         self.playback.playing = false;
         let before = (self.run.branch, self.playback.event);
         // In a challenge it matters that it happens earlier, even if nothing else would come before it.
@@ -62,12 +64,12 @@ impl Session {
         if !is_early && self.recording().happens_next(self.playback.event, action) {
             self.step(1);
             self.note_act(before);
-            return false;
+            return Ok(());
         }
         let in_the_past = self.playback.event < self.recording().last();
         if in_the_past && self.run.branches.is_full() {
             self.refuse("There are too many forks to add another; share this one and start from its link.".into());
-            return true;
+            return Err(Refused);
         }
         let name = format!(
             "{} at {}",
@@ -88,11 +90,11 @@ impl Session {
                     Some(earlier) => self.note_future(before, before.1, earlier),
                 }
                 self.record_to(ahead_of(self.playback.event, length));
-                false
+                Ok(())
             }
             Err(refusal) => {
                 self.refuse(format!("Not now: {refusal}."));
-                true
+                Err(Refused)
             }
         }
     }

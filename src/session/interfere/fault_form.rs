@@ -352,8 +352,7 @@ impl Session {
     pub(in crate::session) fn apply_form_action(&mut self, deed: FormAction) {
         match self.deed(deed) {
             Ok(fault) => {
-                let refused = self.act(&Action::Fault(fault));
-                if !refused {
+                if self.act(&Action::Fault(fault)).is_ok() {
                     self.view.panel = crate::session::Panel::None;
                 }
             }

@@ -84,7 +84,7 @@ impl Session {
             }
             SplitMessage::Apply => {
                 let group: Vec<ProcessId> = self.selection.group.iter().copied().collect();
-                if !self.act(&Action::Fault(Fault::Isolate { group })) {
+                if self.act(&Action::Fault(Fault::Isolate { group })).is_ok() {
                     self.end_split();
                 }
             }
