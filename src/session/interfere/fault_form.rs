@@ -11,7 +11,7 @@ use crate::session::run::setup::{IN_TRANSIT, in_transit};
 use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::session::{ActMessage, QuickActionView};
-use crate::sim::Action;
+use crate::sim::{Action, World};
 
 /// Most processes that have a field of their own.
 const LISTED: u16 = 24;
@@ -200,142 +200,167 @@ impl Shown {
 
     /// Groups of the fault form for the selection.
     pub fn deed_groups(&self) -> Vec<GroupView> {
-        let (recording, draft, world) = (self.recording(), &self.selection.draft, self.world());
-        let count = recording.plan().processes;
-        let listed = || ProcessId::all(count.min(LISTED));
-        let act = |deed: FormAction, name: String| {
-            let refused = match self.deed(deed) {
-                Ok(fault) => world.refusal(&Action::Fault(fault)).map(|refusal| refusal.to_string()),
-                Err(why) => Some(why),
-            };
-            QuickActionView { name, key: "", message: SessionMessage::Act(ActMessage::Form(deed)), refused }
-        };
-        let transit = || {
-            let what = "what is in flight or sent";
-            choice("at a cut", what, FieldId::InTransit, words(&IN_TRANSIT), draft.in_transit as usize)
-        };
-        let sides: Vec<FieldView> = listed()
-            .map(|process| {
-                let side = draft.sides.get(&process).copied().unwrap_or(0);
-                choice(&process.to_string(), "", FieldId::Side(process), words(&SIDES), side)
-            })
-            .collect();
-        let mut partition = vec![transit()];
-        let ways = words(&["both ways", "from earlier to later groups only"]);
-        partition.push(choice("cut", "between the groups", FieldId::OneWay, ways, draft.one_way.into()));
-        partition.extend(sides);
-        let partition = GroupView {
-            name: "Split the network",
-            state: String::new(),
-            hint: "A process in no group (–) keeps all its links: it can be a bridge.",
-            fields: partition,
-            acts: vec![act(FormAction::Partition, "Split the network".into())],
-        };
+        let world = self.world();
+        let partition = self.partition_group(&world);
         let Some(process) = self.target_process() else { return vec![partition] };
+        vec![
+            self.omission_group(&world, process),
+            self.byzantine_group(&world, process),
+            self.clock_group(&world, process),
+            self.crash_point_group(&world, process),
+            self.link_group(&world, process),
+            partition,
+        ]
+    }
+
+    fn omission_group(&self, world: &World, process: ProcessId) -> GroupView {
+        let draft = &self.selection.draft;
+        let (send, receive) = world.host(process).map_or((0, 0), |host| host.omission());
+        GroupView {
+            name: "Omission",
+            state: if send.max(receive) > 0 {
+                format!("omits {send} of 1000 sent, {receive} received")
+            } else {
+                String::new()
+            },
+            hint: "The process loses a share of what it sends or receives, and does not notice.",
+            fields: vec![number("messages", "of 1000, 0 to 1000", FieldId::Share, i64::from(draft.share), 0)],
+            acts: vec![
+                self.form_button(world, FormAction::OmitSending, "Omit to send".into()),
+                self.form_button(world, FormAction::OmitReceiving, "Omit to receive".into()),
+                self.form_button(world, FormAction::OmitBoth, "Omit to send and receive".into()),
+                self.form_button(world, FormAction::CureOmission, "End the omission".into()),
+            ],
+        }
+    }
+
+    fn byzantine_group(&self, world: &World, process: ProcessId) -> GroupView {
+        let draft = &self.selection.draft;
         let host = world.host(process);
-        let (send, receive) = host.map_or((0, 0), |host| host.omission());
         let byzantine = host.is_some_and(|host| host.is_byzantine());
         let strategies = self.strategies();
         let chosen = strategies.iter().position(|(_, strategy)| *strategy == draft.strategy).unwrap_or(0);
         let many = |name: &str, meaning, knob, on: &dyn Fn(ProcessId) -> bool| {
-            let control = FieldControl::Many(listed().map(|process| (process, on(process))).collect());
+            let control = FieldControl::Many(
+                ProcessId::all(world.plan().processes.min(LISTED)).map(|process| (process, on(process))).collect(),
+            );
             FieldView { name: name.to_owned(), meaning, knob, control }
         };
         let liars = self.liars(process);
         let mut kinds = vec!["any".to_owned()];
         kinds.extend(self.kinds());
+        let strategies = strategies.into_iter().map(|(name, _)| name).collect();
+        GroupView {
+            name: "Byzantine",
+            state: if byzantine { format!("{process} is Byzantine") } else { String::new() },
+            hint: "Its messages are changed as they leave it. It counts as Byzantine from then on, also when it follows the algorithm again.",
+            fields: vec![
+                many("processes", "they collude", FieldId::Liar, &|process| liars.contains(&process)),
+                many("to", "none: to all", FieldId::To, &|process| draft.to.contains(&process)),
+                choice("strategy", "what it does instead", FieldId::Strategy, strategies, chosen),
+                choice("kind", "of message", FieldId::Kind, kinds, draft.kind.map_or(0, |kind| usize::from(kind) + 1)),
+            ],
+            acts: vec![
+                self.form_button(world, FormAction::Lie, format!("Make {} Byzantine", sentence::names(&liars))),
+                self.form_button(world, FormAction::BeHonest, "Follow the algorithm again".into()),
+            ],
+        }
+    }
+
+    fn clock_group(&self, world: &World, process: ProcessId) -> GroupView {
+        let draft = &self.selection.draft;
+        let host = world.host(process);
+        GroupView {
+            name: "Clock",
+            state: host.map_or(String::new(), |host| format!("shows {}", host.clock(world.true_time()))),
+            hint: "",
+            fields: vec![
+                number("by", "ms, up to an hour", FieldId::Jump, draft.jump, MICROS),
+                number("rate", "ppm too fast, slow when negative; to 500000", FieldId::Rate, i64::from(draft.ppm), 0),
+            ],
+            acts: vec![
+                self.form_button(world, FormAction::ClockForward, "Step forward".into()),
+                self.form_button(world, FormAction::ClockBack, "Step back".into()),
+                self.form_button(world, FormAction::ClockRate, "Set the rate".into()),
+            ],
+        }
+    }
+
+    fn crash_point_group(&self, world: &World, process: ProcessId) -> GroupView {
+        let draft = &self.selection.draft;
+        let host = world.host(process);
         let mut points = words(&["effect", "send", "write to stable storage", "indication"]);
         points.extend(self.kinds().into_iter().map(|kind| format!("send of {kind}")));
+        GroupView {
+            name: "Crash at an exact point",
+            state: host.and_then(|host| host.doom).map_or(String::new(), |armed| {
+                let fault = match armed.kind {
+                    Some(_) => Fault::CrashAfterSends { process, sends: armed.left, kind: armed.kind },
+                    None => Fault::CrashAfterEffects { process, count: armed.left, of: armed.of },
+                };
+                format!("armed: {}", sentence::action(world.algorithm().as_ref(), &Action::Fault(fault)))
+            }),
+            hint: "Right after the k-th, in the middle of a step; 0: in its next step, before anything of it happens.",
+            fields: vec![
+                number("k", "0, 1, 2 …", FieldId::Count, i64::from(draft.count), 0),
+                choice("counted", "what is counted", FieldId::Point, points, draft.point),
+            ],
+            acts: vec![self.form_button(world, FormAction::CrashPoint, format!("Crash {process} there"))],
+        }
+    }
+
+    fn link_group(&self, world: &World, process: ProcessId) -> GroupView {
         let (from, to) = self.aimed_link(process);
-        let group = |name, state, hint, fields, acts| GroupView { name, state, hint, fields, acts };
-        let strategies = strategies.into_iter().map(|(name, _)| name).collect();
-        vec![
-            group(
-                "Omission",
-                if send.max(receive) > 0 {
-                    format!("omits {send} of 1000 sent, {receive} received")
-                } else {
-                    String::new()
-                },
-                "The process loses a share of what it sends or receives, and does not notice.",
-                vec![number("messages", "of 1000, 0 to 1000", FieldId::Share, i64::from(draft.share), 0)],
-                vec![
-                    act(FormAction::OmitSending, "Omit to send".into()),
-                    act(FormAction::OmitReceiving, "Omit to receive".into()),
-                    act(FormAction::OmitBoth, "Omit to send and receive".into()),
-                    act(FormAction::CureOmission, "End the omission".into()),
-                ],
-            ),
-            group(
-                "Byzantine",
-                if byzantine { format!("{process} is Byzantine") } else { String::new() },
-                "Its messages are changed as they leave it. It counts as Byzantine from then on, also when it follows the algorithm again.",
-                vec![
-                    many("processes", "they collude", FieldId::Liar, &|process| liars.contains(&process)),
-                    many("to", "none: to all", FieldId::To, &|process| draft.to.contains(&process)),
-                    choice("strategy", "what it does instead", FieldId::Strategy, strategies, chosen),
-                    choice(
-                        "kind",
-                        "of message",
-                        FieldId::Kind,
-                        kinds,
-                        draft.kind.map_or(0, |kind| usize::from(kind) + 1),
-                    ),
-                ],
-                vec![
-                    act(FormAction::Lie, format!("Make {} Byzantine", sentence::names(&liars))),
-                    act(FormAction::BeHonest, "Follow the algorithm again".into()),
-                ],
-            ),
-            group(
-                "Clock",
-                host.map_or(String::new(), |host| format!("shows {}", host.clock(world.true_time()))),
-                "",
-                vec![
-                    number("by", "ms, up to an hour", FieldId::Jump, draft.jump, MICROS),
-                    number(
-                        "rate",
-                        "ppm too fast, slow when negative; to 500000",
-                        FieldId::Rate,
-                        i64::from(draft.ppm),
-                        0,
-                    ),
-                ],
-                vec![
-                    act(FormAction::ClockForward, "Step forward".into()),
-                    act(FormAction::ClockBack, "Step back".into()),
-                    act(FormAction::ClockRate, "Set the rate".into()),
-                ],
-            ),
-            group(
-                "Crash at an exact point",
-                host.and_then(|host| host.doom).map_or(String::new(), |doom| {
-                    let fault = match doom.kind {
-                        Some(_) => Fault::CrashAfterSends { process, sends: doom.left, kind: doom.kind },
-                        None => Fault::CrashAfterEffects { process, count: doom.left, of: doom.of },
-                    };
-                    format!("armed: {}", sentence::action(recording.algorithm().as_ref(), &Action::Fault(fault)))
-                }),
-                "Right after the k-th, in the middle of a step; 0: in its next step, before anything of it happens.",
-                vec![
-                    number("k", "0, 1, 2 …", FieldId::Count, i64::from(draft.count), 0),
-                    choice("counted", "what is counted", FieldId::Point, points, draft.point),
-                ],
-                vec![act(FormAction::CrashPoint, format!("Crash {process} there"))],
-            ),
-            group(
-                "Link",
-                format!("{from} to {to}"),
-                "",
-                vec![choice("to", "the other end", FieldId::Peer, names(count), to.index()), transit()],
-                vec![
-                    act(FormAction::CutOneWay, format!("Cut {from}→{to}")),
-                    act(FormAction::CutBothWays, "Cut both ways".into()),
-                    act(FormAction::HealLink, "Heal".into()),
-                ],
-            ),
-            partition,
-        ]
+        let count = world.plan().processes;
+        GroupView {
+            name: "Link",
+            state: format!("{from} to {to}"),
+            hint: "",
+            fields: vec![
+                choice("to", "the other end", FieldId::Peer, names(count), to.index()),
+                self.in_transit_field(),
+            ],
+            acts: vec![
+                self.form_button(world, FormAction::CutOneWay, format!("Cut {from}→{to}")),
+                self.form_button(world, FormAction::CutBothWays, "Cut both ways".into()),
+                self.form_button(world, FormAction::HealLink, "Heal".into()),
+            ],
+        }
+    }
+
+    fn partition_group(&self, world: &World) -> GroupView {
+        let draft = &self.selection.draft;
+        let sides: Vec<FieldView> = ProcessId::all(world.plan().processes.min(LISTED))
+            .map(|process| {
+                let side = draft.sides.get(&process).copied().unwrap_or(0);
+                choice(&process.to_string(), "", FieldId::Side(process), words(&SIDES), side)
+            })
+            .collect();
+        let mut fields = vec![self.in_transit_field()];
+        let ways = words(&["both ways", "from earlier to later groups only"]);
+        fields.push(choice("cut", "between the groups", FieldId::OneWay, ways, draft.one_way.into()));
+        fields.extend(sides);
+        GroupView {
+            name: "Split the network",
+            state: String::new(),
+            hint: "A process in no group (–) keeps all its links: it can be a bridge.",
+            fields,
+            acts: vec![self.form_button(world, FormAction::Partition, "Split the network".into())],
+        }
+    }
+
+    /// Button of the form, with the reason if its fault is impossible now.
+    fn form_button(&self, world: &World, deed: FormAction, name: String) -> QuickActionView {
+        let refused = match self.deed(deed) {
+            Ok(fault) => world.refusal(&Action::Fault(fault)).map(|refusal| refusal.to_string()),
+            Err(why) => Some(why),
+        };
+        QuickActionView { name, key: "", message: SessionMessage::Act(ActMessage::Form(deed)), refused }
+    }
+
+    fn in_transit_field(&self) -> FieldView {
+        let chosen = self.selection.draft.in_transit as usize;
+        choice("at a cut", "what is in flight or sent", FieldId::InTransit, words(&IN_TRANSIT), chosen)
     }
 
     /// The process that is interfered with, as a field.
