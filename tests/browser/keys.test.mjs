@@ -22,14 +22,14 @@ test("a command gets another key, keeps it at the next visit, and gives it back"
   const { page, context, faults } = await open(site);
   const event = await orrery(page, "event");
   await ask(page, "Next event");
-  await press(page, "F8");
-  assert.match(await notice(page), /F8 is now the key of “Next event”/);
-  await press(page, "Escape", "F8");
+  await press(page, "F9");
+  assert.match(await notice(page), /F9 is now the key of “Next event”/);
+  await press(page, "Escape", "F9");
   assert.equal(await orrery(page, "event"), event + 1);
   await press(page, "ArrowRight");
   assert.equal(await orrery(page, "event"), event + 1, "the usual key is free now");
   await reload(page);
-  await press(page, "F8");
+  await press(page, "F9");
   assert.equal(await orrery(page, "event"), event + 2);
   await press(page, "?");
   assert.deepEqual(await axe(page), []);

@@ -291,12 +291,12 @@ mod tests {
     #[test]
     fn a_command_gets_another_key_and_loses_its_usual_ones() {
         let mut session = Session::landing();
-        press(&mut session, NEXT, "F8", false);
+        press(&mut session, NEXT, "F9", false);
         assert!(!said(&session).1, "{}", said(&session).0);
-        assert_eq!(session.view.keymap.message("F8", false), Some(SessionMessage::Playback(PlaybackMessage::Step(1))));
+        assert_eq!(session.view.keymap.message("F9", false), Some(SessionMessage::Playback(PlaybackMessage::Step(1))));
         assert_eq!(session.view.keymap.message("ArrowRight", false), None);
         assert_eq!(session.view.keymap.shown("→").as_str(), "→", "a name is no key");
-        assert_eq!(session.view.keymap.shown("ArrowRight"), "F8");
+        assert_eq!(session.view.keymap.shown("ArrowRight"), "F9");
         // The key that it gave up can be another's, and then it cannot come back.
         press(&mut session, "Previous event", "ArrowRight", false);
         assert_eq!(
@@ -305,7 +305,7 @@ mod tests {
         );
         session.update(KeymapMessage::Reset(NEXT));
         assert!(said(&session).1 && said(&session).0.contains("Previous event"), "{}", said(&session).0);
-        assert_eq!(session.view.keymap.message("F8", false), Some(SessionMessage::Playback(PlaybackMessage::Step(1))));
+        assert_eq!(session.view.keymap.message("F9", false), Some(SessionMessage::Playback(PlaybackMessage::Step(1))));
         session.update(KeymapMessage::ResetAll);
         assert_eq!(
             session.view.keymap.message("ArrowRight", false),
@@ -336,7 +336,7 @@ mod tests {
     #[test]
     fn what_is_kept_is_checked_when_it_is_read() {
         let mut session = Session::landing();
-        press(&mut session, NEXT, "F8", false);
+        press(&mut session, NEXT, "F9", false);
         press(&mut session, "Previous event", "ArrowRight", false);
         let text = session.view.keymap.write();
         let read = Keymap::read(&text);
@@ -346,7 +346,7 @@ mod tests {
             "",
             "\t\t\t",
             "g\tNext event",
-            "F8\tNo such command",
+            "F9\tNo such command",
             "5\tNext event",
             "no tab",
             &long,
