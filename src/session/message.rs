@@ -100,6 +100,17 @@ pub enum SessionMessage {
 }
 
 impl SessionMessage {
+    /// Whether the message may change what happens in the shown run, so that questions and tasks must be judged again.
+    pub(in crate::session) fn changes_run(&self) -> bool {
+        matches!(
+            self,
+            SessionMessage::Act(_)
+                | SessionMessage::Script(_)
+                | SessionMessage::Branch(_)
+                | SessionMessage::Run(RunMessage::Configure(_))
+        )
+    }
+
     /// Does it change which part of the run the diagram shows, and nothing else?
     pub(in crate::session) fn moves_diagram(&self) -> bool {
         matches!(self, SessionMessage::Diagram(message) if !matches!(message, DiagramMessage::Follow))

@@ -1,10 +1,10 @@
 //! Judging a challenge: after every act, as far ahead as it takes.
 
 use crate::lesson::{Standing, Task, Work};
+use crate::session::Phase;
 use crate::session::challenge::opening::OpenChallenge;
 use crate::session::message::SessionMessage;
 use crate::session::session::Session;
-use crate::session::{Phase, RunMessage};
 use crate::trace::Decision;
 
 /// Number of different failed attempts after which an impossible challenge says that it is impossible.
@@ -42,10 +42,7 @@ impl Session {
             return;
         }
         let is_act = matches!(message, SessionMessage::Act(_));
-        let is_other_run = matches!(
-            message,
-            SessionMessage::Script(_) | SessionMessage::Branch(_) | SessionMessage::Run(RunMessage::Configure(_))
-        );
+        let is_other_run = message.changes_run() && !is_act;
         self.with_challenge(|session, open| {
             // What was refused, or would have happened anyway, is no act.
             if is_other_run || is_act && session.recording().decisions() != open.attempt.acts {

@@ -3,11 +3,11 @@
 use crate::causality::Frontier;
 use crate::lesson::{Exercise, Goal, Lesson, Standing, Work};
 use crate::question::notes_in;
+use crate::session::Phase;
 use crate::session::lesson::learning::OpenBeat;
 use crate::session::message::SessionMessage;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
-use crate::session::{Phase, RunMessage};
 
 impl Shown {
     /// Reason why a cut is not the requested one.
@@ -29,16 +29,9 @@ impl Session {
         if matches!(message, SessionMessage::Lesson(_)) || self.workspace.learning.open.is_none() {
             return;
         }
-        let acts = matches!(
-            message,
-            SessionMessage::Act(_)
-                | SessionMessage::Script(_)
-                | SessionMessage::Branch(_)
-                | SessionMessage::Run(RunMessage::Configure(_))
-        );
         self.with_beat(|session, open| {
             session.note_answer(open);
-            if acts && open.phase == Phase::Open {
+            if message.changes_run() && open.phase == Phase::Open {
                 session.judge_task(open);
             }
             session.arrive_at_outcome(open);

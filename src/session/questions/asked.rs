@@ -13,7 +13,7 @@ use crate::session::questions::draft::QuestionDraft;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::session::tools;
-use crate::session::{ChallengeMessage, LessonMessage, RunMessage};
+use crate::session::{ChallengeMessage, LessonMessage};
 use crate::sim::BuiltinScenario;
 
 /// Messages to questions.
@@ -411,11 +411,7 @@ impl Session {
     /// After an act of the person, which may have made another run of it, or have moved the playhead.
     pub(in crate::session) fn follow_question(&mut self, message: &SessionMessage) {
         let acts = matches!(message, SessionMessage::Act(_));
-        let changes = acts
-            || matches!(
-                message,
-                SessionMessage::Script(_) | SessionMessage::Branch(_) | SessionMessage::Run(RunMessage::Configure(_))
-            );
+        let changes = message.changes_run();
         let Some(mut asked) = self.questions.asked.take() else {
             if changes && !self.questions.exercise.notes.is_empty() {
                 self.note_beside_events();
