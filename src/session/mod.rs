@@ -5,6 +5,7 @@
 
 mod analysis;
 mod api;
+mod cache;
 mod challenge;
 mod commands;
 mod drawing;

@@ -226,8 +226,8 @@ impl Session {
     /// Does what the person asks, of a session that is shown whole.
     pub(super) fn apply(&mut self, message: SessionMessage) {
         let (before, branch) = (self.playback.event, self.run.branch);
-        self.caches.causal.take();
-        self.caches.cone.take();
+        self.caches.causal.clear();
+        self.caches.cone.clear();
         if !matches!(
             message,
             SessionMessage::Playback(PlaybackMessage::Tick(_))

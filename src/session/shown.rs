@@ -17,6 +17,7 @@ use crate::scene::words::sentence;
 use crate::session::analysis::causality::{CausalityState, StatesCache};
 use crate::session::analysis::compare::{ComparisonCache, ComparisonState};
 use crate::session::analysis::explanation::EvidenceCache;
+use crate::session::cache::Cache;
 use crate::session::commands::keymap::Keymap;
 use crate::session::interfere::selection::SelectionState;
 use crate::session::questions::asked::{QuestionState, shipped_questions};
@@ -108,17 +109,17 @@ pub(super) struct Caches {
     /// Samples for the charts.
     pub charted: RefCell<ChartCache>,
     /// Causal marks with the cone, with the event and the length of the recording that they were computed for.
-    pub cone: RefCell<Option<(u32, u32, Rc<CausalOverlay>)>>,
+    pub cone: Cache<(u32, u32), CausalOverlay>,
     /// Causal marks without the cone, for the event that is looked at.
-    pub causal: RefCell<Option<(u32, u32, Rc<CausalOverlay>)>>,
+    pub causal: Cache<(u32, u32), CausalOverlay>,
     /// The events that show why a property is violated.
-    pub evidence: RefCell<EvidenceCache>,
+    pub evidence: EvidenceCache,
     /// Events of the program's line that is looked at: in which branch, of which length, up to which event.
-    pub of_line: RefCell<LineCache>,
+    pub of_line: LineCache,
     /// Clock stamps and folded stretches of the pictures.
     pub marks: DiagramCache,
     /// The last global states that were asked for: at which event of which branch, and how long it was.
-    pub global_states: RefCell<StatesCache>,
+    pub global_states: StatesCache,
     /// Comparison of two branches.
     pub parallels: RefCell<Option<Rc<ComparisonCache>>>,
 }
@@ -298,6 +299,6 @@ impl Shown {
     pub(super) fn forget_read(&mut self) {
         (self.caches.charted, self.caches.marks, self.caches.global_states) = Default::default();
         self.caches.parallels.take();
-        self.caches.evidence.take();
+        self.caches.evidence.clear();
     }
 }

@@ -14,6 +14,7 @@ use crate::scene::input::timestamps::own_stamp;
 use crate::scene::symbols::mark::MarkState;
 use crate::scene::words::sentence;
 use crate::session::Panel;
+use crate::session::cache::Cache;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::sim::{EventKind, PropertyStatus};
@@ -129,7 +130,7 @@ pub struct StatesView {
 }
 
 /// The event, the branch and the length of the recording that they were worked out for.
-pub(in crate::session) type StatesCache = Option<((u32, usize, u32), Rc<StatesView>)>;
+pub(in crate::session) type StatesCache = Cache<(u32, usize, u32), StatesView>;
 
 /// Explanation of a violated property.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -160,15 +161,10 @@ impl Shown {
             _ if self.view.looks.cone => self.looked_at(),
             _ => return drawn,
         };
-        let length = self.recording().len();
-        let mut kept = self.caches.cone.borrow_mut();
-        if let Some((_, _, causal)) = kept.as_ref().filter(|(event, events, _)| (*event, *events) == (focus, length)) {
-            return Some(causal.clone());
-        }
-        let cone = Some(CausalCone::of(self.recording(), focus));
-        let causal = Rc::new(CausalOverlay { cone, ..drawn.as_deref().cloned().unwrap_or_default() });
-        *kept = Some((focus, length, causal.clone()));
-        Some(causal)
+        Some(self.caches.cone.get_or_compute((focus, self.recording().len()), || {
+            let cone = Some(CausalCone::of(self.recording(), focus));
+            CausalOverlay { cone, ..drawn.as_deref().cloned().unwrap_or_default() }
+        }))
     }
 
     /// Causal marks of the diagram without the cone. None of them follows the pointer.
@@ -176,20 +172,13 @@ impl Shown {
         if self.causality.pinned.is_none() && self.causality.cut.is_none() && self.causality.slide.is_none() {
             return None;
         }
-        let of = (self.looked_at(), self.recording().len());
-        if let Some((_, _, causal)) =
-            self.caches.causal.borrow().as_ref().filter(|(event, events, _)| (*event, *events) == of)
-        {
-            return Some(causal.clone());
-        }
-        let causal = Rc::new(CausalOverlay {
+        let key = (self.looked_at(), self.recording().len());
+        Some(self.caches.causal.get_or_compute(key, || CausalOverlay {
             cone: None,
             pair: self.pair().map(Rc::new),
             cut: self.drawn_cut().map(Rc::new),
             slide: self.slid(),
-        });
-        *self.caches.causal.borrow_mut() = Some((of.0, of.1, causal.clone()));
-        Some(causal)
+        }))
     }
 
     /// The sentence of a mark under the pointer; of an event also how it stands to what is looked at.
@@ -313,14 +302,8 @@ impl Shown {
 
     /// The global states up to the playhead.
     pub fn states(&self) -> Rc<StatesView> {
-        let of = (self.playback.event, self.run.branch, self.recording().len());
-        let mut kept = self.caches.global_states.borrow_mut();
-        if let Some((_, view)) = kept.as_ref().filter(|(kept, _)| *kept == of) {
-            return view.clone();
-        }
-        let view = Rc::new(self.global_states());
-        *kept = Some((of, view.clone()));
-        view
+        let key = (self.playback.event, self.run.branch, self.recording().len());
+        self.caches.global_states.get_or_compute(key, || self.global_states())
     }
 
     fn global_states(&self) -> StatesView {
@@ -492,7 +475,7 @@ impl Session {
             | CausalityMessage::Explain(_)
             | CausalityMessage::ExplainNext => {}
         }
-        self.caches.causal.take();
+        self.caches.causal.clear();
     }
 }
 

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use crate::scene::words::consequence;
 use crate::session::analysis::causality::EventLink;
+use crate::session::cache::Cache;
 use crate::session::message::SessionMessage;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
@@ -28,7 +29,7 @@ pub struct ExplanationView {
 }
 
 /// The events, and the branch, its length, the event and the property for which they were found.
-pub(in crate::session) type EvidenceCache = Option<((usize, u32, u32, u8), Rc<Vec<u32>>)>;
+pub(in crate::session) type EvidenceCache = Cache<(usize, u32, u32, u8), Vec<u32>>;
 
 impl Shown {
     /// The opened property.
@@ -56,14 +57,8 @@ impl Shown {
             }
         });
         let Some((event, property)) = broken else { return Rc::default() };
-        let of = (self.run.branch, self.recording().len(), event, property);
-        let mut kept = self.caches.evidence.borrow_mut();
-        if let Some((_, events)) = kept.as_ref().filter(|(known, _)| *known == of) {
-            return events.clone();
-        }
-        let events = Rc::new(self.recording().evidence(event, property));
-        *kept = Some((of, events.clone()));
-        events
+        let key = (self.run.branch, self.recording().len(), event, property);
+        self.caches.evidence.get_or_compute(key, || self.recording().evidence(event, property))
     }
 }
 

@@ -10,6 +10,7 @@ use crate::scene::draw::text::FontTable;
 use crate::scene::input::scene_input::SceneInput;
 use crate::scene::simple::{Layout, Options, Screen, simple};
 use crate::scene::words::telling;
+use crate::session::cache::Cache;
 use crate::session::shown::Shown;
 
 /// Most events that are searched for those of a line. A run that is watched has fewer.
@@ -18,7 +19,7 @@ const LOOKED_AT: u32 = 2_000;
 const SMALL: u32 = 24;
 
 /// The branch, its length, the playhead and the line for which events were found, and the events.
-pub(in crate::session) type LineCache = Option<((usize, u32, u32, u16), Rc<Vec<u32>>)>;
+pub(in crate::session) type LineCache = Cache<(usize, u32, u32, u16), Vec<u32>>;
 
 impl Shown {
     /// The program that the run follows, if it follows one.

@@ -95,14 +95,10 @@ impl Shown {
     /// Events that have numbers in the picture, from 1 on: those of the line that is looked at, or those that explain a violation.
     pub fn numbered_events(&self) -> Rc<Vec<u32>> {
         let Some(line) = self.selection.line else { return self.explained_events() };
-        let of = (self.run.branch, self.recording().len(), self.playback.event, line);
-        let mut kept = self.caches.of_line.borrow_mut();
-        if let Some((_, events)) = kept.as_ref().filter(|(known, _)| *known == of) {
-            return events.clone();
-        }
-        let events = Rc::new(self.events_of_line(line).into_iter().map(|(event, _)| event).collect::<Vec<_>>());
-        *kept = Some((of, events.clone()));
-        events
+        let key = (self.run.branch, self.recording().len(), self.playback.event, line);
+        self.caches
+            .of_line
+            .get_or_compute(key, || self.events_of_line(line).into_iter().map(|(event, _)| event).collect())
     }
 
     /// Lines that are marked, in the program that runs.
