@@ -15,6 +15,7 @@ mod interfere;
 mod lab;
 mod lecture;
 mod lesson;
+mod lookup;
 mod message;
 mod questions;
 mod response;

@@ -6,9 +6,10 @@ use crate::scene::input::causal_overlay::CutOverlay;
 use crate::scene::input::scene_input::Selection;
 use crate::scene::input::time_scale::TimeScale;
 use crate::session::analysis::causality::{CutView, EventLink};
+use crate::session::lookup::{last_in_cut, messages_in_flight};
 use crate::session::session::Session;
 use crate::session::shown::Shown;
-use crate::sim::{NO_MESSAGE, PendingEvent};
+use crate::sim::NO_MESSAGE;
 use crate::trace::MessageRow;
 
 /// Most messages that are named in the picture.
@@ -52,11 +53,7 @@ impl Shown {
             true if newest.saturating_sub(outside) > REPLAYED => ("Consistent", Vec::new()),
             true => {
                 let state = recording.state_of(cut);
-                let flying = state.pending().iter().rev().filter_map(|pending| match &pending.what {
-                    PendingEvent::Message(message) => Some(message.serial),
-                    PendingEvent::Timer { .. } => None,
-                });
-                drawn.channels = flying.collect();
+                drawn.channels = messages_in_flight(&state).rev().map(|message| message.serial).collect();
                 ("Consistent; in the channels", drawn.channels.clone())
             }
         };
@@ -144,7 +141,7 @@ impl Session {
     /// Puts the cut where a global state is: as straight as it can be up to its newest event.
     pub(in crate::session) fn cut_through(&mut self, cut: Frontier) {
         let history = self.recording().causal_order();
-        let last = |process| history.nth_of(process, cut.of(process)).map_or(0, |point| point.event);
+        let last = |process| last_in_cut(&history, &cut, process);
         let newest = ProcessId::all(history.processes()).map(last).max().unwrap_or(0);
         drop(history);
         self.causality.cut_anchor = newest;
@@ -152,7 +149,7 @@ impl Session {
     }
 
     fn set_cut(&mut self, cut: Frontier, process: ProcessId) {
-        let last = self.recording().causal_order().nth_of(process, cut.of(process)).map_or(0, |point| point.event);
+        let last = last_in_cut(&self.recording().causal_order(), &cut, process);
         self.causality.cut = Some(cut);
         let judged = self.judged().map_or(String::new(), |cut| cut.sentence);
         self.feedback.spoken = format!("The cut passes {process} right after step {last}. {judged}");

@@ -6,8 +6,8 @@ use crate::scene::input::scene_input::Selection;
 use crate::scene::words::sentence;
 use crate::session::interfere::fault_form::FaultForm;
 use crate::session::interfere::split::Split;
+use crate::session::lookup::messages_in_flight;
 use crate::session::session::Session;
-use crate::sim::PendingEvent;
 
 /// Messages that select things in the pictures.
 #[derive(Clone, Debug, PartialEq)]
@@ -78,10 +78,7 @@ impl Session {
     /// list of messages, so there the round goes through both.
     fn select_next(&mut self, by: i32) {
         let world = self.world();
-        let flying = world.pending().iter().rev().filter_map(|pending| match &pending.what {
-            PendingEvent::Message(message) => Some(Selection::Message(message.serial)),
-            PendingEvent::Timer { .. } => None,
-        });
+        let flying = messages_in_flight(&world).rev().map(|message| Selection::Message(message.serial));
         let (flying, selected) = (flying.collect::<Vec<_>>(), self.selection.selection);
         let mut round: Vec<Selection> = ProcessId::all(world.plan().processes).map(Selection::Process).collect();
         if self.is_watched() {

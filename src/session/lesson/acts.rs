@@ -4,6 +4,7 @@ use crate::faults::Fault;
 use crate::lesson::Verb;
 use crate::model::{MILLISECOND, ProcessId};
 use crate::scene::words::sentence;
+use crate::session::lookup::messages_in_flight;
 use crate::session::shown::Shown;
 use crate::sim::{Action, PendingEvent, World};
 
@@ -72,10 +73,6 @@ fn offered(world: &World, verb: Verb) -> Vec<(String, Action)> {
             timers.map(named).collect()
         }
         Verb::Deliver | Verb::Delay | Verb::Drop => {
-            let messages = world.pending().iter().filter_map(|pending| match &pending.what {
-                PendingEvent::Message(message) => Some(message),
-                PendingEvent::Timer { .. } => None,
-            });
             let named = |message: &crate::sim::InFlight| {
                 let kind = world.algorithm().kinds().get(usize::from(message.kind)).map_or("message", |kind| kind.name);
                 let id = message.id;
@@ -86,7 +83,7 @@ fn offered(world: &World, verb: Verb) -> Vec<(String, Action)> {
                 };
                 (format!("{kind} {}→{}", id.from, id.to), action)
             };
-            messages.map(named).collect()
+            messages_in_flight(world).map(named).collect()
         }
     }
 }

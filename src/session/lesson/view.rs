@@ -6,6 +6,7 @@ use crate::scene::words::sentence;
 use crate::session::Phase;
 use crate::session::lesson::acts::ActGroup;
 use crate::session::lesson::learning::OpenBeat;
+use crate::session::lookup::last_in_cut;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
 
@@ -118,7 +119,7 @@ impl Shown {
         let tallied = tally.as_ref().map(|tally| (tally, tally.count(recording, &cut)));
         let history = recording.causal_order();
         let row = |process: ProcessId| {
-            let last = history.nth_of(process, cut.of(process)).map_or(0, |point| point.event);
+            let last = last_in_cut(&history, &cut, process);
             let count = tallied.as_ref().and_then(|(_, tallied)| tallied.processes.get(process.index()).copied());
             let last = sentence::event(recording, last);
             CutRow { process, inside: cut.of(process), of: whole.of(process), last, count }
@@ -218,7 +219,7 @@ impl Session {
         let Goal::Cut { .. } = task.until else { return None };
         let history = self.recording().causal_order();
         let cut = self.causality.cut.clone().unwrap_or_else(|| history.at(open.start));
-        let last = |process| history.nth_of(process, cut.of(process)).map_or(0, |point| point.event);
+        let last = |process| last_in_cut(&history, &cut, process);
         Some((ProcessId::all(cut.0.len() as u16).map(last).collect(), history.is_consistent(&cut)))
     }
 

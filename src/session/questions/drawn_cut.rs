@@ -3,6 +3,7 @@
 use crate::causality::Frontier;
 use crate::model::ProcessId;
 use crate::question::{Given, Right};
+use crate::session::lookup::last_in_cut;
 use crate::session::questions::asked::{Asked, Phase};
 use crate::session::session::Session;
 use crate::session::shown::Shown;
@@ -40,7 +41,7 @@ impl Shown {
             Some(_) => return None,
             None => asked.cut.clone().unwrap_or_else(|| all.clone()),
         };
-        let last = |process| history.nth_of(process, cut.of(process)).map_or(0, |point| point.event);
+        let last = |process| last_in_cut(&history, &cut, process);
         let last = ProcessId::all(history.processes()).map(last).collect();
         let is_consistent = (asked.phase == Phase::Told).then(|| history.is_consistent(&cut));
         Some(DrawnCut { lanes: cut.0, most: all.0, last, is_consistent })

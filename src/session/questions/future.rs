@@ -3,6 +3,7 @@
 //! So nothing on the page, be it a picture, a sentence or an exported file, has anything else to draw upon.
 
 use crate::question::Given;
+use crate::session::lookup::first_interesting;
 use crate::session::message::SessionMessage;
 use crate::session::questions::asked::{Phase, QuestionMessage, QuestionState};
 use crate::session::session::{SPEEDS, Session, USUAL_SPEED};
@@ -81,10 +82,7 @@ impl Session {
             PlaybackMessage::Tick(events) => PlaybackMessage::Tick(events.min(left)),
             PlaybackMessage::Seek(wanted) => seek(wanted),
             PlaybackMessage::Newest => seek(limit),
-            PlaybackMessage::NextInteresting => {
-                let events = self.recording().interesting();
-                seek(events.get(events.partition_point(|other| *other <= event)).copied().unwrap_or(limit))
-            }
+            PlaybackMessage::NextInteresting => seek(first_interesting(self.recording(), event + 1).unwrap_or(limit)),
             other => other,
         };
         self.apply(SessionMessage::Playback(allowed));

@@ -1,5 +1,6 @@
 //! Commands that run ahead: they end where nothing more happens by itself, and say so.
 
+use crate::session::lookup::first_interesting;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::trace::{MAX_EVENTS, Recording};
@@ -52,7 +53,7 @@ impl Session {
 
     pub(in crate::session) fn next_interesting(&mut self) {
         self.playback.playing = false;
-        match self.search_ahead(self.playback.event + 1, interesting) {
+        match self.search_ahead(self.playback.event + 1, first_interesting) {
             Ahead::Found(event) => self.seek(event),
             Ahead::Ends => self.newest(),
             Ahead::GoesOn => self.notify(quiet("")),
@@ -92,7 +93,7 @@ impl Session {
         let (wanted, last) = (self.playback.event.saturating_add(events), self.recording().last());
         if wanted > last
             && self.playback.played_out.is_none()
-            && let Ahead::GoesOn = self.search_ahead(last + 1, interesting)
+            && let Ahead::GoesOn = self.search_ahead(last + 1, first_interesting)
         {
             (self.playback.playing, self.playback.event) = (false, last);
             self.playback.played_out = Some((self.run.branch, last));
@@ -124,12 +125,6 @@ impl Session {
         };
         self.notify(text);
     }
-}
-
-/// The first decision, change of role, fault or violation from this event on.
-fn interesting(run: &Recording, from: u32) -> Option<u32> {
-    let events = run.interesting();
-    events.get(events.partition_point(|event| *event < from)).copied()
 }
 
 /// Notice for a run that only repeats itself.

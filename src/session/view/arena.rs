@@ -3,11 +3,11 @@
 use crate::model::ProcessId;
 use crate::scene::input::arrangement::{ArenaLayout, ArenaOffset};
 use crate::scene::input::scene_input::Selection;
+use crate::session::lookup::messages_in_flight;
 use crate::session::message::SessionMessage;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::session::view::options::{OptionGroupView, OptionView, option};
-use crate::sim::PendingEvent;
 
 /// Messages that place processes in the arena.
 #[derive(Clone, Debug, PartialEq)]
@@ -136,10 +136,8 @@ impl Session {
     /// The first message on this link, or the one after that which is selected, in the order of their arrival.
     pub(in crate::session) fn select_on_link(&mut self, from: ProcessId, to: ProcessId) {
         let world = self.world();
-        let mut serials = world.pending().iter().rev().filter_map(|pending| match &pending.what {
-            PendingEvent::Message(message) if (message.id.from, message.id.to) == (from, to) => Some(message.serial),
-            _ => None,
-        });
+        let on_link = messages_in_flight(&world).rev().filter(|message| (message.id.from, message.id.to) == (from, to));
+        let mut serials = on_link.map(|message| message.serial);
         let first = serials.clone().next();
         let selected = self.selection.selection;
         let next = match serials.any(|serial| selected == Selection::Message(serial)) {

@@ -6,10 +6,9 @@ use crate::scene::input::geometry::{DetailLevel, DiagramGeometry};
 use crate::scene::input::scene_input::{SceneInput, family_of};
 use crate::scene::overview::legend::{LegendEntry, LegendMark};
 use crate::scene::symbols::arrow::ArrowFamily;
+use crate::session::lookup::messages_in_flight;
 use crate::session::shown::Shown;
-use crate::sim::{
-    DeliveryStatus, EventKind, EventRow, Host, PendingEvent, ProcessStatus, PropertyStatus, World, flags,
-};
+use crate::sim::{DeliveryStatus, EventKind, EventRow, Host, ProcessStatus, PropertyStatus, World, flags};
 use crate::trace::MessageRow;
 
 /// Numbers of events before and after the playhead that count as visible until the diagram is laid out.
@@ -47,10 +46,7 @@ impl Shown {
         let kinds = recording.algorithm().kinds();
         let mut named = |row: &MessageRow| marks.extend(mark_of(family_of(kinds, row)));
         // The arena shows what is on its way, whatever there is room for in the diagram.
-        let flying = look.world.pending().iter().filter_map(|pending| match &pending.what {
-            PendingEvent::Message(message) => recording.message(message.serial),
-            PendingEvent::Timer { .. } => None,
-        });
+        let flying = messages_in_flight(&look.world).filter_map(|message| recording.message(message.serial));
         flying.for_each(&mut named);
         if level >= DetailLevel::Marks {
             let sent = || recording.sent_between(from, to).filter_map(|serial| recording.message(serial));
@@ -243,11 +239,9 @@ fn fates(marks: &mut Set<LegendMark>, row: &MessageRow) {
 /// Adds the marks for the present state of processes and links in the arena.
 fn conditions(marks: &mut Set<LegendMark>, look: &SceneInput<'_>) {
     let world = &look.world;
-    marks.extend(world.pending().iter().filter_map(|pending| match &pending.what {
-        PendingEvent::Message(message) if message.held => Some(LegendMark::Held),
-        PendingEvent::Message(_) => Some(LegendMark::InFlight),
-        PendingEvent::Timer { .. } => None,
-    }));
+    marks.extend(
+        messages_in_flight(world).map(|message| if message.held { LegendMark::Held } else { LegendMark::InFlight }),
+    );
     marks.extend(world.cuts().next().is_some().then_some(LegendMark::Partition));
     for process in ProcessId::all(look.count()) {
         marks.extend(look.is_superseded(world, process).then_some(LegendMark::Superseded));

@@ -3,6 +3,7 @@
 use crate::document::Density;
 use crate::explore::{self, Story};
 use crate::model::{IndicationKind, RoleStyle, Set};
+use crate::session::lookup::first_interesting;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::sim::{EventKind, EventRow, flags};
@@ -91,11 +92,7 @@ impl Session {
         if let Some(mark) = self.story_marks().into_iter().find(|mark| *mark > event) {
             return mark;
         }
-        let next = |recording: &crate::trace::Recording| {
-            let all = recording.interesting();
-            all.get(all.partition_point(|other| *other <= event)).copied()
-        };
-        let wanted = next(self.recording());
+        let wanted = first_interesting(self.recording(), event + 1);
         wanted.unwrap_or_else(|| event.saturating_add(crate::session::session::AHEAD))
     }
 }

@@ -8,10 +8,11 @@ use crate::scene::draw::display_list::HitTarget;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::input::scene_input::Selection;
 use crate::scene::words::sentence;
+use crate::session::lookup::messages_in_flight;
 use crate::session::message::SessionMessage;
 use crate::session::shown::Shown;
 use crate::session::{ActMessage, LensMessage, RunMessage, SelectionMessage, SetupMessage};
-use crate::sim::{Action, PendingEvent, ProcessStatus};
+use crate::sim::{Action, ProcessStatus};
 use crate::trace::MessageRow;
 
 /// Most requests that are offered at a process.
@@ -197,10 +198,7 @@ impl Shown {
         let crash = |process| {
             self.choice(format!("{process} crashes"), GlyphKind::Crash, Action::Fault(Fault::Crash { process }))
         };
-        let next = world.pending().iter().rev().find_map(|pending| match &pending.what {
-            PendingEvent::Message(message) => Some(message.id),
-            PendingEvent::Timer { .. } => None,
-        });
+        let next = messages_in_flight(&world).next_back().map(|message| message.id);
         let lost = next.map(|message| {
             (
                 format!("the message from {} to {} is lost", message.from, message.to),
@@ -252,10 +250,7 @@ impl Shown {
     /// What a crash would lose besides the memory of the process.
     fn lost_by_crash(&self, process: ProcessId) -> Option<String> {
         let world = self.world();
-        let messages = world.pending().iter().filter_map(|pending| match &pending.what {
-            PendingEvent::Message(message) => self.recording().message(message.serial),
-            _ => None,
-        });
+        let messages = messages_in_flight(&world).filter_map(|message| self.recording().message(message.serial));
         match messages.filter(|row| row.id.to == process).count() {
             0 => None,
             1 => Some(format!("1 message on its way to {process} would be lost.")),

@@ -1,0 +1,25 @@
+//! Look-ups in a world or a recording that several parts of the session need.
+
+use crate::causality::{CausalOrder, Frontier};
+use crate::model::ProcessId;
+use crate::sim::{InFlight, PendingEvent, World};
+use crate::trace::Recording;
+
+/// Messages in flight, the one that arrives last first.
+pub(super) fn messages_in_flight(world: &World) -> impl DoubleEndedIterator<Item = &InFlight> + Clone {
+    world.pending().iter().filter_map(|pending| match &pending.what {
+        PendingEvent::Message(message) => Some(message),
+        PendingEvent::Timer { .. } => None,
+    })
+}
+
+/// The first decision, change of role, fault or violation from this event on.
+pub(super) fn first_interesting(run: &Recording, from: u32) -> Option<u32> {
+    let events = run.interesting();
+    events.get(events.partition_point(|event| *event < from)).copied()
+}
+
+/// The last event of a process inside a cut; 0 if it has none.
+pub(super) fn last_in_cut(order: &CausalOrder, cut: &Frontier, process: ProcessId) -> u32 {
+    order.nth_of(process, cut.of(process)).map_or(0, |point| point.event)
+}
