@@ -1,6 +1,5 @@
 //! What came of a change, beside the run as it was.
 
-use crate::explore;
 use crate::model::{MILLISECOND, ProcessId, RoleStyle, Time};
 use crate::scene::words::{sentence, short, telling};
 use crate::session::shown::Shown;
@@ -124,9 +123,7 @@ impl Shown {
 
     /// How a branch ended, in the words of its story if it has one.
     fn end_of(&self, branch: usize) -> Option<String> {
-        let shipped = self.run.shipped.as_ref().filter(|_| branch == 0);
-        let story = shipped.and_then(|shipped| explore::story(self.run.entry.card.id, shipped.id));
-        story.map(|story| story.end.to_owned()).or_else(|| self.ending(branch).words())
+        self.story_of(branch).map(|story| story.end.to_owned()).or_else(|| self.ending(branch).words())
     }
 
     fn ending(&self, branch: usize) -> Ending {

@@ -21,7 +21,12 @@ const LONGEST_S: f32 = 5.0;
 impl Shown {
     /// Story of the shown run, as long as nobody has changed it.
     pub(in crate::session) fn story_told(&self) -> Option<Story> {
-        let shipped = self.run.shipped.as_ref().filter(|_| self.run.branch == 0)?;
+        self.story_of(self.run.branch)
+    }
+
+    /// Story of a branch. Only the first branch of a shipped scenario has one.
+    pub(super) fn story_of(&self, branch: usize) -> Option<Story> {
+        let shipped = self.run.shipped.as_ref().filter(|_| branch == 0)?;
         explore::story(self.run.entry.card.id, shipped.id)
     }
 
@@ -33,8 +38,7 @@ impl Shown {
     /// Event at which the story of a branch ends. In a changed run it is the last one that decides something.
     pub(in crate::session) fn end_of_branch(&self, branch: usize) -> u32 {
         let Branch { recording, parent, .. } = self.run.branches.get(branch);
-        let shipped = self.run.shipped.as_ref().filter(|_| branch == 0);
-        if let Some(story) = shipped.and_then(|shipped| explore::story(self.run.entry.card.id, shipped.id)) {
+        if let Some(story) = self.story_of(branch) {
             return story.ends_at.min(recording.last());
         }
         let all = recording.interesting();

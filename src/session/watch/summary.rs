@@ -1,7 +1,6 @@
 //! What is to be remembered of an algorithm, after a few of its runs and questions.
 
 use crate::catalog;
-use crate::explore;
 use crate::lab::LabKind;
 use crate::question::Next;
 use crate::session::session::Session;
@@ -107,8 +106,8 @@ impl Shown {
             let (sentence, was_wrong) = (judged.sentence.clone(), judged.is_right == Some(false));
             return Some(SeenThing { algorithm, scenario, question: Some(asked.index), sentence, was_wrong });
         }
-        let story = explore::story(self.run.entry.card.id, shipped.id)?;
-        let is_end = self.run.branch == 0 && self.playback.event == story.ends_at && self.playback.event > 0;
+        let story = self.story_told()?;
+        let is_end = self.playback.event == story.ends_at && self.playback.event > 0;
         let sentence = story.end.to_owned();
         is_end.then_some(SeenThing { algorithm, scenario, question: None, sentence, was_wrong: false })
     }
