@@ -221,7 +221,7 @@ impl Shown {
         let (before, after) = (vector.total() - own, all - history.vector(&history.future(point)).total() - own);
         view.sentence = format!(
             "{} could have influenced it, it could influence {}, and {} happened independently.",
-            capital(&events(before)),
+            sentence::capital(&events(before)),
             events(after),
             events(all - before - after - own)
         );
@@ -485,10 +485,4 @@ fn events(count: u32) -> String {
         1 => "1 event".to_owned(),
         more => format!("{more} events"),
     }
-}
-
-fn capital(text: &str) -> String {
-    let mut text = text.to_owned();
-    text[..1].make_ascii_uppercase();
-    text
 }

@@ -5,7 +5,7 @@ use crate::scene::words::sentence;
 use crate::session::interfere::fault_form::FormAction;
 use crate::session::interfere::quick_action::QuickAction;
 use crate::session::interfere::split::SplitMessage;
-use crate::session::run::branches::fitting;
+use crate::session::run::branches::{TOO_MANY_FORKS, fitting};
 use crate::session::run::document::ahead_of;
 use crate::session::session::Session;
 use crate::sim::Action;
@@ -68,7 +68,7 @@ impl Session {
         }
         let in_the_past = self.playback.event < self.recording().last();
         if in_the_past && self.run.branches.is_full() {
-            self.refuse("There are too many forks to add another; share this one and start from its link.".into());
+            self.refuse(TOO_MANY_FORKS.into());
             return Err(Refused);
         }
         let name = format!(

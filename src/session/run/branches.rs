@@ -13,6 +13,9 @@ use crate::trace::{BranchFuture, Recording, RemovedBranch};
 const TRACKS: usize = 3;
 /// Most entries of the undo stack.
 const KEPT: usize = 200;
+/// Refusal of an act that needs a fork when the tree is full.
+pub(in crate::session) const TOO_MANY_FORKS: &str =
+    "There are too many forks to add another; share this one and start from its link.";
 
 /// Messages to forks, beyond switching to one.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -5,6 +5,7 @@
 use crate::faults::{EventPattern, EventPatternKind, When};
 use crate::model::{IndicationKind, MILLISECOND, Map, ProcessId, Time};
 use crate::scene::words::{script, sentence};
+use crate::session::run::branches::TOO_MANY_FORKS;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::sim::{Action, Plan, ScriptEntry, ScriptEntryStatus, flags};
@@ -323,8 +324,7 @@ impl Session {
             return self.refuse(format!("{error}."));
         }
         if self.run.branches.is_full() {
-            return self
-                .refuse("There are too many forks to add another; share this one and start from its link.".into());
+            return self.refuse(TOO_MANY_FORKS.into());
         }
         self.playback.playing = false;
         let (before, earlier) = ((self.run.branch, self.playback.event), self.recording().clone());

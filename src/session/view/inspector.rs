@@ -341,15 +341,7 @@ impl Shown {
         let world = self.world();
         let status = world.host(process).map_or(ProcessStatus::Up, |host| host.status());
         let slow = world.host(process).is_some_and(|host| host.percent != 100);
-        let verb = |name: &str, key, action: Action| {
-            let refused = world.refusal(&action).map(|refusal| refusal.to_string());
-            QuickActionView {
-                name: name.to_owned(),
-                key,
-                message: SessionMessage::Act(ActMessage::Action(action)),
-                refused,
-            }
-        };
+        let verb = |name: &str, key, action| action_button(&world, name.to_owned(), key, action);
         let fault = |name: &str, key, fault| verb(name, key, Action::Fault(fault));
         let mut verbs = Vec::new();
         match status {
@@ -441,7 +433,10 @@ impl Shown {
 }
 
 fn fault_verb(world: &World, name: String, key: &'static str, fault: Fault) -> QuickActionView {
-    let action = Action::Fault(fault);
+    action_button(world, name, key, Action::Fault(fault))
+}
+
+fn action_button(world: &World, name: String, key: &'static str, action: Action) -> QuickActionView {
     let refused = world.refusal(&action).map(|refusal| refusal.to_string());
     QuickActionView { name, key, message: SessionMessage::Act(ActMessage::Action(action)), refused }
 }
