@@ -107,19 +107,19 @@ pub(in crate::session) const HUNDREDTHS: u32 = 2;
 pub(in crate::session) fn number(
     name: &str,
     meaning: &'static str,
-    knob: FieldId,
+    field_id: FieldId,
     value: i64,
     digits: u32,
 ) -> FieldView {
     let control = FieldControl::Number { value: written(value, digits), fraction: digits > 0 };
-    FieldView { name: name.to_owned(), meaning, knob, control }
+    FieldView { name: name.to_owned(), meaning, knob: field_id, control }
 }
 
 /// A choice among names; its value is the place in the list.
 pub(in crate::session) fn choice(
     name: &str,
     meaning: &'static str,
-    knob: FieldId,
+    field_id: FieldId,
     names: Vec<String>,
     chosen: usize,
 ) -> FieldView {
@@ -127,7 +127,7 @@ pub(in crate::session) fn choice(
     FieldView {
         name: name.to_owned(),
         meaning,
-        knob,
+        knob: field_id,
         control: FieldControl::Choice { options, chosen: chosen.to_string() },
     }
 }

@@ -33,7 +33,7 @@ use crate::trace::BranchTree;
 pub const SPEEDS: [f32; 9] = [0.25, 0.5, 1.0, 2.0, 4.0, 10.0, 50.0, 250.0, 1000.0];
 pub(super) const USUAL_SPEED: usize = 2;
 /// Number of events that are recorded ahead after an act, so that the diagram shows its consequences.
-pub(super) const AHEAD: u32 = 24;
+pub(super) const RECORDED_AHEAD: u32 = 24;
 
 /// A sentence for the person.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -48,7 +48,7 @@ pub struct Notice {
 /// All that can be read of what is shown can be read of the session too.
 pub struct Session {
     /// What one process can know at the playhead, while a lens is on.
-    pub(super) seen: Option<LensView>,
+    pub(super) lens_view: Option<LensView>,
     /// What has happened by now, while the future is hidden.
     pub(super) past: Option<Box<Shown>>,
     /// What can be gone back on.
@@ -74,7 +74,7 @@ impl DerefMut for Session {
 impl From<Shown> for Session {
     fn from(shown: Shown) -> Session {
         Session {
-            seen: None,
+            lens_view: None,
             past: None,
             undo: UndoStack::default(),
             workspace: Workspace::new(shown),
@@ -177,7 +177,7 @@ impl Session {
         let (selection, spoken) = (self.selection.selection, self.feedback.spoken.clone());
         self.update_whole(message);
         if self.selection.selection != selection && self.feedback.spoken == spoken {
-            self.feedback.spoken = self.visible().selected();
+            self.feedback.spoken = self.visible().selection_sentence();
         }
     }
 
@@ -199,7 +199,7 @@ impl Session {
         tools::follow(self, &message);
         self.note_seen();
         let Some(process) = self.lens.process else {
-            self.seen = None;
+            self.lens_view = None;
             self.refresh_past();
             if self.past.is_some() && before != (self.playback.event, self.run.branch) {
                 self.feedback.spoken = self.visible().playhead_sentence();
@@ -296,7 +296,7 @@ impl Session {
     pub(super) fn replace(&mut self, mut next: Shown) -> Shown {
         if self.run.entry.card.id != next.run.entry.card.id {
             // What was asked of one algorithm means nothing to another.
-            self.workspace.checks = std::mem::take(&mut self.workspace.checks).anew();
+            self.workspace.checks = std::mem::take(&mut self.workspace.checks).with_defaults();
         }
         let (looks, panel) = (self.view.looks.clone().over(&next.view.looks), next.view.panel);
         next.view = View { looks, panel, ..self.view.clone() };
@@ -305,7 +305,7 @@ impl Session {
         next.playback.jumps = self.playback.jumps + 1;
         next.run.opened = self.run.opened;
         (next.run.opening, next.run.left) = (self.run.opening.take(), std::mem::take(&mut self.run.left));
-        (self.seen, self.past) = (None, None);
+        (self.lens_view, self.past) = (None, None);
         let before = std::mem::replace(&mut self.workspace.shown, next);
         name_processes(self.recording().plan().process_names());
         self.speak();

@@ -23,7 +23,7 @@ use crate::session::interfere::selection::SelectionState;
 use crate::session::questions::asked::{QuestionState, shipped_questions};
 use crate::session::run::playback::Playback;
 use crate::session::run::run::Run;
-use crate::session::session::{AHEAD, SPEEDS, USUAL_SPEED};
+use crate::session::session::{RECORDED_AHEAD, SPEEDS, USUAL_SPEED};
 use crate::session::view::charts::ChartCache;
 use crate::session::view::export::ExportOptions;
 use crate::session::view::lens::Lens;
@@ -121,7 +121,7 @@ pub(super) struct Caches {
     /// The last global states that were asked for: at which event of which branch, and how long it was.
     pub global_states: StatesCache,
     /// Comparison of two branches.
-    pub parallels: RefCell<Option<Rc<ComparisonCache>>>,
+    pub comparison: RefCell<Option<Rc<ComparisonCache>>>,
 }
 
 impl Shown {
@@ -135,8 +135,8 @@ impl Shown {
 
     /// A run with this plan, recorded so far, with the playhead at this event.
     pub fn with_plan(entry: &'static CatalogEntry, plan: Plan, events: u32, open_at: u32) -> Shown {
-        let behaviour = (entry.behaviour)(&plan);
-        let mut recording = Recording::new(behaviour, Rc::new(plan), Vec::new());
+        let algorithm = (entry.behaviour)(&plan);
+        let mut recording = Recording::new(algorithm, Rc::new(plan), Vec::new());
         recording.record_to(events.max(1));
         Shown::from_branches(entry, BranchTree::new(recording), 0, open_at)
     }
@@ -170,7 +170,7 @@ impl Shown {
 
     /// A run in which nobody asks for anything.
     pub fn free_run(entry: &'static CatalogEntry) -> Shown {
-        Shown::with_plan(entry, Plan::new(entry.card), AHEAD, 0)
+        Shown::with_plan(entry, Plan::new(entry.card), RECORDED_AHEAD, 0)
     }
 
     /// The same run as it was after this event, without anything that came later.
@@ -229,7 +229,7 @@ impl Shown {
             causality: CausalityState::default(),
             comparison: ComparisonState::default(),
             lens: Lens::default(),
-            questions: self.questions_there(),
+            questions: self.questions_so_far(),
             view: self.view.clone(),
             caches: Caches::default(),
         }
@@ -256,24 +256,24 @@ impl Shown {
     /// The run at a moment, between two events while a step is animated, with all that the person has chosen to see of it.
     /// `scale`: how much larger than on a laptop everything is drawn.
     pub fn scene_input(&self, moment: f32, hover: Option<HitTarget>, scale: f32) -> SceneInput<'_> {
-        let mut look = SceneInput::between(self.recording(), moment, &FontTable);
-        look.hover = hover;
-        look.selection = match self.selection.selection {
+        let mut input = SceneInput::between(self.recording(), moment, &FontTable);
+        input.hover = hover;
+        input.selection = match self.selection.selection {
             Selection::Nothing if moment == self.playback.event as f32 => Selection::Event(self.playback.event),
             chosen => chosen,
         };
-        look.scale = scale;
-        look.folded = self.view.looks.folded;
+        input.scale = scale;
+        input.folded = self.view.looks.folded;
         // At more than two events a second nobody could read it.
-        look.changes = !self.playback.playing || SPEEDS[self.view.speed.min(SPEEDS.len() - 1)] <= 2.0;
-        look.order = self.view.looks.lanes.clone();
-        look.stamps = self.stamps();
-        look.ruler = self.ruler();
-        look.arrangement = self.view.looks.arrangement.clone();
-        look.causal = self.causal(hover);
-        look.ghost = self.ghost_look();
-        look.eyes = self.lens.eyes.clone();
-        look
+        input.changes = !self.playback.playing || SPEEDS[self.view.speed.min(SPEEDS.len() - 1)] <= 2.0;
+        input.order = self.view.looks.lanes.clone();
+        input.stamps = self.stamps();
+        input.ruler = self.ruler();
+        input.arrangement = self.view.looks.arrangement.clone();
+        input.causal = self.causal(hover);
+        input.ghost = self.abandoned_future();
+        input.eyes = self.lens.eyes.clone();
+        input
     }
 
     /// Sentence about a mark in the picture of the playhead.
@@ -289,16 +289,16 @@ impl Shown {
         let mut spoken =
             format!("Step {}. {}", self.playback.event, sentence::event(self.recording(), self.playback.event));
         if let Some(process) = self.recording().row(self.playback.event).and_then(|row| row.at_process()) {
-            spoken.push_str(&sentence::full(format!(" {}", self.standing(&self.world(), process))));
+            spoken.push_str(&sentence::full(format!(" {}", self.process_sentence(&self.world(), process))));
         }
         spoken.extend(self.spoken_beside());
         spoken
     }
 
     /// Clears the caches of the shown branch after it has changed.
-    pub(super) fn forget_read(&mut self) {
+    pub(super) fn clear_caches(&mut self) {
         (self.caches.charted, self.caches.marks, self.caches.global_states) = Default::default();
-        self.caches.parallels.take();
+        self.caches.comparison.take();
         self.caches.evidence.clear();
     }
 }

@@ -64,7 +64,7 @@ fn follow_tool(session: &mut Session, message: &SessionMessage) {
 fn apply_tool(session: &mut Session, message: SessionMessage) {
     match message {
         SessionMessage::Split(message) => session.update_split(message),
-        SessionMessage::Field(field, text) => session.set(field, &text),
+        SessionMessage::Field(field, text) => session.set_field(field, &text),
         SessionMessage::Run(message) => session.update_run(message),
         SessionMessage::Script(message) => session.edit_script(message),
         SessionMessage::Diagram(message) => session.update_diagram(message),

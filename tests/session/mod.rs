@@ -2,6 +2,7 @@
 
 mod asked;
 mod back;
+mod causality;
 mod challenges;
 mod check_panel;
 mod event_list;
@@ -9,7 +10,6 @@ mod exercises;
 mod explore;
 mod finding;
 mod former_names;
-mod inquiries;
 mod lens;
 mod keys;
 mod labs;

@@ -31,7 +31,7 @@ fn tell(session: &mut Session, message: HistoryMessage) {
     session.update(SessionMessage::History(message));
 }
 
-fn trial(session: &Session) -> &JudgedHistory {
+fn judged_history(session: &Session) -> &JudgedHistory {
     session.workspace.histories.trial.as_ref().expect("a history")
 }
 
@@ -43,25 +43,29 @@ fn paste(session: &mut Session, text: &str) -> Option<String> {
 fn ask(session: &mut Session, name: &str) -> (JudgementStatus, String) {
     let place = consistencies().position(|known| known == name).expect("it has a name");
     tell(session, HistoryMessage::Consistency(place));
-    trial(session).verdict()
+    judged_history(session).verdict()
 }
 
 fn judged(session: &Session) -> (JudgementStatus, String) {
-    trial(session).judged().expect("it has points")
+    judged_history(session).judged().expect("it has points")
 }
 
 /// Every point is on its bar, and what is said of the order is what the library says.
-fn sound(trial: &JudgedHistory) {
-    let points = trial.points.as_ref().expect("points");
-    for (number, operation) in (0..).zip(&trial.history.operations) {
-        let last = operation.answer.unwrap_or(trial.history.events) as f32;
+fn sound(judged_history: &JudgedHistory) {
+    let points = judged_history.points.as_ref().expect("points");
+    for (number, operation) in (0..).zip(&judged_history.history.operations) {
+        let last = operation.answer.unwrap_or(judged_history.history.events) as f32;
         let Some(at) = points.at(number) else { continue };
         assert!(at >= operation.call as f32 && at <= last, "{operation}: {at}");
     }
-    let initial = trial.history.initial.as_ref();
-    let held = check_order(&trial.history, trial.model, initial, &points.order()).expect("it is understood");
-    assert_eq!(held.err(), trial.misfit);
-    assert_eq!(trial.judged().map(|(standing, _)| standing == JudgementStatus::Fits), Some(trial.misfit.is_none()));
+    let initial = judged_history.history.initial.as_ref();
+    let held =
+        check_order(&judged_history.history, judged_history.model, initial, &points.order()).expect("it is understood");
+    assert_eq!(held.err(), judged_history.misfit);
+    assert_eq!(
+        judged_history.judged().map(|(standing, _)| standing == JudgementStatus::Fits),
+        Some(judged_history.misfit.is_none())
+    );
 }
 
 /// Algorithms of which no safety property is violated without some client being told so.
@@ -75,14 +79,14 @@ fn shipped_runs_are_linearizable_unless_a_safety_property_is_broken() {
         for shipped in (entry.scenarios)() {
             let session = shown(entry.card.id, shipped.id);
             assert_eq!(session.view.panel, Panel::History);
-            let Some(trial) = &session.workspace.histories.trial else { continue };
-            sound(trial);
+            let Some(judged_history) = &session.workspace.histories.trial else { continue };
+            sound(judged_history);
             if entry.card.id == "dynamo-quorum" {
                 // It promises that replicas agree in the end, and no more.
                 continue;
             }
             let broken = !session.recording().head().violations().is_empty();
-            let (standing, said) = trial.verdict();
+            let (standing, said) = judged_history.verdict();
             let hidden = broken && !TOLD.contains(&entry.card.id) && standing == JudgementStatus::Fits;
             let right = if broken && !hidden { JudgementStatus::Fails } else { JudgementStatus::Fits };
             assert_eq!(standing, right, "{} {}: {said}", entry.card.id, shipped.id);
@@ -99,9 +103,9 @@ fn shipped_runs_are_linearizable_unless_a_safety_property_is_broken() {
 /// The operations of a shipped run and the verdict on them.
 fn heard(algorithm: &str, id: &str) -> (Vec<String>, JudgementStatus) {
     let session = shown(algorithm, id);
-    let History { clients, operations, .. } = &trial(&session).history;
+    let History { clients, operations, .. } = &judged_history(&session).history;
     let told = operations.iter().map(|one| format!("{}: {one}", clients[one.client as usize]));
-    (told.collect(), trial(&session).verdict().0)
+    (told.collect(), judged_history(&session).verdict().0)
 }
 
 /// A leader takes many writes at once, so several clients ask there. One whose leader lost its office is never answered.
@@ -134,39 +138,39 @@ fn points_are_moved_by_hand_and_put_back() {
     let mut session = shown("abd-register", "read-beside-write");
     let message = message_for_key("x", true).expect("a key");
     assert_eq!(message, SessionMessage::History(HistoryMessage::Show));
-    assert_eq!(trial(&session).summary(), "3 operations of 3 clients of a register.");
-    assert_eq!(trial(&session).history.clients, ["B", "D", "E"]);
+    assert_eq!(judged_history(&session).summary(), "3 operations of 3 clients of a register.");
+    assert_eq!(judged_history(&session).history.clients, ["B", "D", "E"]);
     let order = |session: &Session| {
-        let said = trial(session).orders().remove(0).rows;
+        let said = judged_history(session).orders().remove(0).rows;
         said.into_iter().map(|(_, said)| said).collect::<Vec<_>>().join(", ")
     };
     assert_eq!(order(&session), "read → 0 of E, write 5 of B, read → 5 of D");
     // The write takes effect before the read of 0.
     tell(&mut session, HistoryMessage::Choose(0));
     tell(&mut session, HistoryMessage::Pass(false));
-    sound(trial(&session));
+    sound(judged_history(&session));
     assert_eq!(order(&session), "write 5 of B, read → 0 of E, read → 5 of D");
     let wrong = "read → 0 of E does not fit: with these points the register holds 5 at that moment.";
     assert_eq!(judged(&session), (JudgementStatus::Fails, wrong.to_owned()));
-    assert_eq!(trial(&session).told().as_deref(), Some("write 5 of B: number 1 of 3."));
+    assert_eq!(judged_history(&session).told().as_deref(), Some("write 5 of B: number 1 of 3."));
     // Nothing stands before it any more.
     tell(&mut session, HistoryMessage::Pass(false));
     let held = session.feedback.notice.as_ref().map(|notice| notice.text.as_str());
     assert_eq!(held, Some("No other point stands between its call and this one."));
     // By the pointer the same, far beyond its bar.
     tell(&mut session, HistoryMessage::Slide(1, -7.0));
-    assert_eq!(trial(&session).points.as_ref().and_then(|points| points.at(1)), Some(1.0));
+    assert_eq!(judged_history(&session).points.as_ref().and_then(|points| points.at(1)), Some(1.0));
     tell(&mut session, HistoryMessage::Slide(0, 2.0));
     assert_eq!(judged(&session).0, JudgementStatus::Fits);
     tell(&mut session, HistoryMessage::Slide(0, f32::NAN));
-    sound(trial(&session));
-    assert!(trial(&session).has_moved());
+    sound(judged_history(&session));
+    assert!(judged_history(&session).has_moved());
     // The panel was closed and opened again: what was done is kept.
     session.update(PanelMessage::Close);
     tell(&mut session, HistoryMessage::Show);
-    assert!(trial(&session).has_moved());
+    assert!(judged_history(&session).has_moved());
     tell(&mut session, HistoryMessage::PutBack);
-    assert!(!trial(&session).has_moved());
+    assert!(!judged_history(&session).has_moved());
     assert_eq!(order(&session), "read → 0 of E, write 5 of B, read → 5 of D");
     // From a bar into the run.
     tell(&mut session, HistoryMessage::Choose(2));
@@ -182,7 +186,7 @@ fn points_are_moved_by_hand_and_put_back() {
 #[test]
 fn where_no_order_can_be_found_every_order_fails() {
     let mut session = shown("abd-register", "no-write-back");
-    let (standing, said) = trial(&session).verdict();
+    let (standing, said) = judged_history(&session).verdict();
     let told = "not linearizable: process C, read → 0: between its call and its answer the register could only be 5.";
     assert!(standing == JudgementStatus::Fails && said.starts_with(told), "{said}");
     let wrong = "read → 0 of C does not fit: with these points the register holds 5 at that moment.";
@@ -191,35 +195,35 @@ fn where_no_order_can_be_found_every_order_fails() {
     for _ in 0..200 {
         tell(&mut session, HistoryMessage::Choose(dice.below(3) as u32));
         tell(&mut session, HistoryMessage::Pass(dice.percent(50)));
-        sound(trial(&session));
+        sound(judged_history(&session));
         assert_eq!(judged(&session).0, JudgementStatus::Fails);
     }
     // Each client for itself may have seen it so.
     assert_eq!(ask(&mut session, "sequential").0, JudgementStatus::Fits);
-    assert_eq!(trial(&session).judged(), None, "an order that is not in real time has no points");
-    assert_eq!(trial(&session).orders().len(), 1);
+    assert_eq!(judged_history(&session).judged(), None, "an order that is not in real time has no points");
+    assert_eq!(judged_history(&session).orders().len(), 1);
     assert_eq!(ask(&mut session, "pram").0, JudgementStatus::Fits);
-    assert_eq!(trial(&session).orders().len(), trial(&session).history.clients.len());
+    assert_eq!(judged_history(&session).orders().len(), judged_history(&session).history.clients.len());
     // The choice outlives the run.
     session.update(RunMessage::Load { algorithm: "abd-register".into(), scenario: Some("same-number".into()) });
     tell(&mut session, HistoryMessage::Show);
-    assert!(trial(&session).verdict().1.starts_with("pram: "));
+    assert!(judged_history(&session).verdict().1.starts_with("pram: "));
 }
 
 #[test]
 fn what_is_asked_before_a_crash_is_never_answered() {
     let mut session = shown("abd-register", "majority-down");
-    let operations = &trial(&session).history.operations;
+    let operations = &judged_history(&session).history.operations;
     assert_eq!(
         operations.iter().map(|operation| operation.outcome.clone()).collect::<Vec<_>>(),
         [OperationOutcome::Open]
     );
-    assert!(trial(&session).is_open());
-    let with = |session: &Session| trial(session).points.as_ref().and_then(|points| points.at(0)).is_some();
+    assert!(judged_history(&session).is_open());
+    let with = |session: &Session| judged_history(session).points.as_ref().and_then(|points| points.at(0)).is_some();
     let before = with(&session);
     tell(&mut session, HistoryMessage::Toggle);
     assert_ne!(with(&session), before);
-    sound(trial(&session));
+    sound(judged_history(&session));
     // Its process crashes, comes back, and is asked again: another client.
     let asker = session.recording().act(
         session
@@ -240,7 +244,7 @@ fn what_is_asked_before_a_crash_is_never_answered() {
     }
     tell(&mut session, HistoryMessage::Show);
     let name = process.to_string();
-    assert_eq!(trial(&session).history.clients, [name.clone(), format!("{name}, 2")]);
+    assert_eq!(judged_history(&session).history.clients, [name.clone(), format!("{name}, 2")]);
 }
 
 #[test]
@@ -249,18 +253,18 @@ fn files_are_opened_judged_and_refused() {
     tell(&mut session, HistoryMessage::Show);
     assert!(session.workspace.histories.trial.is_none(), "no operation of a client is in it");
     assert_eq!(paste(&mut session, &history("register-2.log")), None);
-    assert_eq!(models().nth(trial(&session).asked().0), Some("cas-register"), "it is guessed");
-    assert_eq!(trial(&session).verdict().0, JudgementStatus::Fails);
-    sound(trial(&session));
+    assert_eq!(models().nth(judged_history(&session).asked().0), Some("cas-register"), "it is guessed");
+    assert_eq!(judged_history(&session).verdict().0, JudgementStatus::Fails);
+    sound(judged_history(&session));
     assert_eq!(paste(&mut session, &history("keys-1.txt")), None);
     assert_eq!(
-        (models().nth(trial(&session).asked().0), trial(&session).verdict().0),
+        (models().nth(judged_history(&session).asked().0), judged_history(&session).verdict().0),
         (Some("kv"), JudgementStatus::Fits)
     );
     // It stays open over another run, until the run is asked for.
     session.update(RunMessage::Load { algorithm: "abd-register".into(), scenario: None });
     tell(&mut session, HistoryMessage::Show);
-    assert_eq!(trial(&session).file.as_deref(), Some("pasted"));
+    assert_eq!(judged_history(&session).file.as_deref(), Some("pasted"));
     // What is refused changes nothing.
     let overlap = "INFO  jepsen.util - 1\t:invoke\t:read\tnil\nINFO  jepsen.util - 1\t:invoke\t:read\tnil\n";
     for (text, why) in [
@@ -284,7 +288,7 @@ fn files_are_opened_judged_and_refused() {
     let why = session.feedback.notice.as_ref().map(|notice| notice.text.clone()).expect("it is refused");
     assert!(why.starts_with("Not judged: line 1: the model counter has no function"), "{why}");
     assert_eq!(
-        (models().nth(trial(&session).asked().0), trial(&session).verdict().0),
+        (models().nth(judged_history(&session).asked().0), judged_history(&session).verdict().0),
         (Some("kv"), JudgementStatus::Fits)
     );
     tell(&mut session, HistoryMessage::Run);
@@ -296,29 +300,35 @@ fn what_an_object_holds_at_first_can_be_said() {
     let text = "0 :invoke :read nil\n0 :ok :read 0.5\n1 :invoke :write 3\n1 :ok :write 3\n";
     let mut session = Session::landing();
     assert_eq!(paste(&mut session, text), None);
-    assert_eq!((trial(&session).initial().as_deref(), trial(&session).verdict().0), (Some(""), JudgementStatus::Fails));
+    assert_eq!(
+        (judged_history(&session).initial().as_deref(), judged_history(&session).verdict().0),
+        (Some(""), JudgementStatus::Fails)
+    );
     tell(&mut session, HistoryMessage::Initial("0.50".to_owned()));
     assert_eq!(
-        (trial(&session).initial().as_deref(), trial(&session).verdict().0),
+        (judged_history(&session).initial().as_deref(), judged_history(&session).verdict().0),
         (Some("0.5"), JudgementStatus::Fits)
     );
-    sound(trial(&session));
+    sound(judged_history(&session));
     // What is no value, or not for this object, changes nothing.
     tell(&mut session, HistoryMessage::Initial("[1".to_owned()));
     let why = session.feedback.notice.as_ref().map(|notice| notice.text.as_str());
     assert_eq!(why, Some("Not judged: “[1” is not a value such as 0, nil or a word."));
-    assert_eq!(trial(&session).verdict().0, JudgementStatus::Fits);
+    assert_eq!(judged_history(&session).verdict().0, JudgementStatus::Fits);
     tell(&mut session, HistoryMessage::Initial(" ".to_owned()));
-    assert_eq!(trial(&session).verdict().0, JudgementStatus::Fails);
+    assert_eq!(judged_history(&session).verdict().0, JudgementStatus::Fails);
     // A queue begins empty, whatever was said before.
     assert_eq!(
         paste(&mut session, r#"{"initial": 2, "operations": [{"process": 0, "function": "read", "call": 1}]}"#),
         None
     );
-    assert_eq!(trial(&session).initial().as_deref(), Some("2"));
+    assert_eq!(judged_history(&session).initial().as_deref(), Some("2"));
     let set = models().position(|name| name == "set").expect("a model");
     tell(&mut session, HistoryMessage::Model(set));
-    assert_eq!((trial(&session).initial(), trial(&session).verdict().0), (None, JudgementStatus::Fits));
+    assert_eq!(
+        (judged_history(&session).initial(), judged_history(&session).verdict().0),
+        (None, JudgementStatus::Fits)
+    );
 }
 
 #[test]
@@ -333,14 +343,14 @@ fn a_hard_history_is_undecided_until_it_is_given_longer() {
     );
     let mut session = Session::landing();
     assert_eq!(paste(&mut session, &text), None);
-    let (standing, said) = trial(&session).verdict();
+    let (standing, said) = judged_history(&session).verdict();
     assert_eq!((standing, said.as_str()), (JudgementStatus::Open, "linearizable: undecided after 100000 steps."));
-    assert!(trial(&session).may_take_longer());
+    assert!(judged_history(&session).may_take_longer());
     tell(&mut session, HistoryMessage::Longer);
     let command = "orrery history FILE --model register --consistency linearizable --seconds 600";
     let said = format!("linearizable: undecided after 1000000 steps. The command can go on for longer: {command}.");
-    assert_eq!(trial(&session).verdict().1, said);
-    assert!(!trial(&session).may_take_longer());
+    assert_eq!(judged_history(&session).verdict().1, said);
+    assert!(!judged_history(&session).may_take_longer());
 }
 
 #[test]
@@ -348,12 +358,12 @@ fn witnesses_fit_and_points_stay_on_their_bars_whatever_is_done() {
     for (number, (name, text)) in (0..).zip(recorded::registers()) {
         let mut session = Session::landing();
         assert_eq!(paste(&mut session, &text), None, "{name}");
-        let (mut dice, operations) = (Dice::new(number), trial(&session).history.operations.len());
-        let fits = trial(&session).verdict().0;
+        let (mut dice, operations) = (Dice::new(number), judged_history(&session).history.operations.len());
+        let fits = judged_history(&session).verdict().0;
         assert_ne!(fits, JudgementStatus::Open);
         // The witness fits, or else all but the operation that no order explains.
-        let wrong = trial(&session).refusal().map(|refusal| refusal.operation);
-        match &trial(&session).misfit {
+        let wrong = judged_history(&session).refusal().map(|refusal| refusal.operation);
+        match &judged_history(&session).misfit {
             None => assert_eq!(wrong, None),
             Some(OrderError::Answer { operation, .. }) => assert_eq!(wrong, Some(*operation)),
             other => panic!("{name}: {other:?}"),
@@ -366,7 +376,7 @@ fn witnesses_fit_and_points_stay_on_their_bars_whatever_is_done() {
                 1 => tell(&mut session, HistoryMessage::Toggle),
                 _ => tell(&mut session, HistoryMessage::Pass(dice.percent(50))),
             }
-            sound(trial(&session));
+            sound(judged_history(&session));
             assert!(
                 fits == JudgementStatus::Fits || judged(&session).0 == JudgementStatus::Fails,
                 "no order fits {name}"
@@ -385,12 +395,12 @@ fn points_pass_each_other_for_ever() {
         ["invoke", "ok"].into_iter().flat_map(|kind| (0..4).map(move |client| event((kind, client)))).collect();
     let mut session = Session::landing();
     assert_eq!(paste(&mut session, &text), None);
-    let order = |session: &Session| trial(session).points.as_ref().expect("points").order();
+    let order = |session: &Session| judged_history(session).points.as_ref().expect("points").order();
     for turn in 0..200 {
         let [first, second, third, last] = order(&session)[..] else { panic!("four points") };
         tell(&mut session, HistoryMessage::Choose(second));
         tell(&mut session, HistoryMessage::Pass(true));
-        sound(trial(&session));
+        sound(judged_history(&session));
         assert_eq!(order(&session), [first, third, second, last], "turn {turn}");
     }
 }
@@ -401,18 +411,18 @@ fn what_is_refused_is_said_where_it_is_seen() {
     for (name, text) in recorded::registers() {
         let mut session = Session::landing();
         assert_eq!(paste(&mut session, &text), None, "{name}");
-        let trial = trial(&session);
-        if trial.refusal().is_none() {
+        let judged_history = judged_history(&session);
+        if judged_history.refusal().is_none() {
             continue;
         }
         refused += 1;
-        let ruler = trial.ruler(700.0, 1.0);
-        let (at, client) = trial.chosen_place().expect("it is chosen");
+        let ruler = judged_history.ruler(700.0, 1.0);
+        let (at, client) = judged_history.chosen_place().expect("it is chosen");
         let (x, y) = (ruler.along(at), ruler.lane(client));
-        let end = trial.refusal().map_or(x, |refusal| ruler.along(refusal.prefix as f32));
+        let end = judged_history.refusal().map_or(x, |refusal| ruler.along(refusal.prefix as f32));
         // In the middle, at the lower edge, at the right edge of the window.
         for (left, top) in [(x - 350.0, y - 150.0), (x - 350.0, y - 300.0), (end - 690.0, y - 150.0)] {
-            let seen = trial.picture(ruler, Rect::new(left.max(0.0), top.max(0.0), 700.0, 320.0));
+            let seen = judged_history.picture(ruler, Rect::new(left.max(0.0), top.max(0.0), 700.0, 320.0));
             let items = &seen.items;
             let text = |words: &str| {
                 let place =
@@ -441,11 +451,11 @@ fn a_window_of_the_picture_shows_a_part_of_it() {
     let mut session = Session::landing();
     assert_eq!(paste(&mut session, &history("register-1.log")), None);
     tell(&mut session, HistoryMessage::Choose(40));
-    let trial = trial(&session);
-    let (ruler, whole) = (trial.ruler(700.0, 1.0), trial.figure());
-    let (at, client) = trial.chosen_place().expect("it is chosen");
+    let judged_history = judged_history(&session);
+    let (ruler, whole) = (judged_history.ruler(700.0, 1.0), judged_history.figure());
+    let (at, client) = judged_history.chosen_place().expect("it is chosen");
     let (left, top) = (ruler.along(at) - 350.0, ruler.lane(client) - 100.0);
-    let seen = trial.picture(ruler, Rect::new(left, top, 700.0, 320.0));
+    let seen = judged_history.picture(ruler, Rect::new(left, top, 700.0, 320.0));
     assert!(seen.items.len() * 3 < whole.items.len(), "{} of {}", seen.items.len(), whole.items.len());
     let hit = seen.hit_at(orrery::scene::draw::path::pt(350.0, 100.0), 24.0).map(|hit| hit.id);
     assert_eq!(hit, Some(HitTarget::Handle(40)));

@@ -18,8 +18,8 @@ fn raft() -> Session {
     Session::free_run(catalog::find("raft").expect("an algorithm"))
 }
 
-fn set(session: &mut Session, knob: FieldId, text: &str) {
-    session.update(SessionMessage::Field(knob, text.to_owned()));
+fn set(session: &mut Session, field_id: FieldId, text: &str) {
+    session.update(SessionMessage::Field(field_id, text.to_owned()));
 }
 
 fn plan(session: &Session) -> Plan {
@@ -36,12 +36,12 @@ fn fields(session: &Session) -> Vec<FieldView> {
 }
 
 /// What stands in the field now.
-fn shown(session: &Session, knob: FieldId) -> String {
-    let field = fields(session).into_iter().find(|field| field.knob == knob);
-    match field.unwrap_or_else(|| panic!("no field for {knob:?}")).control {
+fn shown(session: &Session, field_id: FieldId) -> String {
+    let field = fields(session).into_iter().find(|field| field.knob == field_id);
+    match field.unwrap_or_else(|| panic!("no field for {field_id:?}")).control {
         FieldControl::Number { value, .. } => value,
         FieldControl::Choice { chosen, .. } => chosen,
-        FieldControl::Many(_) => panic!("{knob:?}"),
+        FieldControl::Many(_) => panic!("{field_id:?}"),
     }
 }
 
@@ -129,9 +129,9 @@ fn one_direction_of_one_link_differs_from_the_others() {
 fn time_clocks_and_disks() {
     let mut session = raft();
     set(&mut session, FieldId::Timing, "1");
-    for (knob, text) in [(FieldId::Gst, "250"), (FieldId::Bound, "12.5"), (FieldId::Stretch, "400")] {
-        set(&mut session, knob, text);
-        assert_eq!((said(&session), shown(&session, knob)), (String::new(), text.to_owned()));
+    for (field_id, text) in [(FieldId::Gst, "250"), (FieldId::Bound, "12.5"), (FieldId::Stretch, "400")] {
+        set(&mut session, field_id, text);
+        assert_eq!((said(&session), shown(&session, field_id)), (String::new(), text.to_owned()));
     }
     let gst = Time(250_000);
     assert_eq!(plan(&session).timing, TimingModel::PartiallySynchronous { gst, bound: 12_500, before: 400 });
@@ -182,11 +182,11 @@ fn what_cannot_be_is_refused_with_a_sentence_and_changes_nothing() {
         (FieldId::Timing, "9", "out of range"),
         (FieldId::Links(Some((A, A)), LinkField::Preset), "none", "no link from A to A"),
     ];
-    for (knob, text, why) in refused {
-        set(&mut session, knob, text);
-        assert!(said(&session).contains(why), "{knob:?} {text}: {}", said(&session));
+    for (field_id, text, why) in refused {
+        set(&mut session, field_id, text);
+        assert!(said(&session).contains(why), "{field_id:?} {text}: {}", said(&session));
         assert!(said(&session).ends_with('.'));
-        assert_eq!(plan(&session), before, "{knob:?} {text}");
+        assert_eq!(plan(&session), before, "{field_id:?} {text}");
     }
 }
 
@@ -203,7 +203,7 @@ fn what_the_algorithm_assumes_and_the_run_lacks_is_told() {
 #[test]
 fn the_link_carries_every_setting() {
     let mut session = raft();
-    for (knob, text) in [
+    for (field_id, text) in [
         (all(LinkField::Law), "3"),
         (all(LinkField::Corrupt), "4"),
         (FieldId::Links(Some((A, B)), LinkField::Preset), "none"),
@@ -212,8 +212,8 @@ fn the_link_carries_every_setting() {
         (FieldId::SyncEvery, "15"),
         (FieldId::Stack, "1"),
     ] {
-        set(&mut session, knob, text);
-        assert_eq!(said(&session), "", "{knob:?}");
+        set(&mut session, field_id, text);
+        assert_eq!(said(&session), "", "{field_id:?}");
     }
     let mut opened = Session::landing();
     opened.update(RunMessage::Open(session.fragment()));
@@ -221,9 +221,9 @@ fn the_link_carries_every_setting() {
 }
 
 /// The field of a deed.
-fn drafted(session: &Session, knob: FieldId) -> FieldControl {
+fn drafted(session: &Session, field_id: FieldId) -> FieldControl {
     let fields = session.deed_groups().into_iter().flat_map(|group| group.fields);
-    fields.into_iter().find(|field| field.knob == knob).expect("a field").control
+    fields.into_iter().find(|field| field.knob == field_id).expect("a field").control
 }
 
 #[test]
@@ -283,7 +283,7 @@ fn what_is_put_together_can_be_scripted_and_nothing_is_out_of_reach() {
         FieldId::Count,
         FieldId::InTransit,
     ];
-    for knob in knobs.into_iter().chain([
+    for field_id in knobs.into_iter().chain([
         FieldId::Side(B),
         FieldId::Process,
         FieldId::Peer,
@@ -291,8 +291,8 @@ fn what_is_put_together_can_be_scripted_and_nothing_is_out_of_reach() {
         FieldId::Receiver(ProcessId(900)),
     ]) {
         for text in ["999999999999", "-999999999999", "x"] {
-            set(&mut session, knob, text);
-            DEEDS.iter().for_each(|(deed, _)| session.update(ActMessage::Form(*deed)));
+            set(&mut session, field_id, text);
+            DEEDS.iter().for_each(|(action, _)| session.update(ActMessage::Form(*action)));
             assert!(!session.deed_groups().is_empty());
             session.inspector();
         }

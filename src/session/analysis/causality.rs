@@ -20,11 +20,11 @@ use crate::session::shown::Shown;
 use crate::sim::{EventKind, PropertyStatus};
 
 /// Most processes for which vectors and matrices are written out. Nobody would read longer ones.
-const WRITTEN: u16 = 10;
+const MOST_IN_VECTOR: u16 = 10;
 /// Most global states in the lattice.
 const MAX_STATES: u32 = 600;
 /// Most events that an explanation lists: the last ones.
-const LISTED: usize = 30;
+const MOST_EXPLAINING_EVENTS: usize = 30;
 
 /// Choices about causality: the pinned event, the cut and the moved event.
 #[derive(Clone, Debug, Default)]
@@ -142,23 +142,23 @@ pub struct WhyView {
 
 impl Shown {
     /// The event that is looked at: the selected one, or else the one at the playhead.
-    pub(in crate::session) fn looked_at(&self) -> u32 {
+    pub(in crate::session) fn focused_event(&self) -> u32 {
         match self.selection.selection {
             Selection::Event(event) => event.min(self.recording().last()),
             _ => self.playback.event,
         }
     }
 
-    fn told(&self, point: ProcessEvent) -> EventLink {
+    fn event_link(&self, point: ProcessEvent) -> EventLink {
         (point.event, sentence::event(self.recording(), point.event))
     }
 
     /// Causal marks of the diagram while the pointer is here. They are computed once for an event.
     pub fn causal(&self, hover: Option<HitTarget>) -> Option<Rc<CausalOverlay>> {
-        let drawn = self.drawn();
+        let drawn = self.causal_overlay();
         let focus = match hover {
             Some(HitTarget::Event(event)) => event.min(self.recording().last()),
-            _ if self.view.looks.cone => self.looked_at(),
+            _ if self.view.looks.cone => self.focused_event(),
             _ => return drawn,
         };
         Some(self.caches.cone.get_or_compute((focus, self.recording().len()), || {
@@ -168,23 +168,23 @@ impl Shown {
     }
 
     /// Causal marks of the diagram without the cone. None of them follows the pointer.
-    pub(in crate::session) fn drawn(&self) -> Option<Rc<CausalOverlay>> {
+    pub(in crate::session) fn causal_overlay(&self) -> Option<Rc<CausalOverlay>> {
         if self.causality.pinned.is_none() && self.causality.cut.is_none() && self.causality.slide.is_none() {
             return None;
         }
-        let key = (self.looked_at(), self.recording().len());
+        let key = (self.focused_event(), self.recording().len());
         Some(self.caches.causal.get_or_compute(key, || CausalOverlay {
             cone: None,
             pair: self.pair().map(Rc::new),
             cut: self.drawn_cut().map(Rc::new),
-            slide: self.slid(),
+            slide: self.event_slide(),
         }))
     }
 
     /// The sentence of a mark under the pointer; of an event also how it stands to what is looked at.
     pub fn told_of(&self, hit: HitTarget, label: String) -> String {
         let mut label = if label.is_empty() { self.sentence_of(hit) } else { label };
-        let (HitTarget::Event(event), at) = (hit, self.looked_at()) else { return label };
+        let (HitTarget::Event(event), at) = (hit, self.focused_event()) else { return label };
         let causal = self.causal(Some(hit)).filter(|_| event != at);
         let row = self.recording().row(at);
         let standing = causal.and_then(|causal| causal.cone.as_ref()?.standing(at, row?));
@@ -198,11 +198,11 @@ impl Shown {
     }
 
     pub fn causality(&self) -> CausalityView {
-        let (recording, event) = (self.recording(), self.looked_at());
+        let (recording, event) = (self.recording(), self.focused_event());
         let history = recording.causal_order();
         let pinned = self.causality.pinned.filter(|pinned| *pinned < history.len());
-        let mut view = CausalityView { event, pinned, cut: self.judged(), ..Default::default() };
-        view.slide = self.drawn().and_then(|drawn| Some(drawn.slide.as_ref()?.sentence.clone()));
+        let mut view = CausalityView { event, pinned, cut: self.cut_view(), ..Default::default() };
+        view.slide = self.causal_overlay().and_then(|drawn| Some(drawn.slide.as_ref()?.sentence.clone()));
         let all = history.vector(&history.at(recording.last())).total();
         let Some(point) = history.point(event) else {
             let reached = all - history.vector(&recording.influence(event)).total();
@@ -226,17 +226,17 @@ impl Shown {
             events(all - before - after - own)
         );
         view.causes =
-            [history.before(point), history.cause(point)].into_iter().flatten().map(|at| self.told(at)).collect();
+            [history.before(point), history.cause(point)].into_iter().flatten().map(|at| self.event_link(at)).collect();
         view.causes.dedup();
         let mut effects: Vec<ProcessEvent> =
             history.after(point).into_iter().chain(history.receipts(point).take(8)).collect();
         effects.dedup();
-        view.effects = effects.into_iter().map(|at| self.told(at)).collect();
+        view.effects = effects.into_iter().map(|at| self.event_link(at)).collect();
         if own == 1 {
             let clock = |event, process| recording.clock(event, process).0;
             let lamport = recording.row(event).map_or(0, |row| row.lamport);
             view.stamps.push(("Lamport", format!("({lamport}, {})", point.process)));
-            if history.processes() <= WRITTEN {
+            if history.processes() <= MOST_IN_VECTOR {
                 view.stamps.push(("vector", vector.to_string()));
                 let known = |process| history.nth_of(process, past.of(process)).map(|last| history.past(last));
                 let nothing = Frontier(vec![0; past.0.len()]);
@@ -253,19 +253,21 @@ impl Shown {
         }
         view.stamps.push(("physical", recording.clock(event, point.process).to_string()));
         view.pair =
-            self.drawn().and_then(|drawn| drawn.pair.clone()).filter(|pair| !pair.sign.is_empty()).map(|pair| {
-                let ends = pair.hops.iter().flat_map(|hop| [hop.sent, hop.received]);
-                let mut path: Vec<EventLink> = Vec::new();
-                if let Some((from, to)) = pair.ends {
-                    for point in [from].into_iter().chain(ends.clone()).chain([to]) {
-                        let step = self.told(point);
-                        if path.last() != Some(&step) {
-                            path.push(step);
+            self.causal_overlay().and_then(|drawn| drawn.pair.clone()).filter(|pair| !pair.sign.is_empty()).map(
+                |pair| {
+                    let ends = pair.hops.iter().flat_map(|hop| [hop.sent, hop.received]);
+                    let mut path: Vec<EventLink> = Vec::new();
+                    if let Some((from, to)) = pair.ends {
+                        for point in [from].into_iter().chain(ends.clone()).chain([to]) {
+                            let step = self.event_link(point);
+                            if path.last() != Some(&step) {
+                                path.push(step);
+                            }
                         }
                     }
-                }
-                PairView { sign: pair.sign, sentence: pair.sentence.clone(), path }
-            });
+                    PairView { sign: pair.sign, sentence: pair.sentence.clone(), path }
+                },
+            );
         view
     }
 
@@ -273,7 +275,7 @@ impl Shown {
     fn pair(&self) -> Option<PairOverlay> {
         let history = self.recording().causal_order();
         let pinned = self.causality.pinned.filter(|pinned| *pinned < history.len())?;
-        let mut pair = PairOverlay { pinned, other: self.looked_at(), ..PairOverlay::default() };
+        let mut pair = PairOverlay { pinned, other: self.focused_event(), ..PairOverlay::default() };
         let (Some(a), Some(b)) = (history.point(pinned), history.point(pair.other)) else { return Some(pair) };
         if a == b {
             return Some(pair);
@@ -347,10 +349,10 @@ impl Shown {
         };
         let mut sentences =
             vec![format!("{begin} to step {} the run could have gone through {count}, {orders}.", self.playback.event)];
-        let lamps: Vec<Vec<PropertyStatus>> = states.iter().map(|state| state.property_statuses()).collect();
+        let statuses: Vec<Vec<PropertyStatus>> = states.iter().map(|state| state.property_statuses()).collect();
         for (index, info) in recording.algorithm().properties().iter().enumerate() {
             let safety = matches!(info.kind, crate::sim::PropertyKind::Always);
-            let holds = |place: usize| match lamps[place].get(index) {
+            let holds = |place: usize| match statuses[place].get(index) {
                 Some(PropertyStatus::Broken { .. }) => safety,
                 Some(PropertyStatus::Reached) => !safety,
                 _ => false,
@@ -370,8 +372,8 @@ impl Shown {
         let recording = self.recording();
         let world = self.world();
         let history = recording.causal_order();
-        let one = |breach: &crate::sim::FirstViolation| {
-            let needed = recording.needed_for(breach.event, breach.property);
+        let one = |violated: &crate::sim::FirstViolation| {
+            let needed = recording.needed_for(violated.event, violated.property);
             let inside = |point: ProcessEvent| history.nth(point) <= needed.of(point.process);
             let weighty = |event: u32| {
                 let Some(row) = recording.row(event) else { return false };
@@ -387,21 +389,21 @@ impl Shown {
                 }
             };
             let mut chosen: Vec<u32> = Vec::new();
-            for event in (1..=breach.event).rev().filter(|event| weighty(*event)).take(LISTED / 2) {
+            for event in (1..=violated.event).rev().filter(|event| weighty(*event)).take(MOST_EXPLAINING_EVENTS / 2) {
                 chosen.push(event);
                 // How it came to matter: the messages from there to the violation.
-                if let (Some(from), Some(to)) = (history.point(event), history.point(breach.event)) {
+                if let (Some(from), Some(to)) = (history.point(event), history.point(violated.event)) {
                     let hops = history.path(from, to).unwrap_or_default();
                     chosen.extend(hops.iter().flat_map(|hop| [hop.sent.event, hop.received.event]));
                 }
             }
-            chosen.push(breach.event);
-            let listed = (1..=breach.event).filter(|event| chosen.contains(event)).collect::<Vec<u32>>();
-            let listed = &listed[listed.len().saturating_sub(LISTED)..];
-            let [part, whole] = [&needed, &history.at(breach.event)].map(|cut| history.vector(cut).total());
+            chosen.push(violated.event);
+            let listed = (1..=violated.event).filter(|event| chosen.contains(event)).collect::<Vec<u32>>();
+            let listed = &listed[listed.len().saturating_sub(MOST_EXPLAINING_EVENTS)..];
+            let [part, whole] = [&needed, &history.at(violated.event)].map(|cut| history.vector(cut).total());
             let name =
-                recording.algorithm().properties().get(usize::from(breach.property)).map_or("", |info| info.name);
-            let (said, step) = (sentence::full(breach.violation.sentence.clone()), breach.event);
+                recording.algorithm().properties().get(usize::from(violated.property)).map_or("", |info| info.name);
+            let (said, step) = (sentence::full(violated.violation.sentence.clone()), violated.event);
             let takes = match whole {
                 1 => format!("It takes the only event up to step {step}."),
                 _ => format!(
@@ -417,12 +419,12 @@ impl Shown {
 }
 
 impl Session {
-    pub(in crate::session) fn update_causality(&mut self, inquiry: CausalityMessage) {
-        if let CausalityMessage::Show(shown) = inquiry {
+    pub(in crate::session) fn update_causality(&mut self, message: CausalityMessage) {
+        if let CausalityMessage::Show(shown) = message {
             self.view.looks.causality = shown;
             return;
         }
-        if inquiry == CausalityMessage::Cone {
+        if message == CausalityMessage::Cone {
             self.view.looks.cone = !self.view.looks.cone;
             self.feedback.spoken = match self.view.looks.cone {
                 true => self.causality().sentence,
@@ -430,13 +432,13 @@ impl Session {
             };
             return;
         }
-        match inquiry {
+        match message {
             CausalityMessage::Explain(property) => return self.explain(property),
             CausalityMessage::ExplainNext => return self.explain_next(),
             _ => {}
         }
-        let event = self.looked_at();
-        match inquiry {
+        let event = self.focused_event();
+        match message {
             CausalityMessage::Pin => {
                 self.causality.pinned = if self.causality.pinned == Some(event) { None } else { Some(event) }
             }
@@ -449,7 +451,7 @@ impl Session {
             CausalityMessage::Widen | CausalityMessage::Narrow => {
                 let history = self.recording().causal_order();
                 let cut = self.causality.cut.clone().unwrap_or_else(|| history.at(self.playback.event));
-                let widen = inquiry == CausalityMessage::Widen;
+                let widen = message == CausalityMessage::Widen;
                 let cut = if widen {
                     history.smallest_consistent_above(&cut)
                 } else {

@@ -25,9 +25,9 @@ pub fn not_promised(world: &World, found: &Counterexample, property: u8) -> Vec<
     let faults = found.schedule.acts().into_iter().filter(|(_, act)| matches!(act, Action::Fault(_)));
     plan.script.extend(faults.map(|(_, act)| ScriptEntry { when: When::At(Time::ZERO), act }));
     let Some(entry) = catalog::find(world.algorithm().card().id) else { return Vec::new() };
-    let behaviour = (entry.behaviour)(&plan);
-    let info = behaviour.properties().get(usize::from(property));
-    info.map_or(Vec::new(), |info| world.plan().not_promised(&*behaviour, info))
+    let algorithm = (entry.behaviour)(&plan);
+    let info = algorithm.properties().get(usize::from(property));
+    info.map_or(Vec::new(), |info| world.plan().not_promised(&*algorithm, info))
 }
 
 /// Most states of a search in the page.
@@ -35,9 +35,9 @@ const MOST_STATES: u32 = 5_000_000;
 /// Default limit of states, which takes about ten seconds.
 const USUAL_STATES: u32 = 500_000;
 /// Most memory of a search in the page, in bytes.
-const BYTES: usize = 1 << 30;
+const MOST_BYTES: usize = 1 << 30;
 /// Most steps of a searched run.
-const DEPTH: u32 = 1_000;
+const MOST_DEPTH: u32 = 1_000;
 
 /// Messages to the checker.
 #[derive(Clone, Debug, PartialEq)]
@@ -82,7 +82,7 @@ pub struct CheckPanel {
 
 impl CheckPanel {
     /// Default panel that keeps the last search.
-    pub(in crate::session) fn anew(&self) -> CheckPanel {
+    pub(in crate::session) fn with_defaults(&self) -> CheckPanel {
         CheckPanel { last: self.last.clone(), started: self.started, ..CheckPanel::default() }
     }
 
@@ -242,7 +242,7 @@ pub struct RunningCheck {
     from: u32,
     properties: Vec<u8>,
     world: World,
-    inquiry: StagedCheck,
+    check: StagedCheck,
     millis: u64,
 }
 
@@ -254,23 +254,23 @@ impl CheckTask {
     /// Reads a task and begins it.
     pub fn begin(text: &str) -> Result<RunningCheck, String> {
         let task: CheckTask = serde_json::from_str(text).map_err(|error| error.to_string())?;
-        let (from, world, wish) = task.asked()?;
-        let inquiry = StagedCheck::new(world.clone(), wish);
-        Ok(RunningCheck { from, properties: task.properties, world, inquiry, millis: 0 })
+        let (from, world, request) = task.request()?;
+        let check = StagedCheck::new(world.clone(), request);
+        Ok(RunningCheck { from, properties: task.properties, world, check, millis: 0 })
     }
 
     /// Reason why no round of the search can use symmetry reduction.
-    fn unalike(&self) -> Option<SymmetryError> {
-        let (_, world, wish) = self.asked().ok()?;
-        StagedCheck::unalike(&world, &wish)
+    fn symmetry_error(&self) -> Option<SymmetryError> {
+        let (_, world, request) = self.request().ok()?;
+        StagedCheck::unalike(&world, &request)
     }
 
     /// The event after which it begins, the world there, and what is searched for.
-    fn asked(&self) -> Result<(u32, World, CheckRequest), String> {
+    fn request(&self) -> Result<(u32, World, CheckRequest), String> {
         let opened = document::open(&self.document).map_err(|error| error.to_string())?;
         let document = opened.document;
-        let grown = document.replay().map_err(|error| error.to_string())?;
-        let mut recording = grown.branches.get(document.view.branch as usize).recording.clone();
+        let replayed = document.replay().map_err(|error| error.to_string())?;
+        let mut recording = replayed.branches.get(document.view.branch as usize).recording.clone();
         let (from, world) = match self.from {
             None => {
                 let mut world: World = (*recording.world_at(0)).clone();
@@ -282,16 +282,22 @@ impl CheckTask {
             }
         };
         let budget = self.budget.as_deref().map(|text| Budget::default().read(text)).transpose();
-        let wish = CheckRequest {
+        let request = CheckRequest {
             goals: self.properties.iter().map(|&property| (property, SearchGoal::Violation)).collect(),
             pace: self.free.map(|free| if free { SchedulingMode::Free } else { SchedulingMode::Clock }),
             budget: budget.map_err(|error| error.to_string())?,
             repeats: false,
             symmetry: self.symmetry,
             order: SearchOrder::Breadth,
-            limits: SearchLimits { depth: DEPTH, states: self.states, bytes: BYTES, cycles: true, sleep: false },
+            limits: SearchLimits {
+                depth: MOST_DEPTH,
+                states: self.states,
+                bytes: MOST_BYTES,
+                cycles: true,
+                sleep: false,
+            },
         };
-        Ok((from, world, wish))
+        Ok((from, world, request))
     }
 }
 
@@ -301,14 +307,14 @@ impl RunningCheck {
         let began = now();
         let mut over = false;
         while !over && now() - began < millis {
-            over = self.inquiry.run_for(200);
+            over = self.check.run_for(200);
         }
         self.millis += (now() - began) as u64;
-        let (states, transitions, depth, bytes) = self.inquiry.totals();
-        let (round, rounds) = self.inquiry.round();
-        let (waiting, stop) = (self.inquiry.tally().waiting, self.inquiry.stop());
+        let (states, transitions, depth, bytes) = self.check.totals();
+        let (round, rounds) = self.check.round();
+        let (waiting, stop) = (self.check.tally().waiting, self.check.stop());
         let answers = (0..self.properties.len()).map(|goal| self.reply(goal)).collect();
-        let question = self.inquiry.question();
+        let question = self.check.question();
         CheckProgress {
             round,
             rounds,
@@ -328,8 +334,8 @@ impl RunningCheck {
     }
 
     fn reply(&mut self, goal: usize) -> PropertyReply {
-        let answer = self.inquiry.answer(goal);
-        let waits = self.inquiry.waits(goal).unwrap_or_default().to_owned();
+        let answer = self.check.answer(goal);
+        let waits = self.check.waits(goal).unwrap_or_default().to_owned();
         let extent = |searched: SearchCoverage| CoverageReply { waits, ..searched.into() };
         match answer {
             check::PropertyResult::Nothing(searched) => PropertyReply::Nothing(extent(searched)),
@@ -386,8 +392,8 @@ impl CheckJob {
         document.plan.set_rules(rules);
         document.origin = None;
         document.title = format!("{}, all rules kept", document.title);
-        let grown = document.replay().ok()?;
-        let mut recording = grown.branches.get(document.view.branch as usize).recording.clone();
+        let replayed = document.replay().ok()?;
+        let mut recording = replayed.branches.get(document.view.branch as usize).recording.clone();
         recording.record_to(from.saturating_add(1));
         let (mut world, mut step) = ((*recording.world_at(*from)).clone(), Step::default());
         let (mut kept, mut made) = (Vec::new(), 0);
@@ -421,8 +427,8 @@ impl CheckJob {
 
     fn found_steps(&self, news: &CheckProgress, goal: usize) -> Vec<String> {
         let Some((document, from)) = self.found(news, goal, None) else { return Vec::new() };
-        let Ok(grown) = document.replay() else { return Vec::new() };
-        let mut recording = grown.branches.get(document.view.branch as usize).recording.clone();
+        let Ok(replayed) = document.replay() else { return Vec::new() };
+        let mut recording = replayed.branches.get(document.view.branch as usize).recording.clone();
         recording.record_to(document.view.event + 1);
         let last = document.view.event.min(recording.last());
         (from + 1..=last).map(|event| sentence::event(&recording, event)).collect()
@@ -493,7 +499,7 @@ impl CheckPanel {
             symmetry: self.symmetry,
         };
         // What no round of it could make use of is refused, not left out.
-        if let Some(why) = task.symmetry.then(|| task.unalike()).flatten() {
+        if let Some(why) = task.symmetry.then(|| task.symmetry_error()).flatten() {
             return Err(format!("{why}."));
         }
         self.started += 1;

@@ -9,7 +9,7 @@ use crate::sim::{Action, ClientResponse, Effect, EventKind, flags};
 use crate::trace::Recording;
 
 /// Most events that are replayed to find the answers to clients.
-const REPLAYED: u32 = 2_000;
+const MOST_REPLAYED: u32 = 2_000;
 
 pub(in crate::session) struct ClientHistory {
     pub history: History,
@@ -24,12 +24,12 @@ struct Client {
     name: String,
     /// Place of the client in the history.
     place: u32,
-    waits: Waits,
+    waits: AwaitedAnswer,
 }
 
 /// Answer that a client waits for.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Waits {
+enum AwaitedAnswer {
     No,
     /// The operation that it asked for in this event, or one of a process that has only one at a time.
     Only,
@@ -40,7 +40,7 @@ enum Waits {
 }
 
 #[derive(Default)]
-struct Ear {
+struct HistoryCollector {
     builder: HistoryBuilder,
     calls: Vec<u32>,
     clients: u32,
@@ -49,16 +49,16 @@ struct Ear {
     set: Vec<i64>,
 }
 
-impl Ear {
+impl HistoryCollector {
     /// A client that has nothing to do asks for something; if there is none, another one comes.
     fn call(&mut self, process: ProcessId, (function, argument): (OperationKind, Option<i64>), event: u32) {
         let asking = self.asking.get_or_insert_with(process, Vec::new);
-        let idle = asking.iter().position(|client| client.waits == Waits::No).unwrap_or_else(|| {
+        let idle = asking.iter().position(|client| client.waits == AwaitedAnswer::No).unwrap_or_else(|| {
             let name = match asking.len() {
                 0 => process.to_string(),
                 others => format!("{process}, {}", others + 1),
             };
-            asking.push(Client { name, place: self.clients, waits: Waits::No });
+            asking.push(Client { name, place: self.clients, waits: AwaitedAnswer::No });
             self.clients += 1;
             asking.len() - 1
         });
@@ -69,7 +69,7 @@ impl Ear {
         };
         let client = &mut asking[idle];
         if self.builder.call(&client.name, function, None, argument, None, 0).is_ok() {
-            client.waits = Waits::Only;
+            client.waits = AwaitedAnswer::Only;
             self.calls.push(event);
         }
     }
@@ -77,16 +77,16 @@ impl Ear {
     /// The operation that was just asked for at this process has a number.
     fn number(&mut self, process: ProcessId, operation: u64) {
         let mut asking = self.asking.get_mut(&process).into_iter().flatten();
-        if let Some(client) = asking.find(|client| client.waits == Waits::Only) {
-            client.waits = Waits::For(operation);
+        if let Some(client) = asking.find(|client| client.waits == AwaitedAnswer::Only) {
+            client.waits = AwaitedAnswer::For(operation);
         }
     }
 
     fn answer(&mut self, process: ProcessId, operation: Option<u64>, value: Option<i64>, event: u32) {
-        let waits = operation.map_or(Waits::Only, Waits::For);
+        let waits = operation.map_or(AwaitedAnswer::Only, AwaitedAnswer::For);
         let mut asking = self.asking.get_mut(&process).into_iter().flatten();
         let Some(client) = asking.find(|client| client.waits == waits) else { return };
-        client.waits = Waits::No;
+        client.waits = AwaitedAnswer::No;
         let name = client.name.clone();
         let told = value.map(Datum::Number);
         // It waits, so there is something to answer.
@@ -114,8 +114,8 @@ impl Ear {
 
     fn crash(&mut self, process: ProcessId) {
         for client in self.asking.get_mut(&process).into_iter().flatten() {
-            if client.waits != Waits::No {
-                client.waits = Waits::InVain;
+            if client.waits != AwaitedAnswer::No {
+                client.waits = AwaitedAnswer::InVain;
             }
         }
     }
@@ -137,45 +137,45 @@ impl Ear {
     }
 }
 
-pub(in crate::session) fn heard(recording: &Recording) -> ClientHistory {
-    let behaviour = recording.algorithm();
-    let (mut ear, mut replayed) = (Ear::default(), 0);
+pub(in crate::session) fn client_history(recording: &Recording) -> ClientHistory {
+    let algorithm = recording.algorithm();
+    let (mut collector, mut replayed) = (HistoryCollector::default(), 0);
     for (event, row) in recording.rows(recording.first(), recording.last()) {
         let asks = row.kind == EventKind::Request;
         if asks
             && !row.has(flags::IGNORED)
             && let Some(Action::Request { offer, argument, .. }) = recording.act(event)
-            && let Some(call) = behaviour.call(*offer, *argument)
+            && let Some(call) = algorithm.call(*offer, *argument)
         {
-            ear.call(row.process, call, event);
+            collector.call(row.process, call, event);
         }
         if row.mark.is_some() {
             replayed += 1;
-            if replayed > REPLAYED {
+            if replayed > MOST_REPLAYED {
                 break;
             }
             let again = recording.replayed(event);
             // A crash in the middle keeps the rest from being told.
             for entry in again.step.effects.list.iter().take(again.step.done) {
                 let Effect::Indicate { indication, .. } = &entry.effect else { continue };
-                let operation = behaviour.operation(&**indication);
-                match behaviour.answer(&**indication) {
-                    Some(ClientResponse::Ends(value)) => ear.answer(row.process, operation, value, event),
+                let operation = algorithm.operation(&**indication);
+                match algorithm.answer(&**indication) {
+                    Some(ClientResponse::Ends(value)) => collector.answer(row.process, operation, value, event),
                     Some(ClientResponse::Does(function)) => {
-                        ear.call(row.process, (function, None), event);
-                        ear.answer(row.process, None, None, event);
+                        collector.call(row.process, (function, None), event);
+                        collector.answer(row.process, None, None, event);
                     }
                     None => {}
                 }
                 if let Some(operation) = operation.filter(|_| asks) {
-                    ear.number(row.process, operation);
+                    collector.number(row.process, operation);
                 }
             }
         }
         if row.kind == EventKind::Crash || row.has(flags::CRASHED) {
-            ear.crash(row.process);
+            collector.crash(row.process);
         }
     }
-    let (history, calls) = ear.finish();
-    ClientHistory { history, calls, cut: replayed > REPLAYED }
+    let (history, calls) = collector.finish();
+    ClientHistory { history, calls, cut: replayed > MOST_REPLAYED }
 }

@@ -22,7 +22,7 @@ use crate::trace::{Alignment, ComparedSide, EventMatch, RunComparison};
 const CHANGED: &str = "You changed the past.";
 
 /// Most rows in the table of differences.
-const ROWS: usize = 60;
+const MOST_ROWS: usize = 60;
 /// Names of the two runs. Letters would look like processes.
 const RUNS: [&str; 2] = ["run 1", "run 2"];
 /// Number of events that can be compared anew in each frame without a noticeable delay.
@@ -131,14 +131,14 @@ impl Shown {
     }
 
     /// Comparison with another fork, as far as both are recorded. It is cached and extended.
-    fn parallel(&self, other: usize) -> Rc<ComparisonCache> {
+    fn comparison_with(&self, other: usize) -> Rc<ComparisonCache> {
         let recordings = [self.recording(), &self.run.branches.get(other).recording];
         let pair = (self.run.branch, other);
         let lengths = (recordings[0].len(), recordings[1].len());
-        let known = self.caches.parallels.take().filter(|known| known.pair == pair);
+        let known = self.caches.comparison.take().filter(|known| known.pair == pair);
         // A recording that is shorter than it was is another one.
         let known = known.filter(|known| known.lengths.0 <= lengths.0 && known.lengths.1 <= lengths.1);
-        let parallel = match known {
+        let cached = match known {
             Some(known) if known.lengths == lengths || self.is_recent(&known, lengths) => known,
             known => {
                 let comparison = match known.map(Rc::try_unwrap) {
@@ -152,8 +152,8 @@ impl Shown {
                 Rc::new(ComparisonCache::of(pair, lengths, comparison))
             }
         };
-        self.caches.parallels.replace(Some(parallel.clone()));
-        parallel
+        self.caches.comparison.replace(Some(cached.clone()));
+        cached
     }
 
     /// While a long run is played, what is new is taken up only now and then.
@@ -164,17 +164,17 @@ impl Shown {
     }
 
     /// The moment of the other fork that corresponds to the playhead.
-    fn linked(&self) -> u32 {
+    fn linked_event(&self) -> u32 {
         let Some(compare) = self.comparison.compare else { return self.playback.event };
         let recordings = [self.recording(), &self.run.branches.get(compare.other).recording];
-        self.parallel(compare.other).comparison.linked(recordings, 0, self.playback.event, compare.align)
+        self.comparison_with(compare.other).comparison.linked(recordings, 0, self.playback.event, compare.align)
     }
 
     /// Abandoned future, as the diagram shows it.
-    pub(in crate::session) fn ghost_look(&self) -> Option<AbandonedFuture<'_>> {
+    pub(in crate::session) fn abandoned_future(&self) -> Option<AbandonedFuture<'_>> {
         let branch = self.run.branches.list().get(self.comparison.ghost?)?;
-        let parallel = self.parallel(self.comparison.ghost?);
-        let (base, events) = (parallel.comparison.base, parallel.own.clone());
+        let cached = self.comparison_with(self.comparison.ghost?);
+        let (base, events) = (cached.comparison.base, cached.own.clone());
         Some(AbandonedFuture { recording: &branch.recording, name: &branch.name, base, events })
     }
 
@@ -186,9 +186,9 @@ impl Shown {
     ) -> Option<(DisplayList, DiagramGeometry, DiagramExtent)> {
         let shown = self.comparison.compare?;
         let other = &self.run.branches.get(shown.other).recording;
-        let parallel = self.parallel(shown.other);
-        let linked = self.linked();
-        let base = parallel.comparison.base;
+        let cached = self.comparison_with(shown.other);
+        let linked = self.linked_event();
+        let base = cached.comparison.base;
         let mut one = self.scene_input(moment, hover.filter(|hit| !matches!(hit, HitTarget::Other(_))), scale);
         (one.causal, one.ghost) = (None, None);
         let axis = if shown.align == Alignment::Time { TimeAxis::Real } else { TimeAxis::Step };
@@ -199,11 +199,11 @@ impl Shown {
         two.hover =
             hover.and_then(|hit| if let HitTarget::Other(event) = hit { Some(HitTarget::Event(event)) } else { None });
         if shown.align == Alignment::Match {
-            one.ruler.columns = Some((base, &parallel.columns[0]));
-            two.ruler.columns = Some((base, &parallel.columns[1]));
+            one.ruler.columns = Some((base, &cached.columns[0]));
+            two.ruler.columns = Some((base, &cached.columns[1]));
         }
-        one.tied = Some((base, parallel.same[0].clone()));
-        two.tied = Some((base, parallel.same[1].clone()));
+        one.tied = Some((base, cached.same[0].clone()));
+        two.tied = Some((base, cached.same[1].clone()));
         let start = one.ruler.own(base as f32);
         let end = one.ruler.end().max(two.ruler.end());
         let room = (width - (88.0 + FOLD) * scale).max(1.0);
@@ -219,19 +219,20 @@ impl Shown {
             Some(HitTarget::Other(event)) => Some((1, event)),
             _ => Some((0, self.playback.event)),
         };
-        let twin = shown.twin.map(|process| (process, self.twin(process, &parallel.comparison, linked).sentence));
+        let twin =
+            shown.twin.map(|process| (process, self.knowledge_view(process, &cached.comparison, linked).sentence));
         let titles = [(self.run.branch, 0), (shown.other, 1)].map(|(branch, side)| {
             let branch = self.run.branches.get(branch);
             let first = sentence::event(&branch.recording, base + 1);
             let first = if side == 0 || !first.is_empty() { format!("After step {base}: {first}") } else { first };
             (branch.name.clone(), first)
         });
-        let halves = ComparedMoments { looks: [one, two], titles, comparison: &parallel.comparison, twin, chosen };
-        let (list, frame) = if shown.overlaid {
+        let halves = ComparedMoments { looks: [one, two], titles, comparison: &cached.comparison, twin, chosen };
+        let (list, geometry) = if shown.overlaid {
             let name = &self.run.branches.get(shown.other).name;
             overlay(
                 &halves,
-                &AbandonedFuture { recording: other, name, base, events: parallel.own.clone() },
+                &AbandonedFuture { recording: other, name, base, events: cached.own.clone() },
                 view,
                 width,
                 height,
@@ -239,7 +240,7 @@ impl Shown {
         } else {
             compare(&halves, view, width, height)
         };
-        Some((list, frame, DiagramExtent { view, places, least, size: (width, height), scale }))
+        Some((list, geometry, DiagramExtent { view, places, least, size: (width, height), scale }))
     }
 
     /// Comparison of the two forks at the playhead.
@@ -247,9 +248,9 @@ impl Shown {
         let shown = self.comparison.compare?;
         let other = self.run.branches.get(shown.other);
         let recordings = [self.recording(), &other.recording];
-        let parallel = self.parallel(shown.other);
-        let comparison = &parallel.comparison;
-        let (base, moments) = (comparison.base, [self.playback.event, self.linked()]);
+        let cached = self.comparison_with(shown.other);
+        let comparison = &cached.comparison;
+        let (base, moments) = (comparison.base, [self.playback.event, self.linked_event()]);
         let first = |side: ComparedSide| sentence::event(recordings[side], base + 1);
         let divergence = if comparison.is_different() {
             let [one, two] = [0, 1].map(|side| format!("in {}: {}", RUNS[side], full(first(side))));
@@ -259,7 +260,7 @@ impl Shown {
         };
         let (differences, more) = self.differences([recordings[0], recordings[1]], moments);
         let all = ProcessId::all(recordings[0].plan().processes);
-        let twins = all.into_iter().map(|process| self.twin(process, comparison, moments[1])).collect();
+        let twins = all.into_iter().map(|process| self.knowledge_view(process, comparison, moments[1])).collect();
         let compared = base.saturating_add(crate::trace::MOST_COMPARED);
         Some(CompareView {
             names: [self.run.branches.get(self.run.branch).name.clone(), other.name.clone()],
@@ -302,12 +303,12 @@ impl Shown {
                 }
             }
         }
-        let more = rows.len().saturating_sub(ROWS);
-        rows.truncate(ROWS);
+        let more = rows.len().saturating_sub(MOST_ROWS);
+        rows.truncate(MOST_ROWS);
         (rows, more)
     }
 
-    fn twin(&self, process: ProcessId, comparison: &RunComparison, linked: u32) -> KnowledgeView {
+    fn knowledge_view(&self, process: ProcessId, comparison: &RunComparison, linked: u32) -> KnowledgeView {
         let other = self.comparison.compare.map_or(self.run.branch, |compare| compare.other);
         let recordings = [self.recording(), &self.run.branches.get(other).recording];
         let alike = comparison.alike(process, [self.playback.event, linked]);
@@ -343,7 +344,7 @@ impl Shown {
     /// Sentence about the playhead of the other run, for screen readers.
     pub(in crate::session) fn spoken_beside(&self) -> Option<String> {
         let compare = self.comparison.compare?;
-        let linked = self.linked();
+        let linked = self.linked_event();
         let other = &self.run.branches.get(compare.other).recording;
         Some(format!(" In run 2, step {linked}. {}", sentence::event(other, linked)))
     }
@@ -369,19 +370,19 @@ impl Session {
                 let parent = self.run.branches.get(self.run.branch).parent.map(|(parent, _)| parent);
                 let newest = (0..self.run.branches.list().len()).rev().find(|other| *other != self.run.branch);
                 match self.comparison.ghost.or(parent).or(newest).filter(|other| *other != self.run.branch) {
-                    Some(other) => self.begin(other),
+                    Some(other) => self.begin_comparison(other),
                     None => self.refuse(
                         "There is only one run. Change something in it, and there are two to compare.".to_owned(),
                     ),
                 }
             }
-            (CompareMessage::With(other), _) => self.begin(other),
+            (CompareMessage::With(other), _) => self.begin_comparison(other),
             (CompareMessage::Pair(one, other), _) => {
                 if one != self.run.branch {
                     self.switch(one);
                 }
                 if one == self.run.branch {
-                    self.begin(other);
+                    self.begin_comparison(other);
                 }
             }
             (CompareMessage::Overlay, None) => {
@@ -409,7 +410,7 @@ impl Session {
             (CompareMessage::Explain, Some(compare)) => compare.explained = !compare.explained,
             (CompareMessage::Swap, Some(compare)) => {
                 let other = compare.other;
-                let (own, there) = (self.run.branch, self.linked());
+                let (own, there) = (self.run.branch, self.linked_event());
                 self.comparison.compare =
                     self.comparison.compare.map(|compare| ComparisonSetup { other: own, ..compare });
                 self.run.branch = other;
@@ -420,14 +421,14 @@ impl Session {
                 let (other, align) = (*other, *align);
                 let here = {
                     let recordings = [self.recording(), &self.run.branches.get(other).recording];
-                    self.parallel(other).comparison.linked(recordings, 1, event, align)
+                    self.comparison_with(other).comparison.linked(recordings, 1, event, align)
                 };
                 self.seek(here);
             }
         }
     }
 
-    fn begin(&mut self, other: usize) {
+    fn begin_comparison(&mut self, other: usize) {
         if other >= self.run.branches.list().len() || other == self.run.branch {
             return self.refuse("Choose another fork than the one that is looked at.".to_owned());
         }
@@ -441,7 +442,7 @@ impl Session {
         // Both runs are shown whole: what one process knows is told process by process.
         self.lens.process = None;
         // Before the divergence there is nothing to be seen.
-        let base = self.parallel(other).comparison.base;
+        let base = self.comparison_with(other).comparison.base;
         if self.playback.event <= base {
             self.seek(base + 1);
         }
@@ -472,7 +473,8 @@ impl Session {
             return;
         }
         let other = compare.other;
-        let wanted = self.recording().len().min(self.playback.event.saturating_add(4 * crate::session::session::AHEAD));
+        let wanted =
+            self.recording().len().min(self.playback.event.saturating_add(4 * crate::session::session::RECORDED_AHEAD));
         self.run.branches.get_mut(other).recording.record_to(wanted);
     }
 

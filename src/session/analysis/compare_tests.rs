@@ -40,7 +40,7 @@ fn nothing_can_be_compared_before_there_is_a_fork() {
 #[test]
 fn the_ghost_shows_only_what_no_longer_happens_and_is_the_way_back() {
     let mut session = forked(20, 3);
-    let ghost = session.ghost_look().expect("an act leaves a ghost");
+    let ghost = session.abandoned_future().expect("an act leaves a ghost");
     assert_eq!((ghost.base, ghost.name), (20, "main"));
     assert!(!ghost.events.is_empty() && ghost.events.iter().all(|event| *event > 20));
     let own = ghost.events.to_vec();
@@ -48,9 +48,9 @@ fn the_ghost_shows_only_what_no_longer_happens_and_is_the_way_back() {
     tend(&mut session, CompareMessage::Other(own[0]));
     assert_eq!((session.run.branch, session.playback.event, session.comparison.ghost), (0, own[0], Some(1)));
     tend(&mut session, CompareMessage::Ghost);
-    assert!(session.ghost_look().is_none());
+    assert!(session.abandoned_future().is_none());
     tend(&mut session, CompareMessage::Ghost);
-    assert!(session.ghost_look().is_some());
+    assert!(session.abandoned_future().is_some());
 }
 
 #[test]

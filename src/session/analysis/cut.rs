@@ -13,27 +13,29 @@ use crate::sim::NO_MESSAGE;
 use crate::trace::MessageRow;
 
 /// Most messages that are named in the picture.
-const NAMED: usize = 3;
+const MOST_NAMED: usize = 3;
 /// Most messages that are marked or listed.
-const LISTED: usize = 40;
+const MOST_LISTED: usize = 40;
 /// Most events that are replayed to describe the channels of a cut. Longer replays would take too long.
-const REPLAYED: u32 = 20_000;
+const MOST_REPLAYED: u32 = 20_000;
 /// Most processes of a cut that are written out.
-const WRITTEN: usize = 20;
+const MOST_WRITTEN: usize = 20;
 
 impl Shown {
     /// The process whose handle the keys move: the selected one, or that of the event that is looked at.
     pub fn handled(&self) -> ProcessId {
         match self.selection.selection {
             Selection::Process(process) => process,
-            _ => self.recording().causal_order().point(self.looked_at()).map_or(ProcessId(0), |point| point.process),
+            _ => {
+                self.recording().causal_order().point(self.focused_event()).map_or(ProcessId(0), |point| point.process)
+            }
         }
     }
 
     /// Number of this process's events that stand at or before this place on the time axis.
-    pub fn events_before(&self, ruler: &TimeScale<'_>, process: ProcessId, place: f32) -> u32 {
+    pub fn events_before(&self, time_scale: &TimeScale<'_>, process: ProcessId, place: f32) -> u32 {
         let history = self.recording().causal_order();
-        history.events_of(process).partition_point(|event| ruler.place(*event as f32, process) <= place) as u32
+        history.events_of(process).partition_point(|event| time_scale.place(*event as f32, process) <= place) as u32
     }
 
     /// Cut, as the diagram shows it.
@@ -44,21 +46,21 @@ impl Shown {
         let mut drawn = CutOverlay::of(&history, cut, self.causality.cut_anchor);
         let serial = |received: ProcessEvent| recording.row(received.event).map(|row| row.message);
         let torn = history.crossing_messages(cut).filter_map(|(_, received)| serial(received));
-        drawn.torn = torn.filter(|serial| *serial != NO_MESSAGE).take(LISTED).collect();
+        drawn.torn = torn.filter(|serial| *serial != NO_MESSAGE).take(MOST_LISTED).collect();
         let outside = drawn.lanes.iter().filter_map(|lane| lane.1).min().unwrap_or(recording.last());
         let newest = drawn.lanes.iter().map(|lane| lane.0).max().unwrap_or(0);
         drop(history);
         let (what, serials) = match drawn.torn.is_empty() {
             false => ("Received before it was sent", drawn.torn.clone()),
-            true if newest.saturating_sub(outside) > REPLAYED => ("Consistent", Vec::new()),
+            true if newest.saturating_sub(outside) > MOST_REPLAYED => ("Consistent", Vec::new()),
             true => {
                 let state = recording.state_of(cut);
                 drawn.channels = messages_in_flight(&state).rev().map(|message| message.serial).collect();
                 ("Consistent; in the channels", drawn.channels.clone())
             }
         };
-        let named: Vec<String> = serials.iter().take(NAMED).map(|serial| self.message_name(*serial)).collect();
-        drawn.sentence = match (named.is_empty(), serials.len().saturating_sub(NAMED)) {
+        let named: Vec<String> = serials.iter().take(MOST_NAMED).map(|serial| self.message_name(*serial)).collect();
+        drawn.sentence = match (named.is_empty(), serials.len().saturating_sub(MOST_NAMED)) {
             (true, _) if drawn.torn.is_empty() && what.contains(';') => "Consistent; the channels are empty".to_owned(),
             (true, _) => what.to_owned(),
             (false, 0) => format!("{what}: {}", named.join(", ")),
@@ -76,8 +78,8 @@ impl Shown {
     }
 
     /// The cut in words.
-    pub(in crate::session) fn judged(&self) -> Option<CutView> {
-        let (cut, drawn) = (self.causality.cut.as_ref()?, self.drawn()?.cut.clone()?);
+    pub(in crate::session) fn cut_view(&self) -> Option<CutView> {
+        let (cut, drawn) = (self.causality.cut.as_ref()?, self.causal_overlay()?.cut.clone()?);
         let recording = self.recording();
         let row = |serial: &u32| -> Option<&MessageRow> { recording.message(*serial) };
         let sentence = match drawn.torn.first().and_then(row) {
@@ -98,14 +100,14 @@ impl Shown {
             drawn.torn.first().and_then(row).map_or(Vec::new(), |row| vec![step(row.sent), step(row.ended)]);
         let name = |serial: &u32| Some((row(serial)?.sent, self.message_name(*serial)));
         let (frontier, counts) =
-            (ProcessId::all(cut.0.len() as u16).take(WRITTEN), recording.causal_order().vector(cut));
+            (ProcessId::all(cut.0.len() as u16).take(MOST_WRITTEN), recording.causal_order().vector(cut));
         let frontier: Vec<String> = frontier.map(|process| format!("{process}{}", counts.of(process))).collect();
         Some(CutView {
             frontier: frontier.join(" "),
             consistent: drawn.torn.is_empty(),
             sentence,
             torn,
-            channels: drawn.channels.iter().take(LISTED).filter_map(name).collect(),
+            channels: drawn.channels.iter().take(MOST_LISTED).filter_map(name).collect(),
             handled: self.handled(),
         })
     }
@@ -151,7 +153,7 @@ impl Session {
     fn set_cut(&mut self, cut: Frontier, process: ProcessId) {
         let last = last_in_cut(&self.recording().causal_order(), &cut, process);
         self.causality.cut = Some(cut);
-        let judged = self.judged().map_or(String::new(), |cut| cut.sentence);
+        let judged = self.cut_view().map_or(String::new(), |cut| cut.sentence);
         self.feedback.spoken = format!("The cut passes {process} right after step {last}. {judged}");
     }
 }

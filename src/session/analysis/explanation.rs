@@ -96,7 +96,7 @@ impl Session {
             .lamps()
             .iter()
             .enumerate()
-            .filter(|(_, lamp)| lamp.state == StatusTone::Broken)
+            .filter(|(_, property)| property.state == StatusTone::Broken)
             .map(|(at, _)| at)
             .collect();
         match broken.iter().find(|place| **place >= from) {

@@ -12,7 +12,7 @@ use crate::scene::draw::path::Rect;
 use crate::scene::draw::text::FontTable;
 use crate::scene::input::scene_input::Selection;
 use crate::session::Panel;
-use crate::session::analysis::client_history::{ClientHistory, heard};
+use crate::session::analysis::client_history::{ClientHistory, client_history};
 use crate::session::response::{Response, Wish};
 use crate::session::shown::Shown;
 use crate::sim::prelude::ClientObject;
@@ -20,13 +20,13 @@ use crate::sim::prelude::ClientObject;
 /// Longest history that the page reads, in bytes.
 pub const LONGEST: usize = 1 << 20;
 /// Limit of search steps for a first judgement, which takes a few hundredths of a second.
-const FIRST: u64 = 100_000;
+const FIRST_STEPS: u64 = 100_000;
 /// Limit of search steps when the person asks for a longer judgement.
-const MOST: u64 = 1_000_000;
+const MOST_STEPS: u64 = 1_000_000;
 /// Most operations that are listed in words.
-const ROWS: usize = 1_000;
+const MOST_ROWS: usize = 1_000;
 /// Configurations remembered meanwhile, 16 MB or less.
-const MEMORY: usize = 1 << 18;
+const MOST_CONFIGURATIONS: usize = 1 << 18;
 
 /// Messages to the panel of histories.
 #[derive(Clone, Debug, PartialEq)]
@@ -101,7 +101,7 @@ pub struct JudgedHistory {
     pub cut: bool,
     /// The place of the consistency that was asked for, and how many steps that may take.
     asked: usize,
-    allowed: u64,
+    allowed_steps: u64,
     pub report: HistoryReport,
     /// The smallest sets of session guarantees that cannot be kept together.
     broken: Vec<SessionGuarantees>,
@@ -137,14 +137,14 @@ impl JudgedHistory {
         model: SequentialSpec,
         asked: usize,
     ) -> Result<JudgedHistory, HistoryError> {
-        let mut trial = JudgedHistory {
+        let mut judged = JudgedHistory {
             file,
             history,
             model,
             calls: Vec::new(),
             cut: false,
             asked,
-            allowed: FIRST,
+            allowed_steps: FIRST_STEPS,
             report: HistoryReport { verdict: HistoryVerdict::Undecided, steps: 0 },
             broken: Vec::new(),
             first: None,
@@ -152,8 +152,8 @@ impl JudgedHistory {
             misfit: None,
             chosen: None,
         };
-        trial.decide()?;
-        Ok(trial)
+        judged.decide()?;
+        Ok(judged)
     }
 
     fn consistency(&self) -> (&'static str, ConsistencyModel) {
@@ -162,7 +162,8 @@ impl JudgedHistory {
 
     fn decide(&mut self) -> Result<(), HistoryError> {
         let (name, consistency) = self.consistency();
-        let (limits, initial) = (HistoryLimits { steps: self.allowed, memory: MEMORY }, self.history.initial.as_ref());
+        let (limits, initial) =
+            (HistoryLimits { steps: self.allowed_steps, memory: MOST_CONFIGURATIONS }, self.history.initial.as_ref());
         self.report = check(&self.history, self.model, initial, consistency, limits, &mut || true)?;
         let refused = matches!(self.report.verdict, HistoryVerdict::Refused(_));
         self.broken = match refused && name == "session" {
@@ -208,11 +209,11 @@ impl JudgedHistory {
 
     fn put_back(&mut self) {
         self.points = self.first.clone();
-        self.judge();
+        self.check_points();
     }
 
     /// Checks the order of the points against the model.
-    fn judge(&mut self) {
+    fn check_points(&mut self) {
         let judged = self.points.as_ref().map(|points| {
             check_order(&self.history, self.model, self.history.initial.as_ref(), &points.order())
                 .ok()
@@ -229,7 +230,7 @@ impl JudgedHistory {
     }
 
     /// The operation that does not fit where the points put it.
-    fn wrong(&self) -> Option<u32> {
+    fn misplaced_operation(&self) -> Option<u32> {
         match self.misfit.as_ref()? {
             OrderError::Answer { operation, .. } | OrderError::TooLate { operation, .. } => Some(*operation),
             OrderError::Missing { operation } | OrderError::Twice { operation } => Some(*operation),
@@ -252,10 +253,10 @@ impl JudgedHistory {
 
     /// Can the judgement be given more work?
     pub fn may_take_longer(&self) -> bool {
-        self.report.verdict == HistoryVerdict::Undecided && self.allowed < MOST
+        self.report.verdict == HistoryVerdict::Undecided && self.allowed_steps < MOST_STEPS
     }
 
-    fn said(&self, number: u32) -> String {
+    fn operation_words(&self, number: u32) -> String {
         let operation = &self.history.operations[number as usize];
         format!("{operation} of {}", self.client(operation))
     }
@@ -317,14 +318,20 @@ impl JudgedHistory {
             OrderError::Answer { operation, state } => {
                 let (holds, name) =
                     (if self.model == SequentialSpec::Mutex { "is" } else { "holds" }, self.model.name());
-                let said = self.said(*operation);
+                let said = self.operation_words(*operation);
                 format!("{said} does not fit: with these points the {name} {holds} {state} at that moment.")
             }
             OrderError::TooLate { operation, after } => {
-                format!("{} was answered before {} was called.", self.said(*operation), self.said(*after))
+                format!(
+                    "{} was answered before {} was called.",
+                    self.operation_words(*operation),
+                    self.operation_words(*after)
+                )
             }
-            OrderError::Missing { operation } => format!("{} was answered and takes no effect.", self.said(*operation)),
-            OrderError::Twice { operation } => format!("{} takes effect twice.", self.said(*operation)),
+            OrderError::Missing { operation } => {
+                format!("{} was answered and takes no effect.", self.operation_words(*operation))
+            }
+            OrderError::Twice { operation } => format!("{} takes effect twice.", self.operation_words(*operation)),
         };
         Some((JudgementStatus::Fails, said))
     }
@@ -332,18 +339,18 @@ impl JudgedHistory {
     /// The operations in the order of their points, or one such list for each order that was found.
     pub fn orders(&self) -> Vec<OrderView> {
         let list = |title: String, order: &[u32], room: usize| {
-            let shown = order.iter().take(room).map(|number| (*number, self.said(*number)));
+            let shown = order.iter().take(room).map(|number| (*number, self.operation_words(*number)));
             OrderView { title, rows: shown.collect(), more: order.len().saturating_sub(room) }
         };
         if let Some(points) = &self.points {
-            return vec![list("In the order of the points".to_owned(), &points.order(), ROWS)];
+            return vec![list("In the order of the points".to_owned(), &points.order(), MOST_ROWS)];
         }
         let HistoryVerdict::Allowed(views) = &self.report.verdict else { return Vec::new() };
         let title = |client: Option<u32>| match client {
             None => "An order that explains every answer".to_owned(),
             Some(client) => format!("As {} can have seen it", self.history.clients[client as usize]),
         };
-        let room = ROWS / views.len().max(1);
+        let room = MOST_ROWS / views.len().max(1);
         views.iter().map(|view| list(title(view.client), &view.order, room)).collect()
     }
 
@@ -359,7 +366,7 @@ impl JudgedHistory {
         };
         let (line, open) = (operation.line, if operation.answer.is_none() { ", never answered" } else { "" });
         let line = if line > 0 { format!(", line {line}") } else { String::new() };
-        Some(format!("{}{line}{open}{nth}.", self.said(number)))
+        Some(format!("{}{line}{open}{nth}.", self.operation_words(number)))
     }
 
     /// Was the chosen operation never answered?
@@ -371,15 +378,15 @@ impl JudgedHistory {
         self.file.is_none()
     }
 
-    fn seen(&self) -> HistoryPicture<'_> {
+    fn picture_input(&self) -> HistoryPicture<'_> {
         let (points, refusal) = (self.points.as_ref(), self.refusal());
-        let (wrong, chosen) = (self.wrong(), self.chosen);
+        let (wrong, chosen) = (self.misplaced_operation(), self.chosen);
         HistoryPicture { history: &self.history, points, refusal, wrong, chosen, measure: &FontTable }
     }
 
     /// Picture of the visible part of the history.
-    pub fn picture(&self, ruler: HistoryScale, seen: Rect) -> DisplayList {
-        window(&self.seen(), ruler, seen)
+    pub fn picture(&self, scale: HistoryScale, seen: Rect) -> DisplayList {
+        window(&self.picture_input(), scale, seen)
     }
 
     /// Scale at which the history fills a picture of this width, zoomed by `times`.
@@ -397,7 +404,7 @@ impl JudgedHistory {
 
     /// The whole picture.
     pub fn figure(&self) -> DisplayList {
-        bars(&HistoryPicture { chosen: None, ..self.seen() })
+        bars(&HistoryPicture { chosen: None, ..self.picture_input() })
     }
 
     fn choose_next(&mut self, later: bool) {
@@ -427,20 +434,20 @@ impl HistoryPanel {
             HistoryMessage::Run => self.judge_run(shown),
             HistoryMessage::Read { name, text } if text.len() > LONGEST => return Response::refuse(too_long(&name)),
             HistoryMessage::Read { name, text } => match self.read(name, &text) {
-                Ok(trial) => self.trial = Some(trial),
+                Ok(judged) => self.trial = Some(judged),
                 Err(error) => return Response::refuse(format!("Not opened: {error}.")),
             },
             HistoryMessage::Consistency(place) => {
                 self.consistency = place.min(ConsistencyModel::ALL.len() - 1);
                 let asked = self.consistency;
-                return self.decide_again(|trial| (trial.asked, trial.allowed) = (asked, FIRST));
+                return self.decide_again(|judged| (judged.asked, judged.allowed_steps) = (asked, FIRST_STEPS));
             }
             HistoryMessage::Model(place) => {
                 let model = SequentialSpec::ALL[place.min(SequentialSpec::ALL.len() - 1)];
-                return self.decide_again(|trial| {
-                    trial.model = model;
-                    trial.history.initial.take_if(|_| !model.has_initial());
-                    trial.allowed = FIRST;
+                return self.decide_again(|judged| {
+                    judged.model = model;
+                    judged.history.initial.take_if(|_| !model.has_initial());
+                    judged.allowed_steps = FIRST_STEPS;
                 });
             }
             HistoryMessage::Initial(text) => {
@@ -448,27 +455,27 @@ impl HistoryPanel {
                     let why = format!("Not judged: “{text}” is not a value such as 0, nil or a word.");
                     return Response::refuse(why);
                 };
-                return self.decide_again(|trial| {
-                    trial.history.initial = Some(initial).filter(|_| !text.trim().is_empty());
-                    trial.allowed = FIRST;
+                return self.decide_again(|judged| {
+                    judged.history.initial = Some(initial).filter(|_| !text.trim().is_empty());
+                    judged.allowed_steps = FIRST_STEPS;
                 });
             }
-            HistoryMessage::Longer => return self.decide_again(|trial| trial.allowed = MOST),
+            HistoryMessage::Longer => return self.decide_again(|judged| judged.allowed_steps = MOST_STEPS),
             HistoryMessage::Jump => return self.jump_to_call(),
-            message => return self.trial.as_mut().map_or_else(Response::default, |trial| trial.update(message)),
+            message => return self.trial.as_mut().map_or_else(Response::default, |judged| judged.update(message)),
         }
         Response::default()
     }
 
     fn decide_again(&mut self, change: impl FnOnce(&mut JudgedHistory)) -> Response {
-        let Some(trial) = &mut self.trial else { return Response::default() };
-        let before = (trial.model, trial.history.initial.clone());
-        change(trial);
-        match trial.decide() {
+        let Some(judged) = &mut self.trial else { return Response::default() };
+        let before = (judged.model, judged.history.initial.clone());
+        change(judged);
+        match judged.decide() {
             Ok(()) => Response::default(),
             Err(error) => {
                 // What the model does not allow changes nothing.
-                (trial.model, trial.history.initial) = before;
+                (judged.model, judged.history.initial) = before;
                 Response::refuse(format!("Not judged: {error}."))
             }
         }
@@ -492,19 +499,19 @@ impl HistoryPanel {
             self.trial = None;
             return;
         };
-        let ClientHistory { mut history, calls, cut } = heard(shown.recording());
+        let ClientHistory { mut history, calls, cut } = client_history(shown.recording());
         history.initial = initial.map(Datum::Number);
-        let same = |trial: &JudgedHistory| trial.is_run() && trial.model == model && trial.history == history;
+        let same = |judged: &JudgedHistory| judged.is_run() && judged.model == model && judged.history == history;
         if history.operations.is_empty() || self.trial.as_ref().is_some_and(same) {
             self.trial.take_if(|_| history.operations.is_empty());
             return;
         }
-        let trial = JudgedHistory::new(None, history, model, self.consistency);
-        self.trial = trial.ok().map(|trial| JudgedHistory { calls, cut, ..trial });
+        let judged = JudgedHistory::new(None, history, model, self.consistency);
+        self.trial = judged.ok().map(|judged| JudgedHistory { calls, cut, ..judged });
     }
 
     fn jump_to_call(&self) -> Response {
-        let event = self.trial.as_ref().and_then(|trial| trial.calls.get(trial.chosen? as usize).copied());
+        let event = self.trial.as_ref().and_then(|judged| judged.calls.get(judged.chosen? as usize).copied());
         event.map_or_else(Response::default, |event| {
             Response::of([Wish::Panel(Panel::None), Wish::Go(event), Wish::Select(Selection::Event(event))])
         })
@@ -522,18 +529,18 @@ impl JudgedHistory {
             (HistoryMessage::Slide(number, to), Some(points), _) if to.is_finite() && points.at(number).is_some() => {
                 points.slide(&self.history, number, to);
                 self.chosen = Some(number);
-                self.judge();
+                self.check_points();
             }
             (HistoryMessage::Pass(later), Some(points), Some(number)) => {
                 if !points.pass(&self.history, number, later) {
                     let ends = if later { "this one and its answer" } else { "its call and this one" };
                     return Response::notify(format!("No other point stands between {ends}."));
                 }
-                self.judge();
+                self.check_points();
             }
             (HistoryMessage::Toggle, Some(points), Some(number)) => {
                 points.toggle(&self.history, number);
-                self.judge();
+                self.check_points();
             }
             _ => {}
         }

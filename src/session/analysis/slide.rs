@@ -23,13 +23,13 @@ impl Shown {
         };
         let shift =
             self.causality.slide.map(|(shift, _)| shift).filter(|shift| axis == TimeAxis::Step && is_there(shift));
-        let mut ruler = TimeScale::new(self.recording(), axis).shifted(shift);
-        ruler.folds = self.folds(axis);
-        ruler
+        let mut time_scale = TimeScale::new(self.recording(), axis).shifted(shift);
+        time_scale.folds = self.folds(axis);
+        time_scale
     }
 
     /// Moved event, as the diagram shows it.
-    pub(in crate::session) fn slid(&self) -> Option<Rc<EventSlide>> {
+    pub(in crate::session) fn event_slide(&self) -> Option<Rc<EventSlide>> {
         let (shift, blocked) = (self.ruler().shift?, self.causality.slide?.1);
         let room = self.recording().reorder_range(shift.event)?;
         let MovedEvent { event, to, .. } = shift;
@@ -87,7 +87,7 @@ impl Shown {
 impl Session {
     /// Moves the focused event by `by` places.
     pub(in crate::session) fn slide_by(&mut self, by: i32) {
-        let event = self.looked_at();
+        let event = self.focused_event();
         let at = self.causality.slide.filter(|(shift, _)| shift.event == event).map_or(event, |(shift, _)| shift.to);
         self.slide_to(event, at.saturating_add_signed(by));
     }
@@ -110,7 +110,7 @@ impl Session {
             () => None,
         };
         self.causality.slide = Some((MovedEvent { event, process: point.process, to }, blocked));
-        if let Some(slide) = self.slid() {
+        if let Some(slide) = self.event_slide() {
             self.feedback.spoken = slide.sentence.clone();
         }
     }

@@ -2,7 +2,7 @@
 
 use crate::document::{Document, USUAL_EVENTS};
 use crate::session::response::{Response, Wish};
-use crate::session::session::AHEAD;
+use crate::session::session::RECORDED_AHEAD;
 use crate::session::shown::Shown;
 use crate::sim::BuiltinScenario;
 use crate::sweep::{FOREVER, FinalStatus, RunOutcome, SweepPlan, SweepSummary};
@@ -96,20 +96,20 @@ impl SweepJob {
 
     /// The violated properties that the algorithm does not promise under this plan, each with a reason.
     pub fn not_promised(&self) -> Vec<(String, String)> {
-        let behaviour = (self.job.entry.behaviour)(&self.job.plan);
-        let counted = behaviour.properties().iter().zip(&self.tally.properties);
+        let algorithm = (self.job.entry.behaviour)(&self.job.plan);
+        let counted = algorithm.properties().iter().zip(&self.tally.properties);
         let violated = counted.filter(|(_, counts)| counts[FinalStatus::Violated as usize] > 0);
-        let reasons = violated.map(|(info, _)| (info.name.to_owned(), self.job.plan.not_promised(&*behaviour, info)));
+        let reasons = violated.map(|(info, _)| (info.name.to_owned(), self.job.plan.not_promised(&*algorithm, info)));
         reasons.flat_map(|(name, reasons)| reasons.into_iter().map(move |why| (name.clone(), why))).collect()
     }
 
     fn add(&mut self, outcome: RunOutcome) {
         self.tally.add(&outcome);
         self.outcomes.push(outcome);
-        self.file(self.outcomes.len() - 1);
+        self.insert_sorted(self.outcomes.len() - 1);
     }
 
-    fn file(&mut self, place: usize) {
+    fn insert_sorted(&mut self, place: usize) {
         let (order, outcomes) = (self.order, &self.outcomes);
         let key = key(order, &outcomes[place]);
         let at = self.sorted.partition_point(|&other| self::key(order, &outcomes[other as usize]) < key);
@@ -119,7 +119,7 @@ impl SweepJob {
     fn sort(&mut self, order: SweepSorting) {
         self.order = order;
         self.sorted.clear();
-        (0..self.outcomes.len()).for_each(|place| self.file(place));
+        (0..self.outcomes.len()).for_each(|place| self.insert_sorted(place));
     }
 }
 
@@ -205,7 +205,7 @@ impl SweepJob {
         let violated = outcome.verdicts.iter().filter(|verdict| verdict.standing == FinalStatus::Violated);
         let moment = violated.filter_map(|verdict| verdict.since).next().or(outcome.decided);
         let event = moment.map_or(0, |moment| moment.event);
-        let events = outcome.events.min(2_000).max(event + AHEAD);
+        let events = outcome.events.min(2_000).max(event + RECORDED_AHEAD);
         let mut run = Shown::with_plan(self.job.entry, self.job.plan.clone().seed(seed), events, event);
         (run.run.title, run.run.shipped) = (self.title.clone(), self.shipped.clone());
         Some(run)

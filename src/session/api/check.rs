@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::check::{Budget, SchedulingMode};
-use crate::session::api::records::plainly;
+use crate::session::api::records::json_error_words;
 use crate::session::message::SessionMessage;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
@@ -15,7 +15,7 @@ use crate::sim::Action;
 /// Options of a search. Missing options have the defaults of the panel.
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields, expecting = "an object such as {property, budget}")]
-struct Asked {
+struct CheckOptions {
     property: Option<String>,
     pace: Option<String>,
     budget: String,
@@ -118,31 +118,32 @@ impl Shown {
 impl Session {
     /// Starts the search that this JSON asks for, as the panel would. Its number, else the sentence with which it is refused.
     pub fn start_check_for_script(&mut self, text: &str) -> Result<u32, String> {
-        let asked: Asked = serde_json::from_str(text)
-            .map_err(|error| format!("this is no question to the checker: {}", plainly(&error)))?;
-        let property = asked.property.map(|name| self.place_of(&name)).transpose()?;
-        let pace = match asked.pace.as_deref() {
+        let options: CheckOptions = serde_json::from_str(text)
+            .map_err(|error| format!("this is no question to the checker: {}", json_error_words(&error)))?;
+        let property = options.property.map(|name| self.place_of(&name)).transpose()?;
+        let pace = match options.pace.as_deref() {
             None => None,
             Some("free") => Some(SchedulingMode::Free),
             Some("clock") => Some(SchedulingMode::Clock),
             Some(other) => return Err(format!("pace: “{other}” is not free or clock")),
         };
-        let symmetry = match asked.reduce.as_deref() {
+        let symmetry = match options.reduce.as_deref() {
             None | Some("none") => false,
             Some("symmetry") => true,
             Some(other) => return Err(format!("reduce: “{other}” is not none or symmetry")),
         };
-        Budget::default().read(&asked.budget).map_err(|error| error.to_string())?;
-        if let Some(from) = asked.from {
+        Budget::default().read(&options.budget).map_err(|error| error.to_string())?;
+        if let Some(from) = options.from {
             let last = self.recording().last();
             if from > last {
                 return Err(format!("from: the run ends at event {last}, before {from}"));
             }
             self.apply_or_explain(SessionMessage::Playback(PlaybackMessage::Seek(from)))?;
         }
-        let (here, budget) = (asked.from.is_some(), asked.budget);
-        self.workspace.checks = CheckPanel { property, pace, here, budget, symmetry, ..self.workspace.checks.anew() };
-        if let Some(states) = asked.states {
+        let (here, budget) = (options.from.is_some(), options.budget);
+        self.workspace.checks =
+            CheckPanel { property, pace, here, budget, symmetry, ..self.workspace.checks.with_defaults() };
+        if let Some(states) = options.states {
             self.update(CheckMessage::States(states.to_string()));
         }
         self.apply_or_explain(SessionMessage::Check(CheckMessage::Start))?;

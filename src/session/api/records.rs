@@ -37,11 +37,11 @@ pub fn action(text: &str) -> Result<Action, String> {
     if text.len() > MAX_ACTION {
         return Err(format!("an action of {} bytes is longer than the limit of {MAX_ACTION}", text.len()));
     }
-    serde_json::from_str(text).map_err(|error| format!("this is not an action: {}", plainly(&error)))
+    serde_json::from_str(text).map_err(|error| format!("this is not an action: {}", json_error_words(&error)))
 }
 
 /// JSON error in the words of scripts: names, numbers and objects.
-pub(in crate::session) fn plainly(error: &serde_json::Error) -> String {
+pub(in crate::session) fn json_error_words(error: &serde_json::Error) -> String {
     let text = error.to_string();
     let what = text.rsplit_once(" at line ").map_or(text.as_str(), |(what, _)| what);
     let (wrong, wanted) = what.split_once(", expected ").unwrap_or((what, ""));
@@ -93,8 +93,8 @@ pub struct EventRecord {
     pub sentence: String,
 }
 
-pub fn events(session: &Shown, from: u32, to: u32) -> Vec<EventRecord> {
-    let recording = session.recording();
+pub fn events(shown: &Shown, from: u32, to: u32) -> Vec<EventRecord> {
+    let recording = shown.recording();
     let mut scan = TimestampScan::new(recording.plan().processes, false);
     let mut records = Vec::new();
     for (n, row) in recording.rows(0, to) {
@@ -119,14 +119,14 @@ pub fn events(session: &Shown, from: u32, to: u32) -> Vec<EventRecord> {
 
 /// The vector clock of this event: of each process, how many events could have influenced it, itself included. Of a crash
 /// or a recovery it is what the process knew by then. `None` for what is no event of one process.
-pub fn vector(session: &Shown, event: u32) -> Option<Vec<u32>> {
-    let history = session.recording().causal_order();
+pub fn vector(shown: &Shown, event: u32) -> Option<Vec<u32>> {
+    let history = shown.recording().causal_order();
     Some(history.vector(&history.past(history.point(event)?)).0)
 }
 
 /// For each process its variables, as text.
-pub fn state(session: &Shown, event: u32) -> Map<String, Map<&'static str, String>> {
-    let world = session.recording().world_at(event);
+pub fn state(shown: &Shown, event: u32) -> Map<String, Map<&'static str, String>> {
+    let world = shown.recording().world_at(event);
     let variables = |process: ProcessId| {
         world.variables(process).into_iter().map(|variable| (variable.name, variable.value.to_string())).collect()
     };
@@ -157,8 +157,8 @@ pub struct ViolationRecord {
 }
 
 /// The whole recording of the branch that is shown, up to its newest event.
-pub fn summary(session: &Shown) -> SummaryRecord {
-    let recording = session.recording();
+pub fn summary(shown: &Shown) -> SummaryRecord {
+    let recording = shown.recording();
     let head = recording.head();
     let kinds = recording.algorithm().kinds();
     let (mut delivered, mut lost, mut by_kind) = (0, 0, Map::new());
@@ -177,7 +177,7 @@ pub fn summary(session: &Shown) -> SummaryRecord {
         *by_kind.get_or_insert_with(name, || 0) += 1;
     }
     // A property that only the end of the run violates has that status, but is not in the list of violations.
-    let violation = |(info, lamp): (&crate::sim::PropertyInfo<&str>, PropertyStatus)| match lamp {
+    let violation = |(info, status): (&crate::sim::PropertyInfo<&str>, PropertyStatus)| match status {
         PropertyStatus::Broken { event, .. } => {
             let not_promised = recording.plan().not_promised(&**recording.algorithm(), info);
             Some(ViolationRecord { property: info.name.to_owned(), event, not_promised })
@@ -207,25 +207,25 @@ pub struct ForkRecord {
     pub current: bool,
 }
 
-pub fn forks(session: &Shown) -> Vec<ForkRecord> {
+pub fn forks(shown: &Shown) -> Vec<ForkRecord> {
     let record = |(index, branch): (usize, &crate::trace::Branch)| ForkRecord {
         name: branch.name.clone(),
         parent: branch.parent.map(|(parent, _)| parent as u32),
         from: branch.parent.map_or(0, |(_, from)| from),
         events: branch.recording.len(),
-        current: index == session.run.branch,
+        current: index == shown.run.branch,
     };
-    session.run.branches.list().iter().enumerate().map(record).collect()
+    shown.run.branches.list().iter().enumerate().map(record).collect()
 }
 
 /// The views of a run that can be drawn.
 pub const VIEWS: [&str; 2] = ["space-time", "arena"];
 
 /// A size at which this view of the run has room: `None` when there is no such view.
-pub fn usual_size(session: &Shown, view: &str, theme: Theme) -> Option<(f32, f32)> {
-    let processes = session.recording().plan().processes;
+pub fn usual_size(shown: &Shown, view: &str, theme: Theme) -> Option<(f32, f32)> {
+    let processes = shown.recording().plan().processes;
     let (lanes, scale) = (f32::from(processes), theme.enlargement());
-    let down = view == "space-time" && session.view.looks.turned == Some(true);
+    let down = view == "space-time" && shown.view.looks.turned == Some(true);
     let height = match view {
         "space-time" if down => 900.0,
         "space-time" => (110.0 + 60.0 * (lanes - 1.0)).clamp(290.0, 900.0),
@@ -238,27 +238,27 @@ pub fn usual_size(session: &Shown, view: &str, theme: Theme) -> Option<(f32, f32
 }
 
 /// The picture of this moment at this size, on the time axis that is shown. `view` is one of [`VIEWS`].
-pub fn picture(session: &Shown, view: &str, theme: Theme, size: (f32, f32)) -> Result<DisplayList, String> {
-    picture_on(session.view.looks.axis, session, view, theme, size)
+pub fn picture(shown: &Shown, view: &str, theme: Theme, size: (f32, f32)) -> Result<DisplayList, String> {
+    picture_on(shown.view.looks.axis, shown, view, theme, size)
 }
 
 /// Picture of the run on the given time axis.
 pub fn picture_on(
     axis: TimeAxis,
-    session: &Shown,
+    shown: &Shown,
     view: &str,
     theme: Theme,
     (width, height): (f32, f32),
 ) -> Result<DisplayList, String> {
-    let mut look = session.scene_input(session.playback.event as f32, None, theme.enlargement());
-    look.ruler = session.ruler_on(axis);
+    let mut input = shown.scene_input(shown.playback.event as f32, None, theme.enlargement());
+    input.ruler = shown.ruler_on(axis);
     let mut list = match view {
-        "arena" => arena(&look, width, height),
-        "space-time" => session.diagram(&look, session.viewport(&look, width, height), width, height),
+        "arena" => arena(&input, width, height),
+        "space-time" => shown.diagram(&input, shown.viewport(&input, width, height), width, height),
         other => return Err(format!("there is no view “{other}”; use space-time or arena")),
     };
     for hit in list.hits.iter_mut().filter(|hit| hit.label.is_empty() && matches!(hit.shape, HitShape::Circle(..))) {
-        hit.label = sentence::hit(&look, hit.id);
+        hit.label = sentence::hit(&input, hit.id);
     }
     Ok(list)
 }
@@ -273,9 +273,9 @@ pub struct MarkRecord {
 }
 
 /// Every mark of a picture that the pointer can be on.
-pub fn marks(session: &Shown, picture: &DisplayList) -> Vec<MarkRecord> {
+pub fn marks(shown: &Shown, picture: &DisplayList) -> Vec<MarkRecord> {
     let area = Rect::new(0.0, 0.0, picture.width, picture.height);
     let marks = reachable(&picture.hits, &area).into_iter();
-    let told = marks.map(|(at, hit)| MarkRecord { text: session.told_of(hit.id, hit.label.clone()), x: at.x, y: at.y });
+    let told = marks.map(|(at, hit)| MarkRecord { text: shown.told_of(hit.id, hit.label.clone()), x: at.x, y: at.y });
     told.filter(|mark| !mark.text.is_empty()).collect()
 }

@@ -8,7 +8,7 @@ use crate::session::session::Session;
 use crate::trace::Decision;
 
 /// Number of different failed attempts after which an impossible challenge says that it is impossible.
-const ENOUGH: usize = 3;
+const ENOUGH_FAILURES: usize = 3;
 
 impl OpenChallenge {
     /// Keeps an attempt that has failed. One that goes on from another takes its place.
@@ -104,7 +104,11 @@ impl Session {
         }
         let Some(challenge) = self.workspace.challenges.list().get(open.place) else { return };
         let is_impossible = challenge.impossible.is_some() && !open.attempt.without && open.phase == Phase::Open;
-        if is_impossible && !open.is_refuted && !self.playback.playing && open.failures(&challenge.task) >= ENOUGH {
+        if is_impossible
+            && !open.is_refuted
+            && !self.playback.playing
+            && open.failures(&challenge.task) >= ENOUGH_FAILURES
+        {
             self.refute_challenge(open);
         }
     }

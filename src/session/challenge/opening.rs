@@ -7,7 +7,7 @@ use crate::document::Density;
 use crate::lesson::{
     Attempt, Begun, CHALLENGES, Challenge, LessonError, goals_of, read_challenges, shipped_challenges,
 };
-use crate::session::session::{AHEAD, Session};
+use crate::session::session::{RECORDED_AHEAD, Session};
 use crate::session::shown::Shown;
 use crate::session::{Panel, Phase};
 use crate::sim::Plan;
@@ -172,7 +172,7 @@ impl Session {
         let without = without && challenge.impossible.is_some();
         let Begun { entry, plan, mut run } = challenge.setup(without).begin()?;
         let start = challenge.task.start.reach(&mut run).ok_or("the run does not get there")?;
-        run.record_to(start + AHEAD);
+        run.record_to(start + RECORDED_AHEAD);
         let mut next = Shown::from_branches(entry, BranchTree::new(run), 0, start);
         next.run.title.clone_from(&challenge.task.ask);
         // What was tried before the rule was left out says nothing of what can be done now.

@@ -198,7 +198,7 @@ fn keyless_commands() -> Vec<Command> {
     all.push(run("Laboratory: When was it too late?", &[], LateMessage::Example));
     all.push(run("When was it too late in this run?", &[], LateMessage::Ask));
     all.push(view("Put every process back to its place in the network layout", &[], ArenaMessage::PutBack));
-    all.extend(DEEDS.map(|(deed, name)| command("Faults and requests", name, &[], ActMessage::Form(deed))));
+    all.extend(DEEDS.map(|(action, name)| command("Faults and requests", name, &[], ActMessage::Form(action))));
     all
 }
 

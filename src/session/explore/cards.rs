@@ -15,7 +15,7 @@ use crate::sim::BuiltinScenario;
 use crate::trace::Recording;
 
 /// Number of cards in a row where there is room.
-const ROW: usize = 3;
+const CARDS_IN_ROW: usize = 3;
 
 /// Estimated time to read a question, answer it and see what follows, in seconds.
 const QUESTION_S: usize = 40;
@@ -123,7 +123,7 @@ impl Session {
         let most = best.iter().map(Vec::len).max().unwrap_or(0);
         let turns = (0..most).flat_map(|turn| (0..best.len()).map(move |algorithm| (turn, algorithm)));
         let there = turns.filter(|(turn, algorithm)| *turn < best[*algorithm].len());
-        for (_, algorithm) in there.take(all.len().next_multiple_of(ROW)) {
+        for (_, algorithm) in there.take(all.len().next_multiple_of(CARDS_IN_ROW)) {
             taken[algorithm] += 1;
         }
         let some = all.iter().zip(best.iter().zip(taken)).flat_map(|((entry, scenarios), (best, taken))| {

@@ -12,7 +12,7 @@ use crate::session::{ChallengeMessage, LessonMessage};
 use crate::session::{Command, Density, Panel, PanelMessage, QuestionMessage, RunMessage, commands, key_name};
 
 /// Most results that a group shows.
-const MOST: usize = 8;
+const MOST_RESULTS: usize = 8;
 
 /// Number of the first move of a laboratory, beyond all commands, lessons and challenges.
 const FIRST_MOVE: u16 = 10_000;
@@ -90,7 +90,7 @@ impl Session {
                 groups.push(FoundGroupView { title, answers: Vec::new(), more: 0 });
                 groups.len() - 1
             });
-            if groups[place].answers.len() == MOST {
+            if groups[place].answers.len() == MOST_RESULTS {
                 groups[place].more += 1;
             } else {
                 let answer =

@@ -5,8 +5,8 @@ use crate::scene::words::sentence;
 use crate::session::interfere::fault_form::FormAction;
 use crate::session::interfere::quick_action::QuickAction;
 use crate::session::interfere::split::SplitMessage;
-use crate::session::run::branches::{TOO_MANY_FORKS, fitting};
-use crate::session::run::document::ahead_of;
+use crate::session::run::branches::{TOO_MANY_FORKS, fork_name};
+use crate::session::run::document::fork_length;
 use crate::session::session::Session;
 use crate::sim::Action;
 
@@ -78,7 +78,7 @@ impl Session {
         );
         let (length, earlier) = (self.recording().len(), (!in_the_past).then(|| self.recording().clone()));
         let (own, event) = (self.run.branch, self.playback.event);
-        match self.run.branches.act(own, event, action, fitting(&name)) {
+        match self.run.branches.act(own, event, action, fork_name(&name)) {
             Ok(branch) => {
                 if branch != self.run.branch {
                     self.note_ghost(self.run.branch);
@@ -89,7 +89,7 @@ impl Session {
                     None => self.note_act(before),
                     Some(earlier) => self.note_future(before, before.1, earlier),
                 }
-                self.record_to(ahead_of(self.playback.event, length));
+                self.record_to(fork_length(self.playback.event, length));
                 Ok(())
             }
             Err(refusal) => {

@@ -14,9 +14,9 @@ use crate::session::{ActMessage, QuickActionView};
 use crate::sim::{Action, World};
 
 /// Most processes that have a field of their own.
-const LISTED: u16 = 24;
+const MOST_LISTED: u16 = 24;
 /// Most processes whose messages are offered for a replay.
-const REPLAYED: u16 = 12;
+const MOST_REPLAYED: u16 = 12;
 /// The names of the groups of a partition; the first place is no group.
 const SIDES: [&str; 5] = ["–", "α", "β", "γ", "δ"];
 
@@ -108,7 +108,7 @@ impl Shown {
     }
 
     /// Link that the form's faults strike: the selected one, or that to the first other process.
-    fn aimed_link(&self, from: ProcessId) -> (ProcessId, ProcessId) {
+    fn target_link(&self, from: ProcessId) -> (ProcessId, ProcessId) {
         match self.selection.selection {
             Selection::Link(from, to) => (from, to),
             _ => (from, ProcessId(u16::from(from.0 == 0))),
@@ -116,7 +116,7 @@ impl Shown {
     }
 
     /// Processes that lie together: the chosen group with the process itself.
-    fn liars(&self, process: ProcessId) -> Vec<ProcessId> {
+    fn colluders(&self, process: ProcessId) -> Vec<ProcessId> {
         let mut group = self.selection.group.clone();
         group.insert(process);
         group.into_iter().collect()
@@ -134,18 +134,18 @@ impl Shown {
             (0..).zip(forgeries).map(|(place, name)| (format!("forges: {name}"), ByzantineStrategy::Forge(place))),
         );
         let replay = |of: ProcessId| (format!("replays what it last sent to {of}"), ByzantineStrategy::Replay(of));
-        all.extend(ProcessId::all(recording.plan().processes.min(REPLAYED)).map(replay));
+        all.extend(ProcessId::all(recording.plan().processes.min(MOST_REPLAYED)).map(replay));
         all
     }
 
-    fn kinds(&self) -> Vec<String> {
+    fn message_kinds(&self) -> Vec<String> {
         self.recording().algorithm().kinds().iter().map(|kind| kind.name.to_owned()).collect()
     }
 
     /// Fault that an action of the form means now, or why it means none.
-    fn deed(&self, deed: FormAction) -> Result<Fault, String> {
+    fn form_fault(&self, action: FormAction) -> Result<Fault, String> {
         let draft = &self.selection.draft;
-        if deed == FormAction::Partition {
+        if action == FormAction::Partition {
             let side = |side: usize| {
                 let inside = draft.sides.iter().filter(move |(_, other)| **other == side);
                 inside.map(|(process, _)| *process).collect::<Vec<_>>()
@@ -156,17 +156,17 @@ impl Shown {
         let process = self.target_process().ok_or("Choose a process or a link first.")?;
         let omit = |send, receive| Fault::Omit { process, send, receive };
         let lie = |to: Vec<ProcessId>, kind, strategy| Fault::Byzantine {
-            processes: self.liars(process),
+            processes: self.colluders(process),
             to,
             kind,
             strategy,
         };
-        let (from, to) = self.aimed_link(process);
+        let (from, to) = self.target_link(process);
         let cut = |both: bool| match draft.in_transit {
             CutPolicy::Lose => Fault::Cut { from, to, both },
             in_transit => Fault::Partition { groups: vec![vec![from], vec![to]], one_way: !both, in_transit },
         };
-        Ok(match deed {
+        Ok(match action {
             FormAction::OmitSending => omit(draft.share, 0),
             FormAction::OmitReceiving => omit(0, draft.share),
             FormAction::OmitBoth => omit(draft.share, draft.share),
@@ -195,7 +195,7 @@ impl Shown {
 
     /// Actions that the forms mean now, for the script. Forms without a valid meaning are left out.
     pub(in crate::session) fn form_actions(&self) -> Vec<Action> {
-        DEEDS.iter().filter_map(|(deed, _)| self.deed(*deed).ok()).map(Action::Fault).collect()
+        DEEDS.iter().filter_map(|(action, _)| self.form_fault(*action).ok()).map(Action::Fault).collect()
     }
 
     /// Groups of the fault form for the selection.
@@ -240,28 +240,28 @@ impl Shown {
         let byzantine = host.is_some_and(|host| host.is_byzantine());
         let strategies = self.strategies();
         let chosen = strategies.iter().position(|(_, strategy)| *strategy == draft.strategy).unwrap_or(0);
-        let many = |name: &str, meaning, knob, on: &dyn Fn(ProcessId) -> bool| {
+        let many = |name: &str, meaning, field_id, on: &dyn Fn(ProcessId) -> bool| {
             let control = FieldControl::Many(
-                ProcessId::all(world.plan().processes.min(LISTED)).map(|process| (process, on(process))).collect(),
+                ProcessId::all(world.plan().processes.min(MOST_LISTED)).map(|process| (process, on(process))).collect(),
             );
-            FieldView { name: name.to_owned(), meaning, knob, control }
+            FieldView { name: name.to_owned(), meaning, knob: field_id, control }
         };
-        let liars = self.liars(process);
+        let colluders = self.colluders(process);
         let mut kinds = vec!["any".to_owned()];
-        kinds.extend(self.kinds());
+        kinds.extend(self.message_kinds());
         let strategies = strategies.into_iter().map(|(name, _)| name).collect();
         GroupView {
             name: "Byzantine",
             state: if byzantine { format!("{process} is Byzantine") } else { String::new() },
             hint: "Its messages are changed as they leave it. It counts as Byzantine from then on, also when it follows the algorithm again.",
             fields: vec![
-                many("processes", "they collude", FieldId::Liar, &|process| liars.contains(&process)),
+                many("processes", "they collude", FieldId::Liar, &|process| colluders.contains(&process)),
                 many("to", "none: to all", FieldId::To, &|process| draft.to.contains(&process)),
                 choice("strategy", "what it does instead", FieldId::Strategy, strategies, chosen),
                 choice("kind", "of message", FieldId::Kind, kinds, draft.kind.map_or(0, |kind| usize::from(kind) + 1)),
             ],
             acts: vec![
-                self.form_button(world, FormAction::Lie, format!("Make {} Byzantine", sentence::names(&liars))),
+                self.form_button(world, FormAction::Lie, format!("Make {} Byzantine", sentence::names(&colluders))),
                 self.form_button(world, FormAction::BeHonest, "Follow the algorithm again".into()),
             ],
         }
@@ -290,7 +290,7 @@ impl Shown {
         let draft = &self.selection.draft;
         let host = world.host(process);
         let mut points = words(&["effect", "send", "write to stable storage", "indication"]);
-        points.extend(self.kinds().into_iter().map(|kind| format!("send of {kind}")));
+        points.extend(self.message_kinds().into_iter().map(|kind| format!("send of {kind}")));
         GroupView {
             name: "Crash at an exact point",
             state: host.and_then(|host| host.doom).map_or(String::new(), |armed| {
@@ -310,7 +310,7 @@ impl Shown {
     }
 
     fn link_group(&self, world: &World, process: ProcessId) -> GroupView {
-        let (from, to) = self.aimed_link(process);
+        let (from, to) = self.target_link(process);
         let count = world.plan().processes;
         GroupView {
             name: "Link",
@@ -330,7 +330,7 @@ impl Shown {
 
     fn partition_group(&self, world: &World) -> GroupView {
         let draft = &self.selection.draft;
-        let sides: Vec<FieldView> = ProcessId::all(world.plan().processes.min(LISTED))
+        let sides: Vec<FieldView> = ProcessId::all(world.plan().processes.min(MOST_LISTED))
             .map(|process| {
                 let side = draft.sides.get(&process).copied().unwrap_or(0);
                 choice(&process.to_string(), "", FieldId::Side(process), words(&SIDES), side)
@@ -350,12 +350,12 @@ impl Shown {
     }
 
     /// Button of the form, with the reason if its fault is impossible now.
-    fn form_button(&self, world: &World, deed: FormAction, name: String) -> QuickActionView {
-        let refused = match self.deed(deed) {
+    fn form_button(&self, world: &World, action: FormAction, name: String) -> QuickActionView {
+        let refused = match self.form_fault(action) {
             Ok(fault) => world.refusal(&Action::Fault(fault)).map(|refusal| refusal.to_string()),
             Err(why) => Some(why),
         };
-        QuickActionView { name, key: "", message: SessionMessage::Act(ActMessage::Form(deed)), refused }
+        QuickActionView { name, key: "", message: SessionMessage::Act(ActMessage::Form(action)), refused }
     }
 
     fn in_transit_field(&self) -> FieldView {
@@ -374,8 +374,8 @@ impl Shown {
 
 impl Session {
     /// Applies an action of the form, and closes its panel so that the result can be seen.
-    pub(in crate::session) fn apply_form_action(&mut self, deed: FormAction) {
-        match self.deed(deed) {
+    pub(in crate::session) fn apply_form_action(&mut self, action: FormAction) {
+        match self.form_fault(action) {
             Ok(fault) => {
                 if self.act(&Action::Fault(fault)).is_ok() {
                     self.view.panel = crate::session::Panel::None;
@@ -386,13 +386,13 @@ impl Session {
     }
 
     /// Sets a field of the fault form. Returns whether the form has this field.
-    pub(in crate::session) fn draft(&mut self, knob: FieldId, value: i64) -> bool {
+    pub(in crate::session) fn set_form_field(&mut self, field_id: FieldId, value: i64) -> bool {
         let place = usize::try_from(value).unwrap_or(usize::MAX);
         let share = u16::try_from(value).unwrap_or(u16::MAX);
         let strategy = self.strategies().into_iter().nth(place).map(|(_, strategy)| strategy);
-        let kinds = self.kinds().len();
+        let kinds = self.message_kinds().len();
         let draft = &mut self.selection.draft;
-        match knob {
+        match field_id {
             FieldId::Process => {
                 let process = share.checked_sub(1).map(ProcessId);
                 self.selection.selection = process.map_or(Selection::Nothing, Selection::Process);

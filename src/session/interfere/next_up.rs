@@ -55,7 +55,7 @@ impl Shown {
     }
 
     fn row(&self, world: &World, choice: NextAction) -> NextUpRow {
-        let behaviour = world.algorithm().clone();
+        let algorithm = world.algorithm().clone();
         let possible = choice.refused.is_none();
         let note = match (&choice.refused, choice.due) {
             (Some(reason), _) => reason.to_string(),
@@ -69,20 +69,20 @@ impl Shown {
                 let flight = world.message(*message);
                 let serial = flight.map(|flight| flight.serial);
                 let sign = flight.and_then(|flight| flight.sign);
-                let kind = flight.and_then(|flight| behaviour.kinds().get(usize::from(flight.kind)));
+                let kind = flight.and_then(|flight| algorithm.kinds().get(usize::from(flight.kind)));
                 let (name, family) = kind.map_or(("message", MessageFamily::Control), |kind| (kind.name, kind.family));
                 let text = format!("{name} {}→{}", message.from, message.to);
                 (NextUpKind::Message(family, sign), text, serial)
             }
             Action::Fire { process, timer } => {
-                let text = match behaviour.recorded() {
+                let text = match algorithm.recorded() {
                     Some(run) => recorded::upcoming(run, *process, *timer),
-                    None => format!("{} fires", sentence::timer(&*behaviour, *process, *timer)),
+                    None => format!("{} fires", sentence::timer(&*algorithm, *process, *timer)),
                 };
                 (NextUpKind::Timer, text, None)
             }
-            Action::Request { .. } => (NextUpKind::Request, sentence::action(&*behaviour, &action), None),
-            Action::Fault(_) => (NextUpKind::Recover, sentence::action(&*behaviour, &action), None),
+            Action::Request { .. } => (NextUpKind::Request, sentence::action(&*algorithm, &action), None),
+            Action::Fault(_) => (NextUpKind::Recover, sentence::action(&*algorithm, &action), None),
         };
         NextUpRow { action, kind, text, note, possible, message }
     }
@@ -91,7 +91,7 @@ impl Shown {
 impl Session {
     /// The rows that are shown, from which a digit chooses: with a lens those that one process knows of.
     pub fn choices(&self) -> Vec<NextUpRow> {
-        self.seen.as_ref().map_or(&**self, |seen| &seen.shown).choices()
+        self.lens_view.as_ref().map_or(&**self, |seen| &seen.shown).choices()
     }
 }
 

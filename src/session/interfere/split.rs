@@ -10,7 +10,7 @@ use crate::session::shown::Shown;
 use crate::sim::Action;
 
 /// Most processes that have a box to tick. Further ones are chosen in the arena.
-const TICKED: u16 = 12;
+const MOST_TICK_BOXES: u16 = 12;
 
 /// Messages that choose the sides of a network split.
 #[derive(Clone, Debug, PartialEq)]
@@ -50,7 +50,8 @@ impl Shown {
         if !self.selection.split.open {
             return None;
         }
-        let ticks = ProcessId::all(count.min(TICKED)).map(|process| (process, group.contains(&process))).collect();
+        let ticks =
+            ProcessId::all(count.min(MOST_TICK_BOXES)).map(|process| (process, group.contains(&process))).collect();
         let group: Vec<ProcessId> = group.iter().copied().collect();
         let parted = !group.is_empty() && group.len() < usize::from(count);
         let name = parted.then(|| sentence::capital(&sentence::split(&group, count)));

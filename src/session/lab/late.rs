@@ -42,7 +42,7 @@ impl From<LateMessage> for SessionMessage {
 }
 
 /// The open question, with what names its run.
-pub(in crate::session) struct Inquiry {
+pub(in crate::session) struct LateQuestion {
     opened: u32,
     branch: usize,
     plan: Rc<Plan>,
@@ -89,7 +89,7 @@ fn example() -> Option<Shown> {
     Some(shown)
 }
 
-impl Inquiry {
+impl LateQuestion {
     fn is_flat(&self) -> bool {
         self.violation.is_none() && self.curve.as_ref().is_some_and(LateCurve::is_flat)
     }
@@ -124,12 +124,12 @@ impl Session {
             LateMessage::Ask => self.ask_when_too_late(),
             LateMessage::Tell(guess) => {
                 let tools = &mut self.workspace;
-                let Some(inquiry) = &mut tools.labs.late else { return };
+                let Some(question) = &mut tools.labs.late else { return };
                 let run = tools.shown.recording();
                 let curve =
-                    LateCurve::sampled(|event| run.world_at(event), inquiry.property, run.first(), inquiry.last);
-                (inquiry.guess, inquiry.curve) = (guess, Some(curve));
-                if inquiry.is_flat() {
+                    LateCurve::sampled(|event| run.world_at(event), question.property, run.first(), question.last);
+                (question.guess, question.curve) = (guess, Some(curve));
+                if question.is_flat() {
                     tools.labs.marks |= LATE_MARK;
                 }
             }
@@ -157,7 +157,7 @@ impl Session {
             return self.refuse("Nothing is violated in this run: leave out a rule, or add a fault.".to_owned());
         };
         let last = broken.event;
-        self.workspace.labs.late = Some(Inquiry {
+        self.workspace.labs.late = Some(LateQuestion {
             opened: self.run.opened,
             branch: self.run.branch,
             plan: recording.plan().clone(),
@@ -172,55 +172,55 @@ impl Session {
     }
 
     fn plan_with_varying_delays(&self) -> Option<Plan> {
-        let inquiry = self.workspace.labs.late.as_ref()?;
-        let DelayDistribution::Constant { micros } = inquiry.plan.network.delay else { return None };
+        let question = self.workspace.labs.late.as_ref()?;
+        let DelayDistribution::Constant { micros } = question.plan.network.delay else { return None };
         // Round the same mean, so that the faults of the script still meet what they were timed for.
         let delay = DelayDistribution::Uniform { min: micros / 2, max: micros.saturating_add(micros / 2) };
-        let network = Network { delay, ..inquiry.plan.network };
-        (1..=SEEDS_TRIED).map(|seed| Plan::clone(&inquiry.plan).network(network).seed(seed)).find(|plan| {
-            let tried = Shown::with_plan(self.run.entry, plan.clone(), LateCurve::horizon(inquiry.last), 0);
-            violation(tried.recording(), inquiry.property).is_some()
+        let network = Network { delay, ..question.plan.network };
+        (1..=SEEDS_TRIED).map(|seed| Plan::clone(&question.plan).network(network).seed(seed)).find(|plan| {
+            let tried = Shown::with_plan(self.run.entry, plan.clone(), LateCurve::horizon(question.last), 0);
+            violation(tried.recording(), question.property).is_some()
         })
     }
 
     /// After a message: a changed run gets its own curve, and another run or program ends the question.
     pub(in crate::session) fn follow_late(&mut self) {
-        let Some(inquiry) = self.workspace.labs.late.take() else { return };
+        let Some(question) = self.workspace.labs.late.take() else { return };
         let (recording, branch) = (self.recording(), self.run.branch);
-        let (plan, violation) = (recording.plan().clone(), violation(recording, inquiry.property));
-        if inquiry.opened != self.run.opened || inquiry.plan.program != plan.program {
+        let (plan, violation) = (recording.plan().clone(), violation(recording, question.property));
+        if question.opened != self.run.opened || question.plan.program != plan.program {
             return;
         }
-        if !self.is_watched() || (inquiry.branch, inquiry.violation, &inquiry.plan) == (branch, violation, &plan) {
-            self.workspace.labs.late = Some(inquiry);
-        } else if inquiry.curve.is_some() {
-            let last = violation.unwrap_or(inquiry.last.clamp(recording.first(), recording.last()));
-            self.workspace.labs.late = Some(Inquiry { branch, plan, violation, last, ..inquiry });
+        if !self.is_watched() || (question.branch, question.violation, &question.plan) == (branch, violation, &plan) {
+            self.workspace.labs.late = Some(question);
+        } else if question.curve.is_some() {
+            let last = violation.unwrap_or(question.last.clamp(recording.first(), recording.last()));
+            self.workspace.labs.late = Some(LateQuestion { branch, plan, violation, last, ..question });
             self.update_late(LateMessage::Tell(None));
         }
     }
 
     /// When it was too late, if somebody has asked that of the shown run. No single process can know it.
     pub fn late_view(&self) -> Option<LateView> {
-        let inquiry = self.workspace.labs.late.as_ref().filter(|_| self.lens.process.is_none())?;
-        let (recording, now) = (self.recording(), self.playback.event.min(inquiry.last));
-        let property = &recording.algorithm().properties().get(usize::from(inquiry.property))?.name;
+        let question = self.workspace.labs.late.as_ref().filter(|_| self.lens.process.is_none())?;
+        let (recording, now) = (self.recording(), self.playback.event.min(question.last));
+        let property = &recording.algorithm().properties().get(usize::from(question.property))?.name;
         let asking = LateView {
             sentence: format!("Violated: “{property}”. Go back to the step from which on that was likely."),
             event: None,
             shares: Vec::new(),
-            span: (recording.first().min(inquiry.last), inquiry.last),
+            span: (recording.first().min(question.last), question.last),
             now,
-            reading: format!("Step {now} of {}", inquiry.last),
+            reading: format!("Step {now} of {}", question.last),
             choices: vec![
                 ("From this step on".to_owned(), LateMessage::Tell(Some(now)).into()),
                 ("Just show me".to_owned(), LateMessage::Tell(None).into()),
             ],
-            is_understood: inquiry.is_flat(),
+            is_understood: question.is_flat(),
         };
-        let Some(curve) = &inquiry.curve else { return Some(asking) };
-        let (event, verdict) = inquiry.verdict(curve, recording);
-        let sentence = match inquiry.guess {
+        let Some(curve) = &question.curve else { return Some(asking) };
+        let (event, verdict) = question.verdict(curve, recording);
+        let sentence = match question.guess {
             Some(guess) if event == Some(guess) => format!("Right. {verdict}"),
             Some(guess) => format!("You said step {guess}. {verdict}"),
             None => verdict,
@@ -228,22 +228,22 @@ impl Session {
         let shares: Vec<_> = curve.points.iter().map(|point| (point.event, curve.percent(point.broke))).collect();
         let (step, share) = shares.iter().rfind(|(event, _)| *event <= now).or(shares.first())?;
         let reading = format!("From step {step} on, {share} of 100 runs go wrong.");
-        Some(LateView { sentence, event, shares, reading, choices: self.ways_from_curve(inquiry, event), ..asking })
+        Some(LateView { sentence, event, shares, reading, choices: self.ways_from_curve(question, event), ..asking })
     }
 
-    fn ways_from_curve(&self, inquiry: &Inquiry, too_late: Option<u32>) -> Vec<(String, SessionMessage)> {
-        if inquiry.is_flat() {
+    fn ways_from_curve(&self, question: &LateQuestion, too_late: Option<u32>) -> Vec<(String, SessionMessage)> {
+        if question.is_flat() {
             return vec![("Back to the run".to_owned(), LateMessage::Close.into())];
         }
         let mut ways = Vec::new();
         if let Some(event) = too_late.filter(|event| *event != self.playback.event) {
             ways.push(("Go there".to_owned(), PlaybackMessage::Seek(event).into()));
         }
-        if let Some(rule) = inquiry.plan.broken_rules().next() {
+        if let Some(rule) = question.plan.broken_rules().next() {
             let mend = RunMessage::Configure(SetupMessage::Variant(rule.to_owned(), false));
             ways.push(("With the rule".to_owned(), mend.into()));
         }
-        if inquiry.branch == 0 && matches!(inquiry.plan.network.delay, DelayDistribution::Constant { .. }) {
+        if question.branch == 0 && matches!(question.plan.network.delay, DelayDistribution::Constant { .. }) {
             ways.push(("Let delays vary".to_owned(), LateMessage::VaryDelays.into()));
         }
         ways

@@ -33,7 +33,7 @@ pub struct Labs {
     pub marks: Marks,
     /// Address of the open one. It is kept so that the code which writes it stays out of the first download.
     link: String,
-    pub(in crate::session) late: Option<late::Inquiry>,
+    pub(in crate::session) late: Option<late::LateQuestion>,
 }
 
 impl Session {

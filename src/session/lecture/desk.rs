@@ -72,7 +72,7 @@ pub struct LectureDesk {
     pub(in crate::session) own: Vec<Lecture>,
     /// Number of changes, by which the page knows when to store them.
     pub noted: u32,
-    pub(in crate::session) looked: Option<LectureName>,
+    pub(in crate::session) selected: Option<LectureName>,
     pub(in crate::session) open: Option<OpenLecture>,
     /// Lecture that was left before its end.
     pub(in crate::session) left: Option<OpenLecture>,
@@ -116,7 +116,7 @@ impl Session {
             LectureMessage::Recall(text) => self.workspace.lectures.own = Lecture::read_all(&text),
             LectureMessage::Receive(text) => self.receive_lecture(&text),
             LectureMessage::Look(name) => {
-                self.workspace.lectures.looked = name;
+                self.workspace.lectures.selected = name;
                 self.view.panel = Panel::Learn;
             }
             LectureMessage::Give(name) => match self.lecture(&name) {
@@ -164,7 +164,7 @@ impl Session {
         let desk = &mut self.workspace.lectures;
         desk.own.retain(|own| *own != lecture);
         desk.own.insert(0, lecture);
-        desk.looked = Some(LectureName::Own(0));
+        desk.selected = Some(LectureName::Own(0));
         desk.change();
         self.view.panel = Panel::Learn;
         self.playback.playing = false;

@@ -37,7 +37,7 @@ impl Session {
                 if place < desk.own.len() {
                     let removed = desk.own.remove(place);
                     let text = format!("“{}” is deleted.", removed.title);
-                    (desk.deleted, desk.looked) = (Some((place, removed)), None);
+                    (desk.deleted, desk.selected) = (Some((place, removed)), None);
                     desk.change();
                     self.notify(text);
                 }
@@ -52,14 +52,14 @@ impl Session {
             LectureMessage::Add => self.add_step(self.shown_item(), false),
             LectureMessage::AddDrawing => self.add_step(self.drawing_item(), false),
             LectureMessage::Remove(place) => {
-                _ = self.with_looked(|lecture| {
+                _ = self.with_selected_lecture(|lecture| {
                     if usize::from(place) < lecture.steps.len() && lecture.steps.len() > 1 {
                         lecture.steps.remove(usize::from(place));
                     }
                 })
             }
             LectureMessage::Move(place, by) => {
-                _ = self.with_looked(|lecture| {
+                _ = self.with_selected_lecture(|lecture| {
                     let from = usize::from(place);
                     let to = from.saturating_add_signed(isize::from(by)).min(lecture.steps.len().saturating_sub(1));
                     if from < lecture.steps.len() {
@@ -68,15 +68,17 @@ impl Session {
                     }
                 })
             }
-            LectureMessage::Write(field, text) => _ = self.with_looked(|lecture| write(lecture, field, &text)),
+            LectureMessage::Write(field, text) => {
+                _ = self.with_selected_lecture(|lecture| write(lecture, field, &text))
+            }
             _ => {}
         }
     }
 
     /// Changes the selected lecture. Returns whether the person has one of their own to change.
-    fn with_looked(&mut self, change: impl FnOnce(&mut Lecture)) -> bool {
+    fn with_selected_lecture(&mut self, change: impl FnOnce(&mut Lecture)) -> bool {
         let desk = &mut self.workspace.lectures;
-        let own = match desk.looked {
+        let own = match desk.selected {
             Some(LectureName::Own(place)) => desk.own.get_mut(usize::from(place)),
             _ => desk.own.first_mut(),
         };
@@ -100,7 +102,7 @@ impl Session {
         }
         let title = self.step_title(&step);
         let mut added = None;
-        self.with_looked(|lecture| {
+        self.with_selected_lecture(|lecture| {
             lecture.steps.push(step);
             // One that could not be read again would be gone at the next visit.
             match Lecture::read(&lecture.write()) {

@@ -57,7 +57,7 @@ impl Session {
 
     /// The lecture whose steps are looked at.
     pub fn lecture_view(&self) -> Option<LectureView> {
-        let name = self.workspace.lectures.looked.clone()?;
+        let name = self.workspace.lectures.selected.clone()?;
         let lecture = self.lecture(&name)?;
         let titles = lecture.steps.iter().map(|step| self.step_title(step)).collect();
         let link = lecture.to_link();

@@ -4,7 +4,7 @@ use crate::model::Map;
 use crate::session::session::Session;
 
 /// Most votes for one answer.
-const MOST: u16 = 999;
+const MOST_VOTES: u16 = 999;
 
 /// For each question, by its words: the votes, and in each vote the hands for each answer.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -47,7 +47,7 @@ impl Session {
             return self.refuse("There is no question to vote on.".to_owned());
         };
         if let Some(hands) = votes.last_mut().and_then(|vote| vote.get_mut(usize::from(answer))) {
-            *hands = hands.saturating_add_signed(by).min(MOST);
+            *hands = hands.saturating_add_signed(by).min(MOST_VOTES);
         }
     }
 

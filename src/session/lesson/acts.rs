@@ -11,7 +11,7 @@ use crate::sim::{Action, PendingEvent, World};
 /// Delay that is added to a message, µs.
 const DELAY: u64 = 100 * MILLISECOND;
 /// Most acts of one kind that are offered.
-const MOST: usize = 16;
+const MOST_OFFERED: usize = 16;
 
 /// Possible acts of one verb.
 #[derive(Clone, Debug, PartialEq)]
@@ -27,7 +27,7 @@ impl Shown {
         let world = self.world();
         let group = |verb: &Verb| {
             let acts = offered(&world, *verb).into_iter().filter(|(_, action)| world.refusal(action).is_none());
-            ActGroup { verb: *verb, acts: acts.take(MOST).collect() }
+            ActGroup { verb: *verb, acts: acts.take(MOST_OFFERED).collect() }
         };
         verbs.iter().map(group).filter(|group| !group.acts.is_empty()).collect()
     }
@@ -59,7 +59,7 @@ fn offered(world: &World, verb: Verb) -> Vec<(String, Action)> {
             links.map(cut).collect()
         }
         Verb::Request => {
-            let requests = world.requests_up_to(MOST, 0).into_iter();
+            let requests = world.requests_up_to(MOST_OFFERED, 0).into_iter();
             requests.map(|choice| (sentence::action(&**world.algorithm(), &choice.action), choice.action)).collect()
         }
         Verb::Fire => {

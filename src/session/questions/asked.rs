@@ -142,7 +142,7 @@ pub(in crate::session) fn shipped_questions() -> Rc<Questions> {
 impl Shown {
     /// The question that follows the one that is asked: the one that it names, else the next of its algorithm that was not
     /// answered yet.
-    pub(in crate::session) fn following(&self) -> Option<Next> {
+    pub(in crate::session) fn next_question(&self) -> Option<Next> {
         let asked = self.questions.asked.as_ref()?;
         let id = self.run.entry.card.id;
         // Who has begun with an algorithm stays with it.
@@ -191,7 +191,7 @@ impl Session {
             // Lessons and challenges come with the tools.
             QuestionMessage::Next if self.is_in_lesson() => tools::apply(self, LessonMessage::Next.into()),
             QuestionMessage::Next if self.is_in_challenge() => tools::apply(self, ChallengeMessage::Next.into()),
-            QuestionMessage::Next => match self.following() {
+            QuestionMessage::Next => match self.next_question() {
                 Some(next) => self.go_to_question(next),
                 None if self.run.shipped.is_some() && self.questions.exercise.questions.is_empty() => self.sum_up(),
                 None => self.notify("That was the last question here. Explore has more.".to_owned()),

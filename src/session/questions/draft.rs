@@ -114,7 +114,7 @@ impl QuestionDraft {
     }
 
     /// The written question. `right`: the answers that the run marks as right.
-    fn question(&self, session: &Shown) -> Question {
+    fn question(&self, shown: &Shown) -> Question {
         let claims: Vec<Option<Condition>> = self.answers.iter().map(AnswerDraft::condition).collect();
         let others: Vec<Condition> = claims.iter().flatten().cloned().collect();
         let otherwise = || Condition::Not(Box::new(Condition::Any(others.clone())));
@@ -139,7 +139,7 @@ impl QuestionDraft {
             ask: self.ask.clone(),
             about,
             eyes: None,
-            stop: Event::named(session.recording(), self.stop),
+            stop: Event::named(shown.recording(), self.stop),
             right: None,
             answers: (0..).zip(&self.answers).zip(claims).map(answer).collect(),
             decides: None,

@@ -116,7 +116,7 @@ impl Session {
 
 impl Shown {
     /// Questions and notes that go with what has happened by now.
-    pub(in crate::session) fn questions_there(&self) -> QuestionState {
+    pub(in crate::session) fn questions_so_far(&self) -> QuestionState {
         let QuestionState { asked, exercise, .. } = &self.questions;
         QuestionState {
             asked: asked.clone(),

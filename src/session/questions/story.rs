@@ -61,7 +61,7 @@ impl Shown {
 
 impl Session {
     /// Performs the next step of the story, for the remote's key for “on”.
-    pub(in crate::session) fn tell_on(&mut self) {
+    pub(in crate::session) fn next_story_step(&mut self) {
         if self.go_on_in_lecture() {
             return;
         }
@@ -98,7 +98,7 @@ impl Session {
     /// Goes on to what follows a question, without telling its answer if it is open.
     fn pass_over_question(&mut self) {
         self.frame_answers(false);
-        match (self.following(), self.next_run()) {
+        match (self.next_question(), self.next_run()) {
             (Some(next), _) => self.go_to_question(next),
             (None, Some(way)) => self.apply(way.choice.message),
             (None, None) => self.notify("This is the end of the story.".to_owned()),
@@ -112,7 +112,7 @@ impl Session {
 
     /// Comes to the question that follows in this run, if nothing else of the story is before it.
     fn comes_to_next_question(&mut self, step: u32) -> bool {
-        let Some(next) = self.following() else { return false };
+        let Some(next) = self.next_question() else { return false };
         let question = match next.scenario.is_empty() {
             true => self.questions.exercise.questions.get(usize::from(next.index)),
             false if self.is_of_this_run(&next) => self.view.questions.next(self.run.entry.card.id, &next),
@@ -133,7 +133,7 @@ impl Session {
     }
 
     /// Goes to the previous step of the story, for the remote's key for “back”.
-    pub(in crate::session) fn tell_back(&mut self) {
+    pub(in crate::session) fn previous_story_step(&mut self) {
         if self.go_back_in_lecture() {
             return;
         }

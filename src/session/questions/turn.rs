@@ -2,7 +2,7 @@
 
 use crate::question::{Change, Given, Next, Question, Turn};
 use crate::session::questions::asked::{Asked, Phase};
-use crate::session::run::branches::fitting;
+use crate::session::run::branches::fork_name;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::trace::{BranchTree, Recording};
@@ -34,7 +34,7 @@ impl Session {
         let Some(turn) = asked.question.turn.clone() else {
             return self.refuse("This question names no change.".to_owned());
         };
-        if !self.make(&turn) {
+        if !self.apply_turn(&turn) {
             return self.refuse(format!("“{}” is not possible in the run as it is now.", turn.label));
         }
         let follows = asked.question.next.as_ref().filter(|_| asks_on);
@@ -68,7 +68,7 @@ impl Session {
     }
 
     /// Applies the change, as a new run or as a fork. Returns whether that was possible.
-    fn make(&mut self, turn: &Turn) -> bool {
+    fn apply_turn(&mut self, turn: &Turn) -> bool {
         let Some(turned) = turn.change.made_in(self.recording()) else { return false };
         if turn.change.is_new_run() {
             let next = self.changed(&turn.change, turned);
@@ -80,7 +80,7 @@ impl Session {
         }
         let shared = first_difference(self.recording(), &turned);
         let before = (self.run.branch, self.playback.event);
-        self.run.branches.add(fitting(&turn.label), (before.0, shared), false, turned);
+        self.run.branches.add(fork_name(&turn.label), (before.0, shared), false, turned);
         self.run.branch = self.run.branches.list().len() - 1;
         self.playback.event = self.playback.event.min(shared);
         self.note_act(before);
@@ -92,7 +92,7 @@ impl Session {
         for turn in turns {
             let turned = turn.change.made_in(self.recording());
             if turned.is_some_and(|mut run| question.reach(&mut run).is_some()) {
-                _ = self.make(turn);
+                _ = self.apply_turn(turn);
                 return;
             }
         }

@@ -145,8 +145,8 @@ impl Shown {
             turn: question.turn.as_ref().map(|turn| turn.label.clone()).filter(|_| told.is_some()),
             turns: told.and(question.turn.as_ref()).and_then(|turn| acted_on(&turn.change.acts.first()?.action)),
             turned: asked.turned.is_some(),
-            has_next: self.following().is_some(),
-            is_last: told.is_some() && !question.scenario.is_empty() && self.following().is_none(),
+            has_next: self.next_question().is_some(),
+            is_last: told.is_some() && !question.scenario.is_empty() && self.next_question().is_none(),
         })
     }
 }

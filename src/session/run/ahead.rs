@@ -6,7 +6,7 @@ use crate::session::shown::Shown;
 use crate::trace::{MAX_EVENTS, Recording};
 
 /// Most events that are recorded in search of the next one of some kind.
-const SEARCH: u32 = 10_000;
+const MOST_SEARCHED: u32 = 10_000;
 
 /// Result of a search ahead.
 pub(in crate::session) enum Ahead {
@@ -36,7 +36,7 @@ impl Session {
             return Ahead::Found(event);
         }
         let mut further = self.recording().clone();
-        let most = further.len().saturating_add(SEARCH);
+        let most = further.len().saturating_add(MOST_SEARCHED);
         let found = loop {
             if !further.record() {
                 break Ahead::Ends;
@@ -130,7 +130,7 @@ impl Session {
 /// Notice for a run that only repeats itself.
 fn quiet(then: &str) -> String {
     format!(
-        "Nothing more happens by itself: {SEARCH} events on there is still no decision, change of role, fault or violation. \
+        "Nothing more happens by itself: {MOST_SEARCHED} events on there is still no decision, change of role, fault or violation. \
         Hand in a request, or let something fail.{then}"
     )
 }

@@ -10,9 +10,9 @@ use crate::session::shown::Shown;
 use crate::trace::{BranchFuture, Recording, RemovedBranch};
 
 /// Most forks that have a track of their own; the others are in the list.
-const TRACKS: usize = 3;
+const MOST_TRACKS: usize = 3;
 /// Most entries of the undo stack.
-const KEPT: usize = 200;
+const MOST_UNDO_ENTRIES: usize = 200;
 /// Refusal of an act that needs a fork when the tree is full.
 pub(in crate::session) const TOO_MANY_FORKS: &str =
     "There are too many forks to add another; share this one and start from its link.";
@@ -106,7 +106,7 @@ impl Shown {
         shown.extend((1..list.len()).rev());
         let mut chosen: Vec<usize> = Vec::new();
         for branch in shown {
-            if branch > 0 && !chosen.contains(&branch) && chosen.len() < TRACKS {
+            if branch > 0 && !chosen.contains(&branch) && chosen.len() < MOST_TRACKS {
                 chosen.push(branch);
             }
         }
@@ -186,10 +186,10 @@ impl Session {
         self.remember(UndoEntry::Set(Box::new(left)));
     }
 
-    fn remember(&mut self, past: UndoEntry) {
+    fn remember(&mut self, entry: UndoEntry) {
         self.undo.redo.clear();
-        self.undo.undo.push(past);
-        if self.undo.undo.len() > KEPT {
+        self.undo.undo.push(entry);
+        if self.undo.undo.len() > MOST_UNDO_ENTRIES {
             self.undo.undo.remove(0);
         }
     }
@@ -204,7 +204,7 @@ impl Session {
                 self.refuse("There is no such fork.".to_owned());
             }
             BranchMessage::Rename(branch, name) => {
-                let name = fitting(&name);
+                let name = fork_name(&name);
                 if name.is_empty() {
                     return self.refuse("A fork needs a name.".to_owned());
                 }
@@ -225,15 +225,15 @@ impl Session {
                 None => self.refuse("The first run stays: the others grew from it.".to_owned()),
             },
             BranchMessage::Undo => match self.undo.undo.pop() {
-                Some(past) => {
-                    let back = self.go_back(past, false);
+                Some(entry) => {
+                    let back = self.go_back(entry, false);
                     self.undo.redo.extend(back);
                 }
                 None => self.refuse("There is nothing to undo: you changed nothing in this run.".to_owned()),
             },
             BranchMessage::Redo => match self.undo.redo.pop() {
-                Some(past) => {
-                    let forth = self.go_back(past, true);
+                Some(entry) => {
+                    let forth = self.go_back(entry, true);
                     self.undo.undo.extend(forth);
                 }
                 None => self.refuse("There is nothing to redo.".to_owned()),
@@ -242,8 +242,8 @@ impl Session {
     }
 
     fn name(&mut self, branch: usize, name: String, starred: bool) {
-        let past = self.exchange_name(branch, name, starred);
-        self.remember(past);
+        let entry = self.exchange_name(branch, name, starred);
+        self.remember(entry);
     }
 
     fn exchange_name(&mut self, place: usize, name: String, starred: bool) -> UndoEntry {
@@ -253,9 +253,9 @@ impl Session {
     }
 
     /// Goes back on something, or forward again, and returns what undoes that.
-    fn go_back(&mut self, past: UndoEntry, again: bool) -> Option<UndoEntry> {
+    fn go_back(&mut self, entry: UndoEntry, again: bool) -> Option<UndoEntry> {
         self.playback.playing = false;
-        match past {
+        match entry {
             UndoEntry::Acted(before, after) => {
                 self.stand_at(if again { after } else { before });
                 if after.0 != before.0 {
@@ -272,7 +272,7 @@ impl Session {
             }
             UndoEntry::Changed(before, after, mut future) => {
                 self.run.branches.exchange(&mut future);
-                self.forget_read();
+                self.clear_caches();
                 self.stand_at(if again { after } else { before });
                 let text = if again { "Your change is made again." } else { "Your last change is undone." };
                 self.notify(text.to_owned());
@@ -329,7 +329,7 @@ impl Session {
             .comparison
             .compare
             .and_then(|compare| Some(ComparisonSetup { other: place(compare.other)?, ..compare }));
-        self.caches.parallels.take();
+        self.caches.comparison.take();
     }
 
     /// Has the person changed something that can be undone?
@@ -347,7 +347,7 @@ impl Session {
 }
 
 /// A name as documents keep it: one line, not too long.
-pub(in crate::session) fn fitting(name: &str) -> String {
+pub(in crate::session) fn fork_name(name: &str) -> String {
     let line = name.trim().chars().map(|letter| if letter.is_control() { ' ' } else { letter });
     line.take(MAX_NAME).collect::<String>().trim_end().to_owned()
 }
@@ -365,7 +365,7 @@ mod tests {
         SessionMessage::Act(ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(process) })))
     }
 
-    fn grown(places: &[(usize, u32, u16)]) -> Session {
+    fn forked(places: &[(usize, u32, u16)]) -> Session {
         let mut session = Session::landing();
         for (branch, event, process) in places {
             session.update(BranchMessage::Switch(*branch));
@@ -375,34 +375,34 @@ mod tests {
         session
     }
 
-    fn tend(session: &mut Session, message: BranchMessage) {
+    fn send(session: &mut Session, message: BranchMessage) {
         session.update(SessionMessage::Branch(message));
     }
 
     #[test]
     fn undo_goes_before_the_act_and_redo_after_it() {
-        let mut session = grown(&[(0, 20, 1), (1, 30, 2)]);
+        let mut session = forked(&[(0, 20, 1), (1, 30, 2)]);
         assert_eq!((session.run.branch, session.playback.event), (2, 31));
         let lengths = |session: &Session| session.forks().iter().map(|fork| fork.events).collect::<Vec<_>>();
         let recorded = lengths(&session);
-        tend(&mut session, BranchMessage::Undo);
+        send(&mut session, BranchMessage::Undo);
         assert_eq!((session.run.branch, session.playback.event), (1, 30));
-        tend(&mut session, BranchMessage::Undo);
+        send(&mut session, BranchMessage::Undo);
         assert_eq!((session.run.branch, session.playback.event), (0, 20));
-        tend(&mut session, BranchMessage::Undo);
+        send(&mut session, BranchMessage::Undo);
         assert!(session.feedback.notice.as_ref().is_some_and(|notice| notice.bad), "there is nothing left");
-        tend(&mut session, BranchMessage::Redo);
-        tend(&mut session, BranchMessage::Redo);
+        send(&mut session, BranchMessage::Redo);
+        send(&mut session, BranchMessage::Redo);
         assert_eq!((session.run.branch, session.playback.event), (2, 31));
         assert_eq!(lengths(&session), recorded, "history has changed");
     }
 
     #[test]
     fn a_fork_that_was_taken_out_comes_back_with_its_children() {
-        let mut session = grown(&[(0, 20, 1), (1, 30, 2), (0, 40, 3)]);
+        let mut session = forked(&[(0, 20, 1), (1, 30, 2), (0, 40, 3)]);
         let before = session.forks();
         session.update(BranchMessage::Switch(1));
-        tend(&mut session, BranchMessage::Remove(1));
+        send(&mut session, BranchMessage::Remove(1));
         let names: Vec<&str> = before.iter().map(|fork| fork.name.as_str()).collect();
         let left = session.forks();
         assert_eq!(left.iter().map(|fork| fork.name.as_str()).collect::<Vec<_>>(), [names[0], names[2], names[3]]);
@@ -413,28 +413,28 @@ mod tests {
         session.update(PlaybackMessage::Seek(25));
         session.update(crash(4));
         assert_eq!(session.run.branch, 3);
-        tend(&mut session, BranchMessage::Undo);
-        tend(&mut session, BranchMessage::Undo);
+        send(&mut session, BranchMessage::Undo);
+        send(&mut session, BranchMessage::Undo);
         let again = session.forks();
         assert_eq!(again.len(), 5);
         for (fork, old) in again.iter().zip(&before) {
             assert_eq!((&fork.name, fork.parent, fork.from), (&old.name, old.parent, old.from));
         }
         assert_eq!(again[4].parent, Some(0));
-        tend(&mut session, BranchMessage::Redo);
-        tend(&mut session, BranchMessage::Redo);
+        send(&mut session, BranchMessage::Redo);
+        send(&mut session, BranchMessage::Redo);
         assert_eq!((session.forks().len(), session.run.branch), (4, 3));
-        tend(&mut session, BranchMessage::Remove(0));
+        send(&mut session, BranchMessage::Remove(0));
         assert!(session.feedback.notice.as_ref().is_some_and(|notice| notice.bad), "the first run stays");
     }
 
     #[test]
     fn names_and_stars_are_kept_by_links_and_files() {
-        let mut session = grown(&[(0, 20, 1)]);
+        let mut session = forked(&[(0, 20, 1)]);
         let (plain, plain_file) = (session.fragment(), session.file().expect("written").1);
         assert!(!plain_file.contains("starred"), "what is usual is not written");
-        tend(&mut session, BranchMessage::Rename(1, "  what\nif \u{7}".to_owned()));
-        tend(&mut session, BranchMessage::Star(1));
+        send(&mut session, BranchMessage::Rename(1, "  what\nif \u{7}".to_owned()));
+        send(&mut session, BranchMessage::Star(1));
         assert_ne!(session.fragment(), plain);
         for text in [session.fragment(), session.file().expect("written").1] {
             let mut other = Session::landing();
@@ -442,16 +442,16 @@ mod tests {
             let fork = &other.forks()[1];
             assert_eq!((fork.name.as_str(), fork.starred), ("what if", true));
         }
-        tend(&mut session, BranchMessage::Rename(1, " \n".to_owned()));
+        send(&mut session, BranchMessage::Rename(1, " \n".to_owned()));
         assert_eq!(session.forks()[1].name, "what if");
-        tend(&mut session, BranchMessage::Rename(1, "x".repeat(500)));
+        send(&mut session, BranchMessage::Rename(1, "x".repeat(500)));
         assert_eq!(session.forks()[1].name.len(), MAX_NAME);
         assert!(!session.fragment().is_empty());
     }
 
     #[test]
     fn switching_keeps_the_step_or_goes_to_the_first_that_differs() {
-        let mut session = grown(&[(0, 20, 1)]);
+        let mut session = forked(&[(0, 20, 1)]);
         session.update(PlaybackMessage::Seek(12));
         session.update(BranchMessage::Switch(0));
         assert_eq!(session.playback.event, 12);
@@ -462,11 +462,11 @@ mod tests {
 
     #[test]
     fn tracks_do_not_cross_and_the_fork_that_is_looked_at_has_one() {
-        let mut session = grown(&[(0, 20, 1), (1, 30, 2), (0, 40, 3), (0, 10, 4), (2, 35, 0)]);
+        let mut session = forked(&[(0, 20, 1), (1, 30, 2), (0, 40, 3), (0, 10, 4), (2, 35, 0)]);
         for branch in 0..session.forks().len() {
             session.update(BranchMessage::Switch(branch));
             let places = session.fork_tracks();
-            assert!(places.len() <= TRACKS + 1);
+            assert!(places.len() <= MOST_TRACKS + 1);
             assert!(places.iter().any(|place| place.branch == branch), "{branch}: {places:?}");
             assert_eq!(places[0], BranchTrackView { branch: 0, leaves: None });
             for (row, place) in places.iter().enumerate().skip(1) {

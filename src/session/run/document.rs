@@ -5,7 +5,7 @@ use std::sync::Arc;
 use crate::catalog;
 use crate::document::{Document, DocumentView};
 use crate::model::{ProcessId, digest_of};
-use crate::session::session::{AHEAD, Session};
+use crate::session::session::{RECORDED_AHEAD, Session};
 use crate::session::shown::Shown;
 use crate::sim::Plan;
 
@@ -47,15 +47,15 @@ impl Shown {
     /// Records every branch as far as it usually is when the run is forked: a document tells only what was done in it.
     pub(in crate::session) fn record_futures(&mut self) {
         let shipped = self.run.shipped.as_ref().map_or(0, |shipped| shipped.events);
-        self.run.branches.get_mut(0).recording.record_to(shipped.max(AHEAD));
+        self.run.branches.get_mut(0).recording.record_to(shipped.max(RECORDED_AHEAD));
         for branch in 1..self.run.branches.list().len() {
             let Some((parent, from)) = self.run.branches.get(branch).parent else { continue };
             let parent = &mut self.run.branches.get_mut(parent).recording;
-            if parent.len() < from + AHEAD / 2 {
+            if parent.len() < from + RECORDED_AHEAD / 2 {
                 // It went on before it was left, nobody knows how far.
-                parent.record_to(from + 4 * AHEAD);
+                parent.record_to(from + 4 * RECORDED_AHEAD);
             }
-            let wanted = ahead_of(from + 1, parent.len());
+            let wanted = fork_length(from + 1, parent.len());
             self.run.branches.get_mut(branch).recording.record_to(wanted);
         }
     }
@@ -91,6 +91,6 @@ pub(in crate::session) fn word(process: ProcessId) -> String {
 }
 
 /// Length to which a fork is recorded that was made at `event` in a run of `length` events.
-pub(in crate::session) fn ahead_of(event: u32, length: u32) -> u32 {
-    length.min(event.saturating_add(4 * AHEAD)).max(event.saturating_add(AHEAD))
+pub(in crate::session) fn fork_length(event: u32, length: u32) -> u32 {
+    length.min(event.saturating_add(4 * RECORDED_AHEAD)).max(event.saturating_add(RECORDED_AHEAD))
 }

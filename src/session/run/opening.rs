@@ -7,7 +7,7 @@ use crate::document::{self, Density, DocumentError, DocumentReplay, Exercise, Op
 use crate::lesson::{Handed, Lecture};
 use crate::model::ProcessId;
 use crate::session::run::document::word;
-use crate::session::session::{AHEAD, Session};
+use crate::session::session::{RECORDED_AHEAD, Session};
 use crate::session::shown::Shown;
 use crate::session::{LectureMessage, Zoom};
 
@@ -16,7 +16,7 @@ const SLICE: u32 = 5_000;
 
 /// A document whose run is being made again.
 pub struct Opening {
-    growth: DocumentReplay,
+    replay: DocumentReplay,
     warnings: Vec<Warning>,
     exercise: Exercise,
 }
@@ -24,7 +24,7 @@ pub struct Opening {
 impl Opening {
     /// Number of recorded events, and the most that there will be.
     pub fn progress(&self) -> (u64, u64) {
-        self.growth.progress()
+        self.replay.progress()
     }
 }
 
@@ -43,14 +43,14 @@ impl Session {
     pub(in crate::session) fn open(&mut self, text: &str) {
         self.begin_opening(text);
         while self.run.opening.is_some() {
-            self.go_on(0);
+            self.replay_slice(0);
         }
     }
 
     pub(in crate::session) fn update_opening(&mut self, message: OpenMessage) {
         match message {
             OpenMessage::Begin(text) => self.begin_opening(&text),
-            OpenMessage::Go(spent) => self.go_on(spent),
+            OpenMessage::Go(spent) => self.replay_slice(spent),
             OpenMessage::Stop => {
                 if !self.stop_opening() {
                     self.notify("No run is being opened.".to_owned());
@@ -88,19 +88,19 @@ impl Session {
     pub(in crate::session) fn begin_document(&mut self, opened: OpenedDocument, exercise: Exercise) {
         let OpenedDocument { document, warnings } = opened;
         match DocumentReplay::new(document) {
-            Ok(growth) => {
-                self.run.opening = Some(Opening { growth, warnings, exercise });
-                self.go_on(0);
+            Ok(replay) => {
+                self.run.opening = Some(Opening { replay, warnings, exercise });
+                self.replay_slice(0);
             }
             Err(error) => self.not_opened(&error),
         }
     }
 
-    fn go_on(&mut self, spent: u32) {
+    fn replay_slice(&mut self, spent: u32) {
         let Some(mut opening) = self.run.opening.take() else { return };
-        match opening.growth.go(SLICE, Duration::from_millis(spent.into())) {
+        match opening.replay.go(SLICE, Duration::from_millis(spent.into())) {
             Ok(false) => self.run.opening = Some(opening),
-            Ok(true) => self.arrive(opening),
+            Ok(true) => self.finish_opening(opening),
             Err(error) => self.not_opened(&error),
         }
     }
@@ -111,18 +111,18 @@ impl Session {
         self.refuse(format!("Not opened: {error}."));
     }
 
-    fn arrive(&mut self, Opening { growth, warnings, exercise }: Opening) {
-        let document = growth.document().clone();
+    fn finish_opening(&mut self, Opening { replay, warnings, exercise }: Opening) {
+        let document = replay.document().clone();
         let entry = match document.entry() {
             Ok(entry) => entry,
             Err(error) => return self.not_opened(&error),
         };
-        let grown = growth.finish();
-        let warnings: Vec<Warning> = warnings.into_iter().chain(grown.warnings).collect();
+        let replayed = replay.finish();
+        let warnings: Vec<Warning> = warnings.into_iter().chain(replayed.warnings).collect();
         let branch = document.view.branch as usize;
-        let mut next = Shown::from_branches(entry, grown.branches, branch, document.view.event);
+        let mut next = Shown::from_branches(entry, replayed.branches, branch, document.view.event);
         next.diagram.zoom = Zoom::of_kept(document.view.zoom);
-        next.view.looks.see(&document.view, document.plan.processes);
+        next.view.looks.read_document(&document.view, document.plan.processes);
         let lens = document.view.lens.as_deref();
         next.lens.process =
             ProcessId::all(next.recording().plan().processes).find(|process| Some(&*word(*process)) == lens);
@@ -157,7 +157,7 @@ impl Session {
     /// Records ahead of the playhead, far enough to show the future as a preview.
     pub(in crate::session) fn record_ahead(&mut self) {
         let shipped = self.run.shipped.as_ref().map_or(0, |shipped| shipped.events);
-        let wanted = shipped.max(self.playback.event + AHEAD);
+        let wanted = shipped.max(self.playback.event + RECORDED_AHEAD);
         self.recording_mut().record_to(wanted);
     }
 }

@@ -4,7 +4,7 @@ use crate::catalog::CatalogEntry;
 use crate::links::Network;
 use crate::scene::input::scene_input::Selection;
 use crate::session::run::opening::{OpenMessage, Opening};
-use crate::session::session::{AHEAD, Session};
+use crate::session::session::{RECORDED_AHEAD, Session};
 use crate::session::shown::Shown;
 use crate::sim::BuiltinScenario;
 use crate::sim::{CURRENT_RULES, Plan};
@@ -138,7 +138,7 @@ impl Session {
         let lens = self.lens.process.filter(|process| process.0 < plan.processes);
         let (panel, title, shipped, zoom) =
             (self.view.panel, self.run.title.clone(), self.run.shipped.clone(), self.diagram.zoom);
-        let mut next = Shown::with_plan(self.run.entry, plan, events.clamp(AHEAD, 2_000), event);
+        let mut next = Shown::with_plan(self.run.entry, plan, events.clamp(RECORDED_AHEAD, 2_000), event);
         next.view.looks = self.view.looks.of_plan(self.recording().plan().processes, next.recording().plan().processes);
         (next.view.panel, next.diagram.zoom) = (panel, zoom);
         (next.run.title, next.run.shipped) = (title, shipped);

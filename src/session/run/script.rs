@@ -12,9 +12,9 @@ use crate::sim::{Action, Plan, ScriptEntry, ScriptEntryStatus, flags};
 use crate::trace::Decision;
 
 /// Most entries of the script that are shown: the first ones.
-const SHOWN: usize = 200;
+const MOST_SHOWN: usize = 200;
 /// Most processes for which every link is offered.
-const LISTED: u16 = 9;
+const MOST_WITH_LINKS: u16 = 9;
 
 /// Change of the script. `cue` is the place of an entry in it.
 #[derive(Clone, Debug, PartialEq)]
@@ -79,8 +79,8 @@ impl Shown {
     /// The script as tracks, and how many entries are not shown.
     pub fn tracks(&self) -> (Vec<FaultTrackView>, usize) {
         let script = &self.recording().plan().script;
-        let shown = script.len().min(SHOWN);
-        let events = self.cue_events();
+        let shown = script.len().min(MOST_SHOWN);
+        let events = self.entry_events();
         let states = if shown > 0 { self.recording().head().script_status() } else { Vec::new() };
         let view = |index: usize| self.entry_view(index, &states[index], events.get(&(index as u32)).copied());
         // What the script has in store is part of the future.
@@ -106,19 +106,19 @@ impl Shown {
 
     fn entry_view(&self, index: usize, state: &ScriptEntryStatus, event: Option<u32>) -> ScriptEntryView {
         let recording = self.recording();
-        let cue = &recording.plan().script[index];
-        let behaviour = recording.algorithm().as_ref();
-        let at = if let When::At(at) = cue.when { Some(at) } else { None };
+        let entry = &recording.plan().script[index];
+        let algorithm = recording.algorithm().as_ref();
+        let at = if let When::At(at) = entry.when { Some(at) } else { None };
         let over = recording.head().is_over();
         // That a time has not come yet is no trouble.
-        let told = over || !matches!((state, cue.when), (ScriptEntryStatus::Waiting, When::At(_) | When::After(_)));
+        let told = over || !matches!((state, entry.when), (ScriptEntryStatus::Waiting, When::At(_) | When::After(_)));
         let trouble = script::trouble(state, over).filter(|_| told).unwrap_or_default();
         ScriptEntryView {
             cue: index as u32,
             sentence: format!(
                 "{} {}",
-                sentence::done(behaviour, recording.plan(), &cue.act),
-                script::when(behaviour, cue.when)
+                sentence::done(algorithm, recording.plan(), &entry.act),
+                script::when(algorithm, entry.when)
             ),
             trouble,
             event: event.or_else(|| at.map(|at| recording.before(at))),
@@ -127,15 +127,15 @@ impl Shown {
     }
 
     /// At which event each entry happened.
-    fn cue_events(&self) -> Map<u32, u32> {
+    fn entry_events(&self) -> Map<u32, u32> {
         let recording = self.recording();
         let script = &recording.plan().script;
         let mut found = Map::new();
         let scripted = recording.acts(0, recording.last()).iter();
         let scripted = scripted.filter(|(event, _)| recording.row(*event).is_some_and(|row| row.has(flags::SCRIPT)));
-        let mut rest: Vec<u32> = (0..script.len().min(SHOWN) as u32).collect();
+        let mut rest: Vec<u32> = (0..script.len().min(MOST_SHOWN) as u32).collect();
         for (event, act) in scripted {
-            if let Some(place) = rest.iter().position(|&cue| script[cue as usize].act == *act) {
+            if let Some(place) = rest.iter().position(|&index| script[index as usize].act == *act) {
                 found.insert(rest.remove(place), *event);
             }
         }
@@ -157,30 +157,31 @@ impl Shown {
     }
 
     /// Entries are taken in order, so each stands where its time puts it.
-    fn insert(&self, script: &mut Vec<ScriptEntry>, cue: ScriptEntry) {
+    fn insert(&self, script: &mut Vec<ScriptEntry>, entry: ScriptEntry) {
         let time = |when: When| match when {
             When::At(at) => at,
             When::After(event) => self.recording().row(event).map_or(Time(u64::MAX), |row| row.at),
             When::Once(_) => Time(u64::MAX),
         };
-        let in_order = |other: &ScriptEntry| !matches!(other.when, When::Once(_)) && time(other.when) > time(cue.when);
+        let in_order =
+            |other: &ScriptEntry| !matches!(other.when, When::Once(_)) && time(other.when) > time(entry.when);
         let place = script.iter().position(in_order).unwrap_or(script.len());
-        script.insert(place, cue);
+        script.insert(place, entry);
     }
 
     /// Actions that can be put into the script, each with its name, in groups.
     pub fn script_acts(&self) -> Vec<(&'static str, Vec<(String, Action)>)> {
         use crate::faults::{ByzantineStrategy, Fault};
         let world = self.world();
-        let behaviour = world.algorithm().as_ref();
+        let algorithm = world.algorithm().as_ref();
         let count = world.plan().processes;
-        let named = |action: Action| (sentence::done(behaviour, world.plan(), &action), action);
+        let named = |action: Action| (sentence::done(algorithm, world.plan(), &action), action);
         let each = |fault: fn(ProcessId) -> Fault| -> Vec<(String, Action)> {
             ProcessId::all(count).map(|process| named(Action::Fault(fault(process)))).collect()
         };
         let mut links = vec![named(Action::Fault(Fault::HealAll))];
         links.extend(each(|process| Fault::Isolate { group: vec![process] }));
-        if count <= LISTED {
+        if count <= MOST_WITH_LINKS {
             let pairs = ProcessId::all(count).flat_map(|from| ProcessId::all(count).map(move |to| (from, to)));
             for (from, to) in pairs.filter(|(from, to)| from < to) {
                 links.push(named(Action::Fault(Fault::Cut { from, to, both: true })));
@@ -192,7 +193,7 @@ impl Shown {
             let lie = move |process| Fault::Byzantine { processes: vec![process], to: vec![], kind: None, strategy };
             ProcessId::all(count).map(move |process| Action::Fault(lie(process)))
         };
-        let forgeries = (0..behaviour.forgeries().len() as u8).map(ByzantineStrategy::Forge);
+        let forgeries = (0..algorithm.forgeries().len() as u8).map(ByzantineStrategy::Forge);
         let strategies = [ByzantineStrategy::Silent, ByzantineStrategy::Arbitrary, ByzantineStrategy::Honest]
             .into_iter()
             .chain(forgeries);
@@ -237,9 +238,9 @@ impl Shown {
 
     /// Event patterns that an entry can wait for, each with its name.
     pub fn script_moments(&self) -> Vec<(String, EventPattern)> {
-        let behaviour = self.recording().algorithm().as_ref();
+        let algorithm = self.recording().algorithm().as_ref();
         let mut moments = Vec::new();
-        let mut offer = |pattern: EventPattern| moments.push((script::happening(behaviour, &pattern), pattern));
+        let mut offer = |pattern: EventPattern| moments.push((script::happening(algorithm, &pattern), pattern));
         let marks = [
             IndicationKind::Elected,
             IndicationKind::Decide,
@@ -253,7 +254,7 @@ impl Shown {
         };
         marks.into_iter().filter(seen).for_each(|mark| offer(EventPattern::first(EventPatternKind::Indicated(mark))));
         for what in [EventPatternKind::Sent, EventPatternKind::Delivered] {
-            (0..behaviour.kinds().len() as u16)
+            (0..algorithm.kinds().len() as u16)
                 .for_each(|kind| offer(EventPattern { kind: Some(kind), ..EventPattern::first(what) }));
         }
         for what in
@@ -269,7 +270,7 @@ impl Session {
     pub(in crate::session) fn edit_script(&mut self, edit: ScriptMessage) {
         let mut script = self.recording().plan().script.clone();
         let keep = edit == ScriptMessage::Keep;
-        let known = |cue: u32| (cue as usize) < script.len();
+        let known = |index: u32| (index as usize) < script.len();
         match edit {
             ScriptMessage::Move { cue, .. } | ScriptMessage::At { cue, .. } | ScriptMessage::Remove { cue }
                 if !known(cue) =>
@@ -278,19 +279,19 @@ impl Session {
             }
             ScriptMessage::Move { cue, event } => {
                 let at = self.recording().row(event.min(self.recording().last())).map_or(Time::ZERO, |row| row.at);
-                let cue = script.remove(cue as usize);
-                self.insert(&mut script, ScriptEntry { when: When::At(at), ..cue });
+                let entry = script.remove(cue as usize);
+                self.insert(&mut script, ScriptEntry { when: When::At(at), ..entry });
             }
             ScriptMessage::At { cue, at } => {
-                let cue = script.remove(cue as usize);
-                self.insert(&mut script, ScriptEntry { when: When::At(at), ..cue });
+                let entry = script.remove(cue as usize);
+                self.insert(&mut script, ScriptEntry { when: When::At(at), ..entry });
             }
             ScriptMessage::Remove { cue } => {
                 script.remove(cue as usize);
             }
-            ScriptMessage::Add(cue) => self.insert(&mut script, cue),
+            ScriptMessage::Add(entry) => self.insert(&mut script, entry),
             ScriptMessage::Compose(composed) => match self.composed(composed) {
-                Some(cue) => self.insert(&mut script, cue),
+                Some(entry) => self.insert(&mut script, entry),
                 None => return self.refuse("That can no longer be chosen; choose again.".to_owned()),
             },
             ScriptMessage::Keep => {
@@ -298,7 +299,7 @@ impl Session {
                 if recording.decisions().is_empty() {
                     return self.refuse("You changed nothing in this run.".to_owned());
                 }
-                let cues: Vec<ScriptEntry> = recording
+                let entries: Vec<ScriptEntry> = recording
                     .decisions()
                     .iter()
                     .map(|decision| {
@@ -311,14 +312,14 @@ impl Session {
                         ScriptEntry { when, act: decision.action.clone() }
                     })
                     .collect();
-                cues.into_iter().for_each(|cue| self.insert(&mut script, cue));
+                entries.into_iter().for_each(|entry| self.insert(&mut script, entry));
             }
         }
         let manual = if keep { Vec::new() } else { self.recording().decisions().to_vec() };
-        self.reprogram(script, &manual);
+        self.replace_script(script, &manual);
     }
 
-    fn reprogram(&mut self, script: Vec<ScriptEntry>, decisions: &[Decision]) {
+    fn replace_script(&mut self, script: Vec<ScriptEntry>, decisions: &[Decision]) {
         let plan = Plan { script, ..(**self.recording().plan()).clone() };
         if let Err(error) = self.run.entry.validate(&plan) {
             return self.refuse(format!("{error}."));
@@ -344,7 +345,7 @@ impl Session {
             true => self.note_future(before, same, earlier),
             false => self.note_act(before),
         }
-        self.forget_read();
+        self.clear_caches();
         self.record_ahead();
     }
 }

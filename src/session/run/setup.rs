@@ -13,9 +13,9 @@ use crate::session::shown::Shown;
 use crate::sim::Plan;
 
 /// Most processes whose links fit into the table.
-const TABLE: u16 = 9;
+const MOST_IN_TABLE: u16 = 9;
 /// Most processes whose clocks are listed.
-const CLOCKS: u16 = 24;
+const MOST_CLOCKS: u16 = 24;
 
 /// A directed link.
 pub type DirectedLink = (ProcessId, ProcessId);
@@ -77,8 +77,13 @@ impl Shown {
         if chosen.is_empty() {
             options.insert(0, (chosen.clone(), "numbers of its own".to_owned()));
         }
-        let knob = FieldId::Links(None, LinkField::Preset);
-        FieldView { name: "Links".into(), meaning: "", knob, control: FieldControl::Choice { options, chosen } }
+        let field_id = FieldId::Links(None, LinkField::Preset);
+        FieldView {
+            name: "Links".into(),
+            meaning: "",
+            knob: field_id,
+            control: FieldControl::Choice { options, chosen },
+        }
     }
 
     /// Further settings of links, time and disks.
@@ -129,7 +134,7 @@ impl Shown {
         let wrong = plan.clocks.iter().filter(|clock| clock.offset != 0 || clock.drift != 0).count();
         let state = if wrong == 0 { "all perfect".to_owned() } else { format!("{wrong} not perfect") };
         let mut fields = Vec::new();
-        for process in ProcessId::all(plan.processes.min(CLOCKS)) {
+        for process in ProcessId::all(plan.processes.min(MOST_CLOCKS)) {
             let clock = plan.clocks.iter().find(|clock| clock.process == process);
             let (offset, drift) = clock.map_or((0, 0), |clock| (clock.offset, i64::from(clock.drift)));
             fields.push(number(
@@ -178,7 +183,8 @@ impl Shown {
             LinkCellView { link, sign, meaning, selected: self.selection.selection == Selection::Link(link.0, link.1) }
         };
         let all = || ProcessId::all(plan.processes);
-        (plan.processes <= TABLE).then(|| all().map(|from| all().map(|to| cell((from, to))).collect()).collect())
+        (plan.processes <= MOST_IN_TABLE)
+            .then(|| all().map(|from| all().map(|to| cell((from, to))).collect()).collect())
     }
 
     /// The link that is looked at, from the selection.
@@ -193,7 +199,7 @@ impl Shown {
     pub fn single_link_fields(&self) -> Vec<FieldView> {
         let plan = self.recording().plan();
         let mut fields = Vec::new();
-        if plan.processes > TABLE {
+        if plan.processes > MOST_IN_TABLE {
             let (from, to) = self.single_link().unwrap_or((ProcessId(0), ProcessId(0)));
             let names = names(plan.processes);
             fields.push(choice("from", "sender", FieldId::LinkFrom, names.clone(), from.index()));
@@ -211,11 +217,11 @@ impl Shown {
             Some(Some(network)) => network.as_preset().map_or("own", |preset| preset.id),
         };
         let control = FieldControl::Choice { options, chosen: chosen.to_owned() };
-        let knob = FieldId::Links(Some(link), LinkField::Preset);
+        let field_id = FieldId::Links(Some(link), LinkField::Preset);
         fields.push(FieldView {
             name: format!("{} → {}", link.0, link.1),
             meaning: "this direction only",
-            knob,
+            knob: field_id,
             control,
         });
         if let Some(Some(network)) = rule {
@@ -227,12 +233,12 @@ impl Shown {
 
 impl Session {
     /// Sets a field from what was typed or chosen. What cannot be is refused with a sentence, and nothing changes.
-    pub(in crate::session) fn set(&mut self, knob: FieldId, text: &str) {
-        if let FieldId::Figure(knob) = knob {
-            return self.set_figure(knob, text);
+    pub(in crate::session) fn set_field(&mut self, field_id: FieldId, text: &str) {
+        if let FieldId::Figure(field_id) = field_id {
+            return self.set_figure(field_id, text);
         }
         let mut plan = (**self.recording().plan()).clone();
-        match knob {
+        match field_id {
             FieldId::Links(link, LinkField::Preset) => {
                 let network = match (link, text) {
                     (None, "") => return,
@@ -255,13 +261,14 @@ impl Session {
                 let end = read(text, 0).and_then(|place| u16::try_from(place).ok());
                 let Some(end) = end.filter(|end| *end < plan.processes) else { return };
                 let (from, to) = self.single_link().unwrap_or((ProcessId(0), ProcessId(0)));
-                let (from, to) = if knob == FieldId::LinkFrom { (ProcessId(end), to) } else { (from, ProcessId(end)) };
+                let (from, to) =
+                    if field_id == FieldId::LinkFrom { (ProcessId(end), to) } else { (from, ProcessId(end)) };
                 self.selection.selection = Selection::Link(from, to);
                 return;
             }
             _ => {}
         }
-        let digits = match knob {
+        let digits = match field_id {
             FieldId::Links(_, LinkField::Shape) => HUNDREDTHS,
             FieldId::Links(_, LinkField::Least | LinkField::Spread | LinkField::Period | LinkField::Phase) => MICROS,
             FieldId::Gst
@@ -278,14 +285,14 @@ impl Session {
                 _ => format!("This needs a number with at most {digits} digits behind the point."),
             });
         };
-        if self.draft(knob, value) {
+        if self.set_form_field(field_id, value) {
             return;
         }
-        let fits = match knob {
-            FieldId::Links(None, knob) => set_network(&mut plan.network, knob, value),
-            FieldId::Links(Some(link), knob) => {
+        let fits = match field_id {
+            FieldId::Links(None, field_id) => set_network(&mut plan.network, field_id, value),
+            FieldId::Links(Some(link), field_id) => {
                 let mut network = rule_of(&plan, link).flatten().unwrap_or(plan.network);
-                let fits = set_network(&mut network, knob, value);
+                let fits = set_network(&mut network, field_id, value);
                 set_rule(&mut plan, link, Some(Some(network)));
                 fits
             }
@@ -301,7 +308,7 @@ impl Session {
                 }
                 let clock = plan.clocks.iter_mut().find(|clock| clock.process == process);
                 let fits = clock.and_then(|clock| {
-                    match knob {
+                    match field_id {
                         FieldId::Drift(_) => clock.drift = i32::try_from(value).ok()?,
                         _ => clock.offset = value,
                     }
@@ -310,7 +317,7 @@ impl Session {
                 plan.clocks.retain(|clock| clock.offset != 0 || clock.drift != 0);
                 fits
             }
-            _ => set_timing(&mut plan, knob, value),
+            _ => set_timing(&mut plan, field_id, value),
         };
         match fits {
             Some(()) => self.start_with(plan),
@@ -321,14 +328,15 @@ impl Session {
 
 /// Adds the fields for all settings of a link.
 fn network_fields(network: &Network, link: Option<DirectedLink>, fields: &mut Vec<FieldView>) {
-    let knob = |knob| FieldId::Links(link, knob);
-    let micros = |name: &str, meaning, part, value: u64| number(name, meaning, knob(part), value as i64, MICROS);
-    let share = |name: &str, part, value: u16| number(name, "of 1000 messages", knob(part), i64::from(value), 0);
-    let hundredths =
-        |name: &str, meaning, value: u16| number(name, meaning, knob(LinkField::Shape), i64::from(value), HUNDREDTHS);
-    let (law, least) = (law_of(&network.delay), network.delay.bounds().0);
+    let field_id = |field_id| FieldId::Links(link, field_id);
+    let micros = |name: &str, meaning, part, value: u64| number(name, meaning, field_id(part), value as i64, MICROS);
+    let share = |name: &str, part, value: u16| number(name, "of 1000 messages", field_id(part), i64::from(value), 0);
+    let hundredths = |name: &str, meaning, value: u16| {
+        number(name, meaning, field_id(LinkField::Shape), i64::from(value), HUNDREDTHS)
+    };
+    let (law, least) = (distribution_place(&network.delay), network.delay.bounds().0);
     let laws = ["constant", "uniform", "exponential", "log-normal", "heavy-tailed (Pareto)"];
-    fields.push(choice("law of delays", "how long a message takes", knob(LinkField::Law), words(&laws), law));
+    fields.push(choice("law of delays", "how long a message takes", field_id(LinkField::Law), words(&laws), law));
     fields.push(micros(
         if law == 0 { "delay" } else { "shortest delay" },
         "ms, up to an hour",
@@ -356,14 +364,14 @@ fn network_fields(network: &Network, link: Option<DirectedLink>, fields: &mut Ve
     fields.push(share("doubled", LinkField::Duplicate, network.duplicate));
     fields.push(share("damaged", LinkField::Corrupt, network.corrupt));
     let limit = i64::from(network.bandwidth);
-    fields.push(number("bandwidth", "messages a second, to 1000000; 0: any", knob(LinkField::Bandwidth), limit, 0));
+    fields.push(number("bandwidth", "messages a second, to 1000000; 0: any", field_id(LinkField::Bandwidth), limit, 0));
     let order = words(&["later ones may overtake", "first in, first out"]);
-    fields.push(choice("order", "of the messages of one link", knob(LinkField::Order), order, network.fifo.into()));
+    fields.push(choice("order", "of the messages of one link", field_id(LinkField::Order), order, network.fifo.into()));
     let senders = words(&["may be made up", "authenticated"]);
     fields.push(choice(
         "senders",
         "named by messages",
-        knob(LinkField::Senders),
+        field_id(LinkField::Senders),
         senders,
         network.authenticated.into(),
     ));
@@ -371,7 +379,7 @@ fn network_fields(network: &Network, link: Option<DirectedLink>, fields: &mut Ve
     fields.push(choice(
         "flaps",
         "goes down and up on a schedule",
-        knob(LinkField::Flap),
+        field_id(LinkField::Flap),
         flaps,
         network.flap.is_some().into(),
     ));
@@ -380,7 +388,7 @@ fn network_fields(network: &Network, link: Option<DirectedLink>, fields: &mut Ve
     fields.push(number(
         "down",
         "of 1000 parts of the period, 1 to 999",
-        knob(LinkField::Down),
+        field_id(LinkField::Down),
         i64::from(flap.down),
         0,
     ));
@@ -389,13 +397,13 @@ fn network_fields(network: &Network, link: Option<DirectedLink>, fields: &mut Ve
     fields.push(choice(
         "while down",
         "what is in flight or sent",
-        knob(LinkField::InTransit),
+        field_id(LinkField::InTransit),
         words(&IN_TRANSIT),
         stays,
     ));
 }
 
-fn law_of(delay: &DelayDistribution) -> usize {
+fn distribution_place(delay: &DelayDistribution) -> usize {
     match delay {
         DelayDistribution::Constant { .. } => 0,
         DelayDistribution::Uniform { .. } => 1,
@@ -406,7 +414,7 @@ fn law_of(delay: &DelayDistribution) -> usize {
 }
 
 /// Another law with about the same numbers.
-fn lawful(delay: DelayDistribution, law: i64) -> Option<DelayDistribution> {
+fn with_distribution(delay: DelayDistribution, law: i64) -> Option<DelayDistribution> {
     let (min, longest) = delay.bounds();
     let extra = match delay {
         DelayDistribution::Exponential { mean, .. } => mean,
@@ -429,13 +437,13 @@ fn lawful(delay: DelayDistribution, law: i64) -> Option<DelayDistribution> {
 }
 
 /// Sets one part of what a link does. `None`: no such number.
-fn set_network(network: &mut Network, knob: LinkField, value: i64) -> Option<()> {
+fn set_network(network: &mut Network, field_id: LinkField, value: i64) -> Option<()> {
     let micros = u64::try_from(value);
     let share = u16::try_from(value);
     if let (Some(flap), LinkField::Period | LinkField::Down | LinkField::Phase | LinkField::InTransit) =
-        (&mut network.flap, knob)
+        (&mut network.flap, field_id)
     {
-        match knob {
+        match field_id {
             LinkField::Period => flap.period = micros.ok()?,
             LinkField::Down => flap.down = share.ok()?,
             LinkField::Phase => flap.phase = micros.ok()?,
@@ -443,8 +451,8 @@ fn set_network(network: &mut Network, knob: LinkField, value: i64) -> Option<()>
         }
         return Some(());
     }
-    match knob {
-        LinkField::Law => network.delay = lawful(network.delay, value)?,
+    match field_id {
+        LinkField::Law => network.delay = with_distribution(network.delay, value)?,
         LinkField::Least | LinkField::Spread | LinkField::Shape => {
             let (least, spread, form) = match &mut network.delay {
                 DelayDistribution::Constant { micros } => (micros, None, None),
@@ -453,7 +461,7 @@ fn set_network(network: &mut Network, knob: LinkField, value: i64) -> Option<()>
                 DelayDistribution::LogNormal { min, median, sigma } => (min, Some(median), Some(sigma)),
                 DelayDistribution::Pareto { min, alpha, max } => (min, Some(max), Some(alpha)),
             };
-            match knob {
+            match field_id {
                 LinkField::Least => *least = micros.ok()?,
                 LinkField::Spread => *spread? = micros.ok()?,
                 _ => *form? = share.ok()?,
@@ -500,11 +508,11 @@ fn timing_fields(timing: &TimingModel) -> (&'static str, Vec<FieldView>) {
     (names[place], fields)
 }
 
-fn set_timing(plan: &mut Plan, knob: FieldId, value: i64) -> Option<()> {
+fn set_timing(plan: &mut Plan, field_id: FieldId, value: i64) -> Option<()> {
     let (least, longest) = plan.network.delay.bounds();
     let usual = plan.timing.bound().or(longest).unwrap_or(least.saturating_mul(4).max(50 * MILLISECOND));
     let micros = u64::try_from(value);
-    match (&mut plan.timing, knob) {
+    match (&mut plan.timing, field_id) {
         (timing, FieldId::Timing) => {
             *timing = match value {
                 0 => TimingModel::Asynchronous,

@@ -105,12 +105,12 @@ fn who_asks_for_more_than_there_is_hears_why_there_is_no_more() {
 #[test]
 fn every_act_can_be_undone_and_done_again() {
     let mut session = Session::landing();
-    let cue = ScriptEntry { when: When::At(Time(900_000)), act: crash(A) };
+    let entry = ScriptEntry { when: When::At(Time(900_000)), act: crash(A) };
     let acts = [
         SessionMessage::Act(ActMessage::Action(crash(A))),
         SessionMessage::Act(ActMessage::Action(Action::Fault(Fault::Pause { process: ProcessId(1) }))),
         SessionMessage::Act(ActMessage::Primary),
-        SessionMessage::Script(ScriptMessage::Add(cue)),
+        SessionMessage::Script(ScriptMessage::Add(entry)),
         SessionMessage::Run(RunMessage::Configure(SetupMessage::Seed(99))),
         SessionMessage::Field(FieldId::Stack, "1".to_owned()),
         SessionMessage::Branch(BranchMessage::Rename(0, "as it was".to_owned())),
@@ -176,7 +176,7 @@ fn what_is_opened_again_has_the_abandoned_future_too() {
     let mut session = Session::landing();
     session.update(PlaybackMessage::Seek(20));
     session.update(ActMessage::Action(crash(A)));
-    let ghost = |session: &Session| session.ghost_look().map(|ghost| (ghost.base, ghost.events.to_vec()));
+    let ghost = |session: &Session| session.abandoned_future().map(|ghost| (ghost.base, ghost.events.to_vec()));
     assert!(ghost(&session).is_some_and(|(base, events)| base == 20 && !events.is_empty()));
     for text in [session.fragment(), session.file().expect("written").1] {
         let mut other = Session::landing();
@@ -252,27 +252,27 @@ fn what_is_selected_is_said() {
     session.update(LensMessage::SeeAs(Some(A)));
     session.update(SelectionMessage::Next(1));
     session.update(SelectionMessage::Next(1));
-    assert_eq!(session.feedback.spoken, session.visible().selected());
+    assert_eq!(session.feedback.spoken, session.visible().selection_sentence());
 }
 
 #[test]
 fn a_crash_point_keeps_its_kind_in_words() {
     let session = Session::landing();
-    let behaviour = session.recording().algorithm().as_ref();
+    let algorithm = session.recording().algorithm().as_ref();
     let mut seen = std::collections::BTreeSet::new();
-    let kinds = 0..behaviour.kinds().len() as u16;
+    let kinds = 0..algorithm.kinds().len() as u16;
     for count in [1, 2] {
         for kind in kinds.clone().map(Some).chain([None]) {
             let fault = Fault::CrashAfterSends { process: A, sends: count, kind };
-            let text = sentence::action(behaviour, &Action::Fault(fault));
+            let text = sentence::action(algorithm, &Action::Fault(fault));
             if let Some(kind) = kind {
-                assert!(text.ends_with(behaviour.kinds()[usize::from(kind)].name), "{text}");
+                assert!(text.ends_with(algorithm.kinds()[usize::from(kind)].name), "{text}");
             }
             assert!(seen.insert(text.clone()), "two points are called “{text}”");
         }
         for of in [EffectFilter::All, EffectFilter::Stores, EffectFilter::Indications] {
             let fault = Fault::CrashAfterEffects { process: A, count, of };
-            let text = sentence::action(behaviour, &Action::Fault(fault));
+            let text = sentence::action(algorithm, &Action::Fault(fault));
             assert!(count > 1 || !text.contains("1 more"), "{text}");
             assert!(seen.insert(text.clone()), "two points are called “{text}”");
         }

@@ -99,7 +99,7 @@ impl Session {
         self.notify(format!("{}.", how.trim_end_matches('.')));
     }
 
-    pub(in crate::session) fn place(&mut self, process: ProcessId, (right, down): ArenaOffset) {
+    pub(in crate::session) fn move_to(&mut self, process: ProcessId, (right, down): ArenaOffset) {
         if process.0 >= self.recording().plan().processes {
             return;
         }
@@ -113,11 +113,11 @@ impl Session {
         self.view.looks.arrangement.moved.insert(process, (within(right), within(down)));
     }
 
-    pub(in crate::session) fn nudge(&mut self, process: ProcessId, by: ArenaOffset) {
+    pub(in crate::session) fn move_by(&mut self, process: ProcessId, by: ArenaOffset) {
         let arrangement = &self.view.looks.arrangement;
         let free = arrangement.layout == ArenaLayout::Free;
         let (right, down) = arrangement.moved.get(&process).copied().filter(|_| free).unwrap_or_default();
-        self.place(process, (right.saturating_add(by.0), down.saturating_add(by.1)));
+        self.move_to(process, (right.saturating_add(by.0), down.saturating_add(by.1)));
     }
 
     pub(in crate::session) fn toggle_moving(&mut self) {
@@ -155,8 +155,8 @@ impl Session {
         match message {
             ArenaMessage::SetLayout(layout) => self.set_layout(layout),
             ArenaMessage::NextLayout => self.set_layout(self.view.looks.arrangement.layout.next()),
-            ArenaMessage::MoveTo(process, shift) => self.place(process, shift),
-            ArenaMessage::MoveBy(process, shift) => self.nudge(process, shift),
+            ArenaMessage::MoveTo(process, shift) => self.move_to(process, shift),
+            ArenaMessage::MoveBy(process, shift) => self.move_by(process, shift),
             ArenaMessage::ToggleMoving => self.toggle_moving(),
             ArenaMessage::PutBack => {
                 let moved = std::mem::take(&mut self.view.looks.arrangement.moved);

@@ -29,13 +29,13 @@ pub struct ChartRow {
 
 impl Shown {
     /// Space of the charts in a diagram of this size, if they are shown.
-    fn charts_share(&self, look: &SceneInput<'_>, view: Viewport, size: (f32, f32)) -> Option<ChartSpace> {
-        self.view.looks.charts.then(|| ChartSpace::of(look, view, size)).flatten()
+    fn charts_share(&self, input: &SceneInput<'_>, view: Viewport, size: (f32, f32)) -> Option<ChartSpace> {
+        self.view.looks.charts.then(|| ChartSpace::of(input, view, size)).flatten()
     }
 
     /// The size that is left for the diagram itself.
-    pub fn diagram_size(&self, look: &SceneInput<'_>, view: Viewport, (width, height): (f32, f32)) -> (f32, f32) {
-        match (self.charts_share(look, view, (width, height)), view.vertical) {
+    pub fn diagram_size(&self, input: &SceneInput<'_>, view: Viewport, (width, height): (f32, f32)) -> (f32, f32) {
+        match (self.charts_share(input, view, (width, height)), view.vertical) {
             (Some(share), true) => (width - share.taken, height),
             (Some(share), false) => (width, height - share.taken),
             (None, _) => (width, height),
@@ -43,33 +43,33 @@ impl Shown {
     }
 
     /// The diagram, and the charts, if they are shown, under it; beside it where time runs down.
-    pub fn diagram(&self, look: &SceneInput<'_>, view: Viewport, width: f32, height: f32) -> DisplayList {
-        let size = self.diagram_size(look, view, (width, height));
-        let mut list = space_time(look, view, size.0, size.1);
-        explained::light(&mut list, look, view, &self.explained_events());
-        if let Some(share) = self.charts_share(look, view, (width, height)) {
-            let frame = DiagramGeometry::of(look, view, size.0, size.1);
+    pub fn diagram(&self, input: &SceneInput<'_>, view: Viewport, width: f32, height: f32) -> DisplayList {
+        let size = self.diagram_size(input, view, (width, height));
+        let mut list = space_time(input, view, size.0, size.1);
+        explained::light(&mut list, input, view, &self.explained_events());
+        if let Some(share) = self.charts_share(input, view, (width, height)) {
+            let geometry = DiagramGeometry::of(input, view, size.0, size.1);
             let mut charted = self.caches.charted.borrow_mut();
             let run = (
                 self.run.branch,
-                std::rc::Rc::as_ptr(look.recording.plan()) as usize,
-                look.recording.decisions().len(),
+                std::rc::Rc::as_ptr(input.recording.plan()) as usize,
+                input.recording.decisions().len(),
             );
             if charted.run != run {
                 *charted = ChartCache { run, samples: ChartSamples::default() };
             }
             (list.width, list.height) = (width, height);
             let at = if view.vertical { pt(size.0, 0.0) } else { pt(0.0, size.1) };
-            list.place(charts(look, &frame, share, &mut charted.samples), at);
+            list.place(charts(input, &geometry, share, &mut charted.samples), at);
         }
         list
     }
 
     /// Number of charts for which the diagram has room, and of all.
     pub fn charts_drawn(&self) -> (usize, usize) {
-        let look = self.scene_input(self.playback.event as f32, None, self.shown().map_or(1.0, |shown| shown.scale));
-        let share = self.shown().and_then(|shown| self.charts_share(&look, shown.view, shown.size));
-        (share.map_or(0, |share| share.rows), count(&look))
+        let input = self.scene_input(self.playback.event as f32, None, self.shown().map_or(1.0, |shown| shown.scale));
+        let share = self.shown().and_then(|shown| self.charts_share(&input, shown.view, shown.size));
+        (share.map_or(0, |share| share.rows), count(&input))
     }
 
     /// Values of the charts at the playhead.
@@ -91,7 +91,7 @@ impl Shown {
         for (place, name) in world.algorithm().charted().iter().enumerate() {
             let value = |(process, values): (ProcessId, &Option<Vec<u32>>)| match values {
                 Some(values) => Some(format!("{process} {}", values[place])),
-                None if self.lens.eyes.as_ref().is_some_and(|eyes| eyes.is_blank(process)) => None,
+                None if self.lens.eyes.as_ref().is_some_and(|viewpoint| viewpoint.is_blank(process)) => None,
                 None => Some(format!("{process} down")),
             };
             let values = ProcessId::all(world.plan().processes).zip(&sample.measures).filter_map(value).collect();

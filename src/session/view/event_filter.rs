@@ -200,7 +200,7 @@ impl Shown {
         let middle = self.playback.event / REACH * REACH;
         let from = middle.saturating_sub(REACH).max(recording.first());
         let to = middle.saturating_add(2 * REACH).min(recording.last());
-        let mut known = self.marks().found.borrow_mut();
+        let mut known = self.diagram_cache().found.borrow_mut();
         let of = Some((filter.clone(), from, to));
         if known.of != of {
             *known = FoundEvents { events: Rc::new(filter.finds(recording, from, to)), of };

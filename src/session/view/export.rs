@@ -127,9 +127,9 @@ impl Shown {
         finish: impl FnOnce(DisplayList) -> DisplayList,
     ) -> DisplayList {
         let (width, height) = (figure.width as f32, figure.height as f32);
-        let look = self.scene_input(moment, None, figure.colours().enlargement());
+        let input = self.scene_input(moment, None, figure.colours().enlargement());
         let mut list = DisplayList::new(width, height);
-        let [head, foot] = self.figure_frame(figure, look.event);
+        let [head, foot] = self.figure_frame(figure, input.event);
         let room = (height - head.height - foot.height).max(80.0);
         let (top, above, below) = (head.height, pt(0.0, head.height), pt(0.0, height - foot.height));
         let share = match figure.views {
@@ -140,11 +140,11 @@ impl Shown {
         list.place(head, pt(0.0, 0.0));
         let edge = top + room * share;
         if share > 0.0 {
-            list.place(arena(&look, width, room * share), above);
+            list.place(arena(&input, width, room * share), above);
         }
         if share < 1.0 {
             let size = (width, room * (1.0 - share));
-            let diagram = self.diagram(&look, self.viewport(&look, size.0, size.1), size.0, size.1);
+            let diagram = self.diagram(&input, self.viewport(&input, size.0, size.1), size.0, size.1);
             list.place(finish(diagram), pt(0.0, edge));
         }
         if figure.views == ExportViews::Both {
@@ -218,7 +218,7 @@ impl Shown {
         let format = FORMATS.iter().position(|format| (format.1, format.2) == (figure.width, figure.height));
         let mut formats: Vec<String> = FORMATS.iter().map(|format| format.0.to_owned()).collect();
         formats.push("other".to_owned());
-        let knob = FieldId::Figure;
+        let field_id = FieldId::Figure;
         let ink = match figure.ink {
             ExportColours::Theme(theme) => theme as usize,
             ExportColours::Greys => 3,
@@ -228,23 +228,29 @@ impl Shown {
         let views: Vec<&str> = is_calm.then_some(AS_SHOWN).into_iter().chain(VIEWS).collect();
         let view = if self.exports_as_shown() { 0 } else { figure.views as usize + usize::from(is_calm) };
         let mut fields = vec![
-            choice("what", "which picture", knob(ExportField::Views), words(&views), view),
-            choice("colours", "shapes tell all that hues tell", knob(ExportField::Ink), words(&INKS), ink),
-            choice("size", "for what", knob(ExportField::Format), formats, format.unwrap_or(FORMATS.len())),
-            number("width", "px, 200 to 4000", knob(ExportField::Width), i64::from(figure.width), 0),
-            number("height", "px, 200 to 4000", knob(ExportField::Height), i64::from(figure.height), 0),
+            choice("what", "which picture", field_id(ExportField::Views), words(&views), view),
+            choice("colours", "shapes tell all that hues tell", field_id(ExportField::Ink), words(&INKS), ink),
+            choice("size", "for what", field_id(ExportField::Format), formats, format.unwrap_or(FORMATS.len())),
+            number("width", "px, 200 to 4000", field_id(ExportField::Width), i64::from(figure.width), 0),
+            number("height", "px, 200 to 4000", field_id(ExportField::Height), i64::from(figure.height), 0),
             choice(
                 "sharpness",
                 "of PNG and film",
-                knob(ExportField::Sharpness),
+                field_id(ExportField::Sharpness),
                 words(&SHARPNESS),
                 figure.sharpness as usize - 1,
             ),
-            choice("title and step", "over the picture", knob(ExportField::Words), words(&yes), figure.words.into()),
+            choice(
+                "title and step",
+                "over the picture",
+                field_id(ExportField::Words),
+                words(&yes),
+                figure.words.into(),
+            ),
             choice(
                 "ground",
                 "behind the picture",
-                knob(ExportField::Ground),
+                field_id(ExportField::Ground),
                 words(&["filled", "transparent"]),
                 figure.clear.into(),
             ),
@@ -252,7 +258,7 @@ impl Shown {
         // The calm picture has words at its marks.
         if !self.exports_as_shown() {
             let legend =
-                choice("legend", "under the picture", knob(ExportField::Legend), words(&yes), figure.legend.into());
+                choice("legend", "under the picture", field_id(ExportField::Legend), words(&yes), figure.legend.into());
             fields.insert(fields.len() - 1, legend);
         }
         fields
@@ -261,14 +267,14 @@ impl Shown {
     /// Fields for a film.
     pub fn film_fields(&self) -> Vec<FieldView> {
         let (from, to) = self.film();
-        let knob = FieldId::Figure;
+        let field_id = FieldId::Figure;
         vec![
-            number("from step", "as recorded", knob(ExportField::From), i64::from(from), 0),
-            number("to step", "as recorded", knob(ExportField::To), i64::from(to), 0),
+            number("from step", "as recorded", field_id(ExportField::From), i64::from(from), 0),
+            number("to step", "as recorded", field_id(ExportField::To), i64::from(to), 0),
             number(
                 "speed",
                 "events a second, 0.1 to 60",
-                knob(ExportField::Pace),
+                field_id(ExportField::Pace),
                 i64::from(self.view.picture.pace),
                 HUNDREDTHS,
             ),
@@ -278,12 +284,12 @@ impl Shown {
 
 impl Session {
     /// Sets a part of the picture. What cannot be is refused, and nothing changes.
-    pub(in crate::session) fn set_figure(&mut self, knob: ExportField, text: &str) {
-        let digits = if knob == ExportField::Pace { HUNDREDTHS } else { 0 };
+    pub(in crate::session) fn set_figure(&mut self, field_id: ExportField, text: &str) {
+        let digits = if field_id == ExportField::Pace { HUNDREDTHS } else { 0 };
         let Some(mut value) = read(text, digits).and_then(|value| u32::try_from(value).ok()) else {
             return self.refuse(format!("“{text}” is no number that can stand here."));
         };
-        if knob == ExportField::Views && self.view.density == Density::Simple {
+        if field_id == ExportField::Views && self.view.density == Density::Simple {
             self.view.exports_tools = value > 0;
             let Some(place) = value.checked_sub(1) else { return };
             value = place;
@@ -292,7 +298,7 @@ impl Session {
         let last = self.recording().last();
         let (from, to) = self.film();
         let figure = &mut self.view.picture;
-        match knob {
+        match field_id {
             ExportField::Views => {
                 figure.views = [ExportViews::Both, ExportViews::Diagram, ExportViews::Arena][value.min(2) as usize]
             }
@@ -357,7 +363,7 @@ mod tests {
     fn numbers_out_of_range_are_refused_and_nothing_changes() {
         let mut session = Session::landing();
         let before = session.view.picture.clone();
-        for (knob, text) in [
+        for (field_id, text) in [
             (ExportField::Width, "10"),
             (ExportField::Height, "99999"),
             (ExportField::To, "4000000000"),
@@ -365,8 +371,8 @@ mod tests {
             (ExportField::From, "9999"),
             (ExportField::Width, "wide"),
         ] {
-            session.update(SessionMessage::Field(FieldId::Figure(knob), text.to_owned()));
-            assert!(session.feedback.notice.as_ref().is_some_and(|notice| notice.bad), "{knob:?} {text}");
+            session.update(SessionMessage::Field(FieldId::Figure(field_id), text.to_owned()));
+            assert!(session.feedback.notice.as_ref().is_some_and(|notice| notice.bad), "{field_id:?} {text}");
             assert_eq!(session.view.picture, before);
         }
         session.update(SessionMessage::Field(FieldId::Figure(ExportField::Pace), "2.5".to_owned()));

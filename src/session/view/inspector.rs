@@ -91,11 +91,11 @@ impl Shown {
             return Vec::new();
         }
         let world = self.world();
-        let lamps = world.algorithm().properties().iter().zip(world.property_statuses());
+        let statuses = world.algorithm().properties().iter().zip(world.property_statuses());
         let is_asked = self.limit().is_some();
-        lamps
-            .map(|(info, lamp)| {
-                let (state, sentence, event) = match lamp {
+        statuses
+            .map(|(info, status)| {
+                let (state, sentence, event) = match status {
                     // The marks may tell the answer.
                     _ if is_asked => (StatusTone::Open, "Answer the question first.".to_owned(), None),
                     PropertyStatus::Holds => (StatusTone::Holds, "Holds up to here.".to_owned(), None),
@@ -129,9 +129,9 @@ impl Shown {
     }
 
     /// The state of a process in one line, as far as it is shown.
-    pub(in crate::session) fn standing(&self, world: &World, process: ProcessId) -> String {
+    pub(in crate::session) fn process_sentence(&self, world: &World, process: ProcessId) -> String {
         match &self.lens.eyes {
-            Some(eyes) => knowledge::standing(eyes, world, process),
+            Some(viewpoint) => knowledge::standing(viewpoint, world, process),
             None => sentence::standing(world, process),
         }
     }
@@ -174,9 +174,9 @@ impl Shown {
             Selection::Event(_) => replayed.after.clone(),
             _ => self.world(),
         };
-        view.standing = self.standing(&world, process);
+        view.standing = self.process_sentence(&world, process);
         view.verbs = self.process_verbs(process);
-        if self.lens.eyes.as_ref().is_some_and(|eyes| eyes.is_blank(process)) {
+        if self.lens.eyes.as_ref().is_some_and(|viewpoint| viewpoint.is_blank(process)) {
             return view;
         }
         let before = if happened == Some(process) { replayed.before } else { world.clone() };
@@ -222,10 +222,10 @@ impl Shown {
     }
 
     /// Description of the selection for screen readers.
-    pub(in crate::session) fn selected(&self) -> String {
+    pub(in crate::session) fn selection_sentence(&self) -> String {
         match self.selection.selection {
             Selection::Nothing => "Nothing is selected.".to_owned(),
-            Selection::Process(process) => format!("Selected: {}.", self.standing(&self.world(), process)),
+            Selection::Process(process) => format!("Selected: {}.", self.process_sentence(&self.world(), process)),
             Selection::Event(event) => format!("Selected: step {event}. {}", sentence::event(self.recording(), event)),
             Selection::Message(serial) => format!("Selected: {}", self.message_title(serial)),
             Selection::Link(from, to) => format!("Selected: {}", self.link_title(from, to)),
@@ -257,10 +257,10 @@ impl Shown {
     fn inspect_message(&self, serial: u32, view: &mut InspectorView) {
         let recording = self.recording();
         let Some(row) = recording.message(serial) else { return };
-        let look = self.scene_input(self.playback.event as f32, None, 1.0);
+        let input = self.scene_input(self.playback.event as f32, None, 1.0);
         view.title = self.message_title(serial);
         view.changes.clear();
-        let ended = if look.has_ended(row) { format!(", ended at step {}", row.ended) } else { String::new() };
+        let ended = if input.has_ended(row) { format!(", ended at step {}", row.ended) } else { String::new() };
         view.step = format!("sent at step {}{ended}", row.sent);
         view.fields = self.fields_of(serial);
         let can = row.sent <= self.playback.event && !(row.ended != NEVER && row.ended <= self.playback.event);
@@ -283,11 +283,11 @@ impl Shown {
             verb("Duplicate", "U", QuickAction::Double),
         ];
         let world = self.world();
-        view.verbs.push(fault_verb(&world, "Damage".to_owned(), "", Fault::Corrupt { message: row.id }));
+        view.verbs.push(fault_button(&world, "Damage".to_owned(), "", Fault::Corrupt { message: row.id }));
         if self.lens.eyes.is_none() && world.host(row.id.from).is_some_and(Host::is_byzantine) {
             let lies = world.algorithm().forgeries().iter().zip(0..);
             view.verbs.extend(lies.map(|(name, forgery)| {
-                fault_verb(&world, format!("Forge: {name}"), "", Fault::Forge { message: row.id, forgery })
+                fault_button(&world, format!("Forge: {name}"), "", Fault::Forge { message: row.id, forgery })
             }));
         }
     }
@@ -297,14 +297,14 @@ impl Shown {
     fn fields_of(&self, serial: u32) -> Vec<VariableView> {
         let recording = self.recording();
         let Some(row) = recording.message(serial) else { return Vec::new() };
-        let behaviour = recording.algorithm();
+        let algorithm = recording.algorithm();
         // It may have been forged on its way.
         let last = recording.world_at(row.ended.saturating_sub(1).max(row.sent));
         let now = self.world();
         let flying = now.message(row.id).or_else(|| last.message(row.id));
         let given = (row.forged && self.lens.eyes.is_none() || flying.is_none()).then(|| forged::given(recording, row));
-        let given = given.flatten().map(|(message, _)| behaviour.fields(&*message));
-        let said = flying.map(|message| behaviour.fields(&*message.payload));
+        let given = given.flatten().map(|(message, _)| algorithm.fields(&*message));
+        let said = flying.map(|message| algorithm.fields(&*message.payload));
         let was = |field: &(&'static str, Value)| {
             let before = given.iter().flatten().find(|before| before.0 == field.0 && before.1 != field.1);
             before.map(|before| shown(&before.1))
@@ -325,7 +325,7 @@ impl Shown {
         view.title = self.link_title(from, to);
         view.step = String::new();
         view.changes.clear();
-        let verb = |name: String, key, fault: Fault| fault_verb(&world, name, key, fault);
+        let verb = |name: String, key, fault: Fault| fault_button(&world, name, key, fault);
         view.verbs = vec![
             verb("Cut".into(), "X", Fault::Cut { from, to, both: true }),
             verb("Heal".into(), "R", Fault::Heal { from, to, both: true }),
@@ -333,7 +333,7 @@ impl Shown {
             verb(format!("Cut {to}→{from} only"), "", Fault::Cut { from: to, to: from, both: false }),
             verb(format!("Heal {from}→{to} only"), "", Fault::Heal { from, to, both: false }),
             verb(format!("Heal {to}→{from} only"), "", Fault::Heal { from: to, to: from, both: false }),
-            more(),
+            more_faults_button(),
         ];
     }
 
@@ -372,7 +372,7 @@ impl Shown {
             let name = sentence::action(&**world.algorithm(), &action);
             verbs.push(verb(&name, if place == 0 { "W" } else { "" }, action));
         }
-        verbs.push(more());
+        verbs.push(more_faults_button());
         let mut group: Set<ProcessId> = self.selection.group.clone();
         group.insert(process);
         let colluders: Vec<ProcessId> = group.into_iter().collect();
@@ -432,7 +432,7 @@ impl Shown {
     }
 }
 
-fn fault_verb(world: &World, name: String, key: &'static str, fault: Fault) -> QuickActionView {
+fn fault_button(world: &World, name: String, key: &'static str, fault: Fault) -> QuickActionView {
     action_button(world, name, key, Action::Fault(fault))
 }
 
@@ -442,7 +442,7 @@ fn action_button(world: &World, name: String, key: &'static str, action: Action)
 }
 
 /// Button that opens the fault form.
-fn more() -> QuickActionView {
+fn more_faults_button() -> QuickActionView {
     QuickActionView {
         name: "More faults".to_owned(),
         key: ".",

@@ -63,7 +63,7 @@ impl Shown {
 
 impl Session {
     /// Arranges the lanes. The playhead and the selection stay.
-    pub(in crate::session) fn arrange(&mut self, act: LaneMessage) {
+    pub(in crate::session) fn update_lanes(&mut self, act: LaneMessage) {
         let count = self.recording().plan().processes;
         let order = &self.view.looks.lanes;
         let (next, told) = match act {

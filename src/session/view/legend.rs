@@ -23,43 +23,46 @@ impl Shown {
     /// The marks that can be seen round the playhead, weightiest first.
     pub fn legend(&self) -> Vec<LegendEntry> {
         let mut marks = Set::new();
-        let look = self.scene_input(self.playback.event as f32, None, 1.0);
-        let (from, to, level) = self.visible_marks(&look);
-        self.lines(&mut marks);
+        let input = self.scene_input(self.playback.event as f32, None, 1.0);
+        let (from, to, level) = self.visible_marks(&input);
+        self.add_overlay_marks(&mut marks);
         let recording = self.recording();
         if level == DetailLevel::Density {
             marks.insert(LegendMark::Density);
             let events = recording.interesting();
             let first = events.partition_point(|event| *event < from);
             let seen = events[first..].iter().take_while(|event| **event <= to).take(PINS);
-            seen.filter_map(|event| recording.row(*event)).for_each(|row| pins(&mut marks, row));
+            seen.filter_map(|event| recording.row(*event)).for_each(|row| add_pins(&mut marks, row));
         } else {
-            for (_, row) in recording.rows(from, to).filter(|(_, row)| look.shows(row)) {
-                pins(&mut marks, row);
-                milestones(&mut marks, row);
+            for (_, row) in recording.rows(from, to).filter(|(_, row)| input.shows(row)) {
+                add_pins(&mut marks, row);
+                add_milestones(&mut marks, row);
                 match level {
                     DetailLevel::Ticks => marks.insert(LegendMark::Tick),
-                    _ => details(&mut marks, row),
+                    _ => add_details(&mut marks, row),
                 };
             }
         }
         let kinds = recording.algorithm().kinds();
         let mut named = |row: &MessageRow| marks.extend(mark_of(family_of(kinds, row)));
         // The arena shows what is on its way, whatever there is room for in the diagram.
-        let flying = messages_in_flight(&look.world).filter_map(|message| recording.message(message.serial));
+        let flying = messages_in_flight(&input.world).filter_map(|message| recording.message(message.serial));
         flying.for_each(&mut named);
         if level >= DetailLevel::Marks {
             let sent = || recording.sent_between(from, to).filter_map(|serial| recording.message(serial));
             sent().for_each(&mut named);
-            sent().for_each(|row| fates(&mut marks, row));
+            sent().for_each(|row| add_delivery_marks(&mut marks, row));
         }
-        conditions(&mut marks, &look);
+        add_state_marks(&mut marks, &input);
         marks.extend((self.playback.event < to).then_some(LegendMark::NotYet));
-        marks.into_iter().map(|mark| LegendEntry { mark, words: self.called(mark, &look.world, (from, to)) }).collect()
+        marks
+            .into_iter()
+            .map(|mark| LegendEntry { mark, words: self.mark_name(mark, &input.world, (from, to)) })
+            .collect()
     }
 
     /// The first and the last event that the diagram shows, and with how much of each.
-    fn visible_marks(&self, look: &SceneInput<'_>) -> (u32, u32, DetailLevel) {
+    fn visible_marks(&self, input: &SceneInput<'_>) -> (u32, u32, DetailLevel) {
         let Some(shown) = self.shown() else {
             return (
                 self.playback.event.saturating_sub(BEFORE),
@@ -67,18 +70,18 @@ impl Shown {
                 DetailLevel::Words,
             );
         };
-        let frame = DiagramGeometry::of(look, shown.view, shown.size.0, shown.size.1);
-        let (from, to) = look.ruler.visible(&frame);
-        let level = frame.level(look.ruler.apart(from, to));
-        (from, to, if frame.is_crowded() { level.min(DetailLevel::Ticks) } else { level })
+        let geometry = DiagramGeometry::of(input, shown.view, shown.size.0, shown.size.1);
+        let (from, to) = input.ruler.visible(&geometry);
+        let level = geometry.level(input.ruler.apart(from, to));
+        (from, to, if geometry.is_crowded() { level.min(DetailLevel::Ticks) } else { level })
     }
 
     /// Adds the marks of views that the person has turned on: causality, cuts, forks, a process's lens.
-    fn lines(&self, marks: &mut Set<LegendMark>) {
+    fn add_overlay_marks(&self, marks: &mut Set<LegendMark>) {
         if self.view.looks.cone {
             marks.extend([LegendMark::Past, LegendMark::Future, LegendMark::Concurrent]);
         }
-        if let Some(drawn) = self.drawn() {
+        if let Some(drawn) = self.causal_overlay() {
             marks.extend(drawn.pair.is_some().then_some(LegendMark::Pinned));
             marks.extend(drawn.cut.as_ref().filter(|cut| !cut.torn.is_empty()).map(|_| LegendMark::Torn));
         }
@@ -91,7 +94,7 @@ impl Shown {
         marks.insert(LegendMark::Now);
         // No process can judge the whole.
         if self.lens.eyes.is_none() {
-            marks.extend(self.world().property_statuses().iter().filter_map(|lamp| match lamp {
+            marks.extend(self.world().property_statuses().iter().filter_map(|status| match status {
                 PropertyStatus::Holds | PropertyStatus::Reached => Some(LegendMark::Holds),
                 PropertyStatus::Open(_) => Some(LegendMark::Unsure),
                 PropertyStatus::Blocked(_) => Some(LegendMark::Blocked),
@@ -101,7 +104,7 @@ impl Shown {
     }
 
     /// Name of a mark in this run: messages and roles have the names that the algorithm gives them.
-    fn called(&self, mark: LegendMark, world: &World, (from, to): (u32, u32)) -> String {
+    fn mark_name(&self, mark: LegendMark, world: &World, (from, to): (u32, u32)) -> String {
         let family = match mark {
             LegendMark::Ask => Some(MessageFamily::Ask),
             LegendMark::Answer => Some(MessageFamily::Answer),
@@ -159,7 +162,7 @@ fn mark_of(family: ArrowFamily) -> Option<LegendMark> {
 }
 
 /// Adds the marks that an event has at every zoom level.
-fn pins(marks: &mut Set<LegendMark>, row: &EventRow) {
+fn add_pins(marks: &mut Set<LegendMark>, row: &EventRow) {
     marks.extend(row.has(flags::VIOLATION).then_some(LegendMark::Violated));
     marks.extend(row.has(flags::USER).then_some(LegendMark::ByYou));
     marks.extend((row.has(flags::CRASHED) || row.kind == EventKind::Crash).then_some(LegendMark::Crash));
@@ -175,7 +178,7 @@ fn pins(marks: &mut Set<LegendMark>, row: &EventRow) {
 }
 
 /// Adds the marks that an event has as long as events can be told apart, and the bars.
-fn milestones(marks: &mut Set<LegendMark>, row: &EventRow) {
+fn add_milestones(marks: &mut Set<LegendMark>, row: &EventRow) {
     marks.extend(match row.mark {
         Some(IndicationKind::Decide | IndicationKind::Learn) => Some(LegendMark::Decided),
         Some(IndicationKind::Abort) => Some(LegendMark::Aborts),
@@ -196,7 +199,7 @@ fn milestones(marks: &mut Set<LegendMark>, row: &EventRow) {
 }
 
 /// Adds the marks that an event has where there is room for a glyph at each event.
-fn details(marks: &mut Set<LegendMark>, row: &EventRow) -> bool {
+fn add_details(marks: &mut Set<LegendMark>, row: &EventRow) -> bool {
     let ignored = row.has(flags::IGNORED);
     marks.extend(ignored.then_some(LegendMark::Ignored));
     marks.extend(row.has(flags::BUFFERED).then_some(LegendMark::Kept));
@@ -221,7 +224,7 @@ fn details(marks: &mut Set<LegendMark>, row: &EventRow) -> bool {
 }
 
 /// Adds the marks for the fate of a message.
-fn fates(marks: &mut Set<LegendMark>, row: &MessageRow) {
+fn add_delivery_marks(marks: &mut Set<LegendMark>, row: &MessageRow) {
     marks.extend(match row.fate {
         DeliveryStatus::Lost | DeliveryStatus::Dropped | DeliveryStatus::ReceiverDown => Some(LegendMark::Lost),
         DeliveryStatus::Cut => Some(LegendMark::Stopped),
@@ -237,31 +240,31 @@ fn fates(marks: &mut Set<LegendMark>, row: &MessageRow) {
 }
 
 /// Adds the marks for the present state of processes and links in the arena.
-fn conditions(marks: &mut Set<LegendMark>, look: &SceneInput<'_>) {
-    let world = &look.world;
+fn add_state_marks(marks: &mut Set<LegendMark>, input: &SceneInput<'_>) {
+    let world = &input.world;
     marks.extend(
         messages_in_flight(world).map(|message| if message.held { LegendMark::Held } else { LegendMark::InFlight }),
     );
     marks.extend(world.cuts().next().is_some().then_some(LegendMark::Partition));
-    for process in ProcessId::all(look.count()) {
-        marks.extend(look.is_superseded(world, process).then_some(LegendMark::Superseded));
+    for process in ProcessId::all(input.count()) {
+        marks.extend(input.is_superseded(world, process).then_some(LegendMark::Superseded));
         let Some(host) = world.host(process) else { continue };
         marks.extend((host.status() == ProcessStatus::Crashed).then_some(LegendMark::Down));
         marks.extend((host.status() == ProcessStatus::Paused).then_some(LegendMark::Paused));
         marks.extend((host.percent != 100).then_some(LegendMark::Slow));
         marks.extend(Host::is_byzantine(host).then_some(LegendMark::Byzantine));
-        let blank = look.eyes.as_ref().is_some_and(|eyes| eyes.is_blank(process));
-        if let Some(state) = host.state.as_ref().filter(|_| !blank && look.count() <= DETAILED) {
+        let blank = input.eyes.as_ref().is_some_and(|viewpoint| viewpoint.is_blank(process));
+        if let Some(state) = host.state.as_ref().filter(|_| !blank && input.count() <= DETAILED) {
             marks.extend((!host.timers.is_empty()).then_some(LegendMark::TimerLeft));
-            let portrait = world.algorithm().summary(&**state, look.count());
-            marks.extend((!portrait.pips.is_empty() && look.eyes.is_none()).then_some(LegendMark::Votes));
+            let summary = world.algorithm().summary(&**state, input.count());
+            marks.extend((!summary.pips.is_empty() && input.eyes.is_none()).then_some(LegendMark::Votes));
             let standing = |(cell, number): (&LogCell, u32)| match cell.settled {
-                _ if number < portrait.applied => LegendMark::Applied,
+                _ if number < summary.applied => LegendMark::Applied,
                 true => LegendMark::Settled,
                 false => LegendMark::Open,
             };
-            marks.extend(portrait.cells.iter().zip(0..).map(standing));
-            marks.extend((!erased(look, process, &portrait).is_empty()).then_some(LegendMark::Erased));
+            marks.extend(summary.cells.iter().zip(0..).map(standing));
+            marks.extend((!erased(input, process, &summary).is_empty()).then_some(LegendMark::Erased));
         }
     }
 }

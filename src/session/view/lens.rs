@@ -55,9 +55,9 @@ impl Shown {
 
     /// The sentence about the whole picture: whose knowledge it is, and how far that reaches.
     pub fn horizon(&self) -> Option<String> {
-        let eyes = self.lens.eyes.as_deref()?;
-        let process = eyes.process;
-        if !eyes.has_heard() {
+        let viewpoint = self.lens.eyes.as_deref()?;
+        let process = viewpoint.process;
+        if !viewpoint.has_heard() {
             return Some(format!("{process} has heard nothing yet."));
         }
         Some(format!("You see what {process} can know: the causal past of its last event. All else is fogged."))
@@ -65,15 +65,18 @@ impl Shown {
 
     /// Last known state of each other process, and since when it is known.
     pub fn last_heard(&self) -> Vec<(ProcessId, String)> {
-        let Some(eyes) = self.lens.eyes.as_deref() else { return Vec::new() };
-        let others = ProcessId::all(self.recording().plan().processes).filter(|other| *other != eyes.process);
-        others.take(24).map(|other| (other, crate::scene::words::knowledge::last_heard_sentence(eyes, other))).collect()
+        let Some(viewpoint) = self.lens.eyes.as_deref() else { return Vec::new() };
+        let others = ProcessId::all(self.recording().plan().processes).filter(|other| *other != viewpoint.process);
+        others
+            .take(24)
+            .map(|other| (other, crate::scene::words::knowledge::last_heard_sentence(viewpoint, other)))
+            .collect()
     }
 
     /// Time at the playhead: simulated time, or under a lens the clock of its process.
     pub fn clock_text(&self) -> String {
         match self.lens.eyes.as_deref() {
-            Some(eyes) => self.recording().clock(self.playback.event, eyes.process).to_string(),
+            Some(viewpoint) => self.recording().clock(self.playback.event, viewpoint.process).to_string(),
             None => self.world().now().to_string(),
         }
     }
@@ -90,7 +93,7 @@ impl Shown {
 impl Session {
     /// What the page shows: the whole run, what one process knows of it, or the past alone.
     pub fn visible(&self) -> &Shown {
-        match (&self.seen, &self.past) {
+        match (&self.lens_view, &self.past) {
             (Some(seen), _) => &seen.shown,
             (None, Some(past)) => past,
             (None, None) => self,
@@ -98,7 +101,7 @@ impl Session {
     }
 
     /// Turns the lens on for the selected process, or turns it off.
-    pub(in crate::session) fn turn_lens(&mut self) {
+    pub(in crate::session) fn toggle_lens(&mut self) {
         let at = |event: u32| self.recording().row(event).and_then(EventRow::at_process);
         let chosen = match self.selection.selection {
             _ if self.lens.process.is_some() => None,
@@ -156,7 +159,7 @@ impl Session {
                 self.apply(message);
             }
             SessionMessage::Causality(CausalityMessage::Pin) => {
-                let own = self.seen.as_ref().and_then(|seen| seen.known.events.last().copied());
+                let own = self.lens_view.as_ref().and_then(|seen| seen.known.events.last().copied());
                 let event = match self.selection.selection {
                     Selection::Event(event) => Some(event),
                     _ => own,
@@ -170,7 +173,7 @@ impl Session {
                 self.refuse(text);
             }
             message if message.moves_diagram() => {
-                if let (SessionMessage::Diagram(message), Some(seen)) = (message, &mut self.seen) {
+                if let (SessionMessage::Diagram(message), Some(seen)) = (message, &mut self.lens_view) {
                     seen.shown.update_diagram(message);
                     let diagram = seen.shown.diagram.clone();
                     self.diagram = diagram;
@@ -212,7 +215,7 @@ impl Session {
 
     /// Works out what the process can know now.
     pub(in crate::session) fn refresh_lens(&mut self, process: ProcessId, moved: bool) {
-        let earlier = self.seen.take();
+        let earlier = self.lens_view.take();
         let own = |recording: &Recording| {
             let history = recording.causal_order();
             let lane = history.events_of(process);
@@ -224,7 +227,7 @@ impl Session {
             let unchanged =
                 (seen.shown.playback.playing, seen.shown.view.speed) == (self.playback.playing, self.view.speed);
             if unchanged && seen.known.eyes.process == process {
-                self.seen = earlier;
+                self.lens_view = earlier;
                 return;
             }
         }
@@ -238,12 +241,12 @@ impl Session {
         if let Some(earlier) = earlier {
             shown.diagram.shown.set(earlier.shown.diagram.shown.get());
         }
-        self.seen = Some(LensView { known, shown });
+        self.lens_view = Some(LensView { known, shown });
     }
 
     /// Translates a message about the shown session into one about the whole run.
     pub fn to_whole_run(&self, message: SessionMessage) -> SessionMessage {
-        let Some(LensView { known, .. }) = &self.seen else { return message };
+        let Some(LensView { known, .. }) = &self.lens_view else { return message };
         let event = |place: u32| known.events.get(place as usize).copied().unwrap_or(self.playback.event);
         match message {
             SessionMessage::Playback(PlaybackMessage::Seek(place)) => {
@@ -264,7 +267,7 @@ impl Session {
 impl Session {
     pub(in crate::session) fn update_lens(&mut self, message: LensMessage) {
         match message {
-            LensMessage::Toggle => self.turn_lens(),
+            LensMessage::Toggle => self.toggle_lens(),
             LensMessage::SeeAs(process) => self.see_as(process),
         }
     }

@@ -113,7 +113,7 @@ impl ViewOptions {
     }
 
     /// Sets the view options that a document holds, for a run of `processes` processes.
-    pub(in crate::session) fn see(&mut self, view: &DocumentView, processes: u16) {
+    pub(in crate::session) fn read_document(&mut self, view: &DocumentView, processes: u16) {
         let lanes: Vec<ProcessId> = view.lanes.iter().copied().map(ProcessId).collect();
         self.lanes = LaneOrder::of(&lanes, processes);
         self.axis = view.axis.as_deref().and_then(TimeAxis::named).unwrap_or_default();
@@ -266,7 +266,7 @@ impl Session {
             ViewMessage::NextTimestamps => self.set_stamp(self.view.looks.stamp.next()),
             ViewMessage::ToggleQuiet => self.toggle_quiet(),
             ViewMessage::Unfold(first) => self.unfold(first),
-            ViewMessage::Lane(message) => self.arrange(message),
+            ViewMessage::Lane(message) => self.update_lanes(message),
             ViewMessage::Turn => self.view.looks.turned = Some(!self.is_vertical()),
             ViewMessage::SetTheme(theme) => self.view.looks.theme = theme,
             ViewMessage::NextTheme => self.view.looks.theme = self.view.looks.theme.next(),

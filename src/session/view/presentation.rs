@@ -105,7 +105,7 @@ impl Shown {
 }
 
 impl Session {
-    pub(in crate::session) fn present(&mut self) {
+    pub(in crate::session) fn toggle_presentation(&mut self) {
         match self.view.presenting.take() {
             Some(presenting) => {
                 (self.view.looks.theme, self.view.density) = presenting.before;
@@ -140,7 +140,7 @@ impl Session {
         } else if self.selection.split.open {
             self.end_split();
         } else if !std::mem::take(&mut self.view.looks.moving)
-            && !self.leave()
+            && !self.leave_presentation()
             && self.selection.line.take().is_none()
             && self.causality.slide.take().is_none()
             && self.causality.explained.take().is_none()
@@ -152,7 +152,7 @@ impl Session {
     }
 
     /// Leaves the presentation, or first closes what lies over it. Returns whether there was one.
-    fn leave(&mut self) -> bool {
+    fn leave_presentation(&mut self) -> bool {
         if let Some(presenting) = &mut self.view.presenting {
             for cover in [&mut presenting.votes, &mut presenting.code] {
                 if !presenting.curtain && std::mem::take(cover) {
@@ -160,18 +160,18 @@ impl Session {
                 }
             }
             if presenting.curtain {
-                self.draw_curtain();
+                self.toggle_curtain();
                 return true;
             }
         }
         let presented = self.view.presenting.is_some();
         if presented {
-            self.present();
+            self.toggle_presentation();
         }
         presented
     }
 
-    pub(in crate::session) fn draw_curtain(&mut self) {
+    pub(in crate::session) fn toggle_curtain(&mut self) {
         let Some(presenting) = &mut self.view.presenting else { return };
         presenting.curtain = !presenting.curtain;
         let is_drawn = presenting.curtain;
@@ -181,7 +181,7 @@ impl Session {
         self.playback.playing = goes_on && !is_drawn;
     }
 
-    pub(in crate::session) fn turn_spotlight(&mut self) {
+    pub(in crate::session) fn toggle_spotlight(&mut self) {
         match &mut self.view.presenting {
             Some(presenting) => presenting.spot = !presenting.spot,
             None => self.refuse("The spotlight is for a room. Shift P presents the run to one.".to_owned()),
@@ -191,7 +191,7 @@ impl Session {
 
 impl Session {
     /// Turns something on or off while the run is presented.
-    fn turn(&mut self, what: fn(&mut Presentation) -> &mut bool) {
+    fn toggle_flag(&mut self, what: fn(&mut Presentation) -> &mut bool) {
         if let Some(presenting) = &mut self.view.presenting {
             let what = what(presenting);
             *what = !*what;
@@ -200,14 +200,14 @@ impl Session {
 
     pub(in crate::session) fn update_presentation(&mut self, message: PresentMessage) {
         match message {
-            PresentMessage::Toggle => self.present(),
-            PresentMessage::Curtain => self.draw_curtain(),
-            PresentMessage::Spotlight => self.turn_spotlight(),
-            PresentMessage::On => self.tell_on(),
-            PresentMessage::Back => self.tell_back(),
-            PresentMessage::Code => self.turn(|presenting| &mut presenting.code),
-            PresentMessage::Notes => self.turn(|presenting| &mut presenting.notes),
-            PresentMessage::Votes => self.turn(|presenting| &mut presenting.votes),
+            PresentMessage::Toggle => self.toggle_presentation(),
+            PresentMessage::Curtain => self.toggle_curtain(),
+            PresentMessage::Spotlight => self.toggle_spotlight(),
+            PresentMessage::On => self.next_story_step(),
+            PresentMessage::Back => self.previous_story_step(),
+            PresentMessage::Code => self.toggle_flag(|presenting| &mut presenting.code),
+            PresentMessage::Notes => self.toggle_flag(|presenting| &mut presenting.notes),
+            PresentMessage::Votes => self.toggle_flag(|presenting| &mut presenting.votes),
         }
     }
 }

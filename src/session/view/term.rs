@@ -9,7 +9,7 @@ use crate::sim::World;
 /// Most lines of the pseudocode that are shown.
 const LINES: usize = 4;
 /// Most events of the process that are searched for the last change.
-const LOOKED_AT: usize = 300;
+const MOST_SEARCHED: usize = 300;
 
 /// Explanation of a name of the algorithm.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -53,7 +53,7 @@ impl Shown {
         let history = recording.causal_order();
         let lane = history.events_of(process);
         let until = lane.partition_point(|event| *event <= self.playback.event);
-        let own = lane[..until].iter().rev().copied().filter(|event| *event > 0).take(LOOKED_AT);
+        let own = lane[..until].iter().rev().copied().filter(|event| *event > 0).take(MOST_SEARCHED);
         let changed = |event: &u32| value(&recording.world_at(event - 1)).as_ref() != Some(&now);
         let event = own.into_iter().find(changed)?;
         drop(history);

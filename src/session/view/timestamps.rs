@@ -16,14 +16,14 @@ use crate::sim::Plan;
 #[derive(Default)]
 pub struct DiagramCache {
     of: RefCell<Option<(usize, usize, Rc<Plan>)>>,
-    book: RefCell<TimestampCache>,
+    timestamps: RefCell<TimestampCache>,
     folds: RefCell<Rc<FoldedStretches>>,
     /// Events that the filter of their list lets through.
     pub(in crate::session) found: RefCell<FoundEvents>,
 }
 
 impl Shown {
-    pub(in crate::session) fn marks(&self) -> &DiagramCache {
+    pub(in crate::session) fn diagram_cache(&self) -> &DiagramCache {
         let (marks, recording) = (&self.caches.marks, self.recording());
         let plan = recording.plan();
         let mut of = marks.of.borrow_mut();
@@ -32,7 +32,7 @@ impl Shown {
         });
         if !same {
             *of = Some((self.run.branch, recording.decisions().len(), plan.clone()));
-            marks.book.take();
+            marks.timestamps.take();
             marks.found.take();
             marks.folds.replace(Rc::new(FoldedStretches::new(self.view.looks.unfolded.clone())));
         }
@@ -44,14 +44,15 @@ impl Shown {
         if !self.view.looks.quiet || axis != TimeAxis::Step || self.causality.slide.is_some() {
             return None;
         }
-        let mut folds = self.marks().folds.borrow_mut();
+        let mut folds = self.diagram_cache().folds.borrow_mut();
         Rc::make_mut(&mut folds).extend(self.recording());
         Some(folds.clone())
     }
 
     /// The clock whose stamps stand at the events, and where they are read.
     pub(in crate::session) fn stamps(&self) -> Option<(TimestampKind, &RefCell<TimestampCache>)> {
-        (self.view.looks.stamp != TimestampKind::None).then(|| (self.view.looks.stamp, &self.marks().book))
+        (self.view.looks.stamp != TimestampKind::None)
+            .then(|| (self.view.looks.stamp, &self.diagram_cache().timestamps))
     }
 
     /// The stamps that the algorithm is about.

@@ -71,7 +71,7 @@ pub const LARGEST: f32 = 240.0;
 /// Least distance between steps when a run opens, px.
 const NARROWEST: f32 = 16.0;
 /// Least distance between steps on a touch screen, px.
-const FINGER: f32 = 24.0;
+const NARROWEST_FOR_TOUCH: f32 = 24.0;
 /// Least distance between steps in a run of many processes, px.
 const CROWDED: f32 = 11.0 / 3.0;
 /// Greatest distance between steps when a run opens, px.
@@ -94,40 +94,40 @@ pub struct DiagramExtent {
 
 impl Shown {
     /// Visible part and zoom of a diagram of this size.
-    pub fn geometry(&self, look: &SceneInput<'_>, width: f32, height: f32) -> DiagramExtent {
-        self.framed_as(self.view.looks.turned.unwrap_or(width < height), look, width, height)
+    pub fn geometry(&self, input: &SceneInput<'_>, width: f32, height: f32) -> DiagramExtent {
+        self.framed_as(self.view.looks.turned.unwrap_or(width < height), input, width, height)
     }
 
     /// Visible part and zoom for time that runs down, or right.
-    pub fn framed_as(&self, vertical: bool, look: &SceneInput<'_>, width: f32, height: f32) -> DiagramExtent {
-        let room = ((if vertical { height } else { width }) - 100.0 * look.scale).max(1.0);
-        let end = look.ruler.end();
+    pub fn framed_as(&self, vertical: bool, input: &SceneInput<'_>, width: f32, height: f32) -> DiagramExtent {
+        let room = ((if vertical { height } else { width }) - 100.0 * input.scale).max(1.0);
+        let end = input.ruler.end();
         let least = (room / (end + 2.0)).clamp(f32::MIN_POSITIVE, WIDEST);
-        let usual = self.narrowest() * look.scale;
+        let usual = self.narrowest() * input.scale;
         let mut per_step = self.pixels(least, usual);
-        let frame = DiagramGeometry::of(look, Viewport { first: 0.0, per_step: 1.0, vertical }, width, height);
-        let (before, length) = frame.edges();
+        let geometry = DiagramGeometry::of(input, Viewport { first: 0.0, per_step: 1.0, vertical }, width, height);
+        let (before, length) = geometry.edges();
         if self.diagram.zoom == Zoom::Usual && per_step == usual {
             // As many whole steps as there is room for, so that the picture cuts no mark at either edge.
             per_step = length / (length / usual).floor().max(1.0);
         }
-        let places = frame.steps() / per_step;
+        let places = geometry.steps() / per_step;
         let first = match self.diagram.scroll {
             Some(first) => first,
             None => {
                 // While a token flies the ground stays where it will be.
-                let first = follow(look.ruler.own(look.moment.ceil()), end, places);
+                let first = follow(input.ruler.own(input.moment.ceil()), end, places);
                 let fits = end + 2.0 <= places || per_step < usual || per_step >= 1.5 * usual;
                 if fits { first } else { first + before / per_step - 0.5 }
             }
         };
         let view = Viewport { first, per_step, vertical };
-        DiagramExtent { view, places, least, size: (width, height), scale: look.scale }
+        DiagramExtent { view, places, least, size: (width, height), scale: input.scale }
     }
 
     /// Least distance of steps in pixels, as long as nobody has zoomed the diagram.
     pub(in crate::session) fn narrowest(&self) -> f32 {
-        if self.view.looks.touched { FINGER } else { NARROWEST }
+        if self.view.looks.touched { NARROWEST_FOR_TOUCH } else { NARROWEST }
     }
 
     /// Distance between steps at the chosen zoom, px. At `least` the whole run fits; at `usual` marks can be told apart.
@@ -142,19 +142,19 @@ impl Shown {
         }
     }
 
-    pub fn viewport(&self, look: &SceneInput<'_>, width: f32, height: f32) -> Viewport {
-        self.geometry(look, width, height).view
+    pub fn viewport(&self, input: &SceneInput<'_>, width: f32, height: f32) -> Viewport {
+        self.geometry(input, width, height).view
     }
 
     /// Lays the diagram out in a size, and lets it show the events from one to another if they are given.
     pub fn lay_out(&mut self, stretch: Option<(u32, u32)>, (width, height): (f32, f32), scale: f32) {
-        let look = self.scene_input(self.playback.event as f32, None, scale);
-        let mut shown = self.geometry(&look, width, height);
+        let input = self.scene_input(self.playback.event as f32, None, scale);
+        let mut shown = self.geometry(&input, width, height);
         if let Some((from, to)) = stretch {
-            let (from, to) = (look.ruler.own(from as f32), look.ruler.own(to as f32));
+            let (from, to) = (input.ruler.own(from as f32), input.ruler.own(to as f32));
             let room = ((if shown.view.vertical { height } else { width }) - 100.0 * scale).max(1.0);
             let per_step = (room / (to - from + 2.0)).clamp(f32::MIN_POSITIVE, WIDEST);
-            drop(look);
+            drop(input);
             (self.diagram.zoom, self.diagram.scroll) = (Zoom::At(per_step), Some(from));
             shown = self.geometry(&self.scene_input(self.playback.event as f32, None, scale), width, height);
         }
@@ -203,7 +203,7 @@ impl Shown {
         let per_step = (view.per_step * times).clamp(least.min(LARGEST), LARGEST);
         let smaller = view.per_step / per_step;
         self.diagram.zoom = Zoom::At(per_step);
-        self.show(
+        self.scroll_to(
             at - (at - view.first) * smaller,
             DiagramExtent { view: Viewport { per_step, ..view }, places: places * smaller, ..shown },
         );
@@ -212,13 +212,13 @@ impl Shown {
     /// Shifts the diagram along its time axis.
     pub(in crate::session) fn pan(&mut self, pixels: f32) {
         let Some(shown) = self.diagram.shown.get() else { return };
-        self.show(shown.view.first + pixels / shown.view.per_step, shown);
+        self.scroll_to(shown.view.first + pixels / shown.view.per_step, shown);
     }
 
     /// Scrolls by quarters of the visible part.
-    pub(in crate::session) fn leaf(&mut self, quarters: i32) {
+    pub(in crate::session) fn page(&mut self, quarters: i32) {
         let Some(shown) = self.diagram.shown.get() else { return };
-        self.show(shown.view.first + shown.places * quarters as f32 / 4.0, shown);
+        self.scroll_to(shown.view.first + shown.places * quarters as f32 / 4.0, shown);
     }
 
     /// The first and the last event that the diagram shows.
@@ -230,10 +230,10 @@ impl Shown {
             self.geometry(&self.scene_input(self.playback.event as f32, None, drawn.scale), drawn.size.0, drawn.size.1)
         };
         let DiagramExtent { view, places, .. } = if self.comparison.compare.is_some() { drawn } else { now() };
-        let ruler = self.ruler();
-        let lanes = if ruler.axis.is_shared() { 1 } else { self.recording().plan().processes };
-        let ruler = &ruler;
-        let edges = |place| ProcessId::all(lanes).map(move |process| ruler.edge(process, place));
+        let time_scale = self.ruler();
+        let lanes = if time_scale.axis.is_shared() { 1 } else { self.recording().plan().processes };
+        let time_scale = &time_scale;
+        let edges = |place| ProcessId::all(lanes).map(move |process| time_scale.edge(process, place));
         let (from, to) = (edges(view.first).min().unwrap_or(0), edges(view.first + places).max().unwrap_or(last));
         (from.min(last), to.min(last))
     }
@@ -242,11 +242,11 @@ impl Shown {
     pub(in crate::session) fn centre(&mut self, event: u32) {
         let Some(shown) = self.diagram.shown.get() else { return };
         let place = self.ruler().own(event as f32);
-        self.show(place - shown.places / 2.0, shown);
+        self.scroll_to(place - shown.places / 2.0, shown);
     }
 
     /// Scrolls there, as far as there is something to be seen.
-    fn show(&mut self, first: f32, shown: DiagramExtent) {
+    fn scroll_to(&mut self, first: f32, shown: DiagramExtent) {
         if !first.is_finite() {
             return;
         }
@@ -294,7 +294,7 @@ impl Shown {
             DiagramMessage::Zoom(by) => self.zoom(by),
             DiagramMessage::ZoomAt { times, at } => self.zoom_at(times, at),
             DiagramMessage::Pan(pixels) => self.pan(pixels),
-            DiagramMessage::Page(quarters) => self.leaf(quarters),
+            DiagramMessage::Page(quarters) => self.page(quarters),
             DiagramMessage::Centre(event) => self.centre(event),
             DiagramMessage::Fit => self.fit(),
             DiagramMessage::Follow => (self.diagram.scroll, self.diagram.zoom) = (None, Zoom::Usual),
@@ -309,7 +309,7 @@ mod tests {
 
     const SIZE: (f32, f32) = (1046.0, 384.0);
 
-    fn look(session: &Session) -> Viewport {
+    fn laid_out(session: &Session) -> Viewport {
         let shown = session.geometry(&session.scene_input(session.playback.event as f32, None, 1.0), SIZE.0, SIZE.1);
         session.note_shown(shown);
         shown.view
@@ -323,7 +323,7 @@ mod tests {
     fn long() -> Session {
         let mut session = Session::landing();
         session.record_to(10_001);
-        look(&session);
+        laid_out(&session);
         session
     }
 
@@ -331,22 +331,22 @@ mod tests {
     fn from_the_whole_run_to_the_largest_and_back_the_stops_are_passed_in_order() {
         let mut session = long();
         session.update(DiagramMessage::Fit);
-        let mut last = look(&session).per_step;
+        let mut last = laid_out(&session).per_step;
         let end = session.recording().last() as f32;
-        assert!(along(look(&session), end) <= SIZE.0, "the last event is in the picture");
+        assert!(along(laid_out(&session), end) <= SIZE.0, "the last event is in the picture");
         let mut stops = 0;
         while last < LARGEST {
             session.update(DiagramMessage::Zoom(1));
-            let now = look(&session).per_step;
+            let now = laid_out(&session).per_step;
             assert!(now > last && now <= last.max(LEVELS[LEVELS.len() - 1] / 2.0) * 2.0, "{last} {now}");
             (last, stops) = (now, stops + 1);
         }
         assert!((12..30).contains(&stops), "{stops}");
         for _ in 0..60 {
             session.update(DiagramMessage::Zoom(-1));
-            look(&session);
+            laid_out(&session);
         }
-        assert!(along(look(&session), end) <= SIZE.0);
+        assert!(along(laid_out(&session), end) <= SIZE.0);
     }
 
     #[test]
@@ -355,14 +355,14 @@ mod tests {
             let mut session = long();
             session.update(ViewMessage::SetAxis(axis));
             session.update(PlaybackMessage::Seek(5_000));
-            look(&session);
+            laid_out(&session);
             session.update(DiagramMessage::Pan(-40.0));
-            let view = look(&session);
+            let view = laid_out(&session);
             let at = view.first + 21.0;
             let before = along(view, at);
             for times in [1.3, 2.0, 0.5, 0.9, 1.7] {
                 session.update(DiagramMessage::ZoomAt { times, at });
-                let after = along(look(&session), at);
+                let after = along(laid_out(&session), at);
                 assert!((after - before).abs() < 0.6, "{axis:?}: {before} {after}");
             }
         }
@@ -378,7 +378,7 @@ mod tests {
         session.update(DiagramMessage::ZoomAt { times: 0.0, at: 3.0 });
         assert_eq!(session.diagram.scroll, Some(end), "what is no number changes nothing");
         session.update(DiagramMessage::Pan(-1e9));
-        assert_eq!(look(&session).first, 0.0);
+        assert_eq!(laid_out(&session).first, 0.0);
         session.update(DiagramMessage::Centre(700));
         let shown = session.shown().expect("laid out");
         assert_eq!(shown.view.first + shown.places / 2.0, 700.0);
@@ -388,7 +388,7 @@ mod tests {
         assert_eq!(session.diagram.scroll, None);
         session.update(DiagramMessage::Follow);
         assert_eq!(session.diagram.zoom, Zoom::Usual);
-        assert!((NARROWEST..1.02 * NARROWEST).contains(&look(&session).per_step));
+        assert!((NARROWEST..1.02 * NARROWEST).contains(&laid_out(&session).per_step));
     }
 
     #[test]
@@ -446,10 +446,10 @@ mod tests {
         let mut session = long();
         session.update(DiagramMessage::Fit);
         assert_eq!(session.diagram.zoom, Zoom::Whole);
-        let view = look(&session);
+        let view = laid_out(&session);
         assert!(along(view, 0.0) > 0.0 && along(view, session.recording().last() as f32) < SIZE.0);
         session.update(DiagramMessage::Fit);
-        assert!((NARROWEST..1.02 * NARROWEST).contains(&look(&session).per_step));
+        assert!((NARROWEST..1.02 * NARROWEST).contains(&laid_out(&session).per_step));
     }
 
     /// Thousands of heartbeats that take the room of a few steps: the whole run is in sight, with a count for each stretch.
@@ -458,9 +458,9 @@ mod tests {
         let mut session = Session::landing();
         session.record_to(3_000);
         let crowded = |session: &Session| {
-            let view = look(session);
-            let look = session.scene_input(session.playback.event as f32, None, 1.0);
-            let hits = crate::scene::diagram::space_time::space_time(&look, view, SIZE.0, SIZE.1).hits;
+            let view = laid_out(session);
+            let input = session.scene_input(session.playback.event as f32, None, 1.0);
+            let hits = crate::scene::diagram::space_time::space_time(&input, view, SIZE.0, SIZE.1).hits;
             !hits.iter().any(|hit| matches!(hit.id, crate::scene::draw::display_list::HitTarget::Fold(_)))
         };
         session.update(ViewMessage::ToggleQuiet);
@@ -469,7 +469,7 @@ mod tests {
         let end = session.recording().last();
         assert_eq!(session.window(), (0, end));
         session.update(PlaybackMessage::Seek(2_000));
-        look(&session);
+        laid_out(&session);
         assert_eq!(session.window(), (0, end));
         session.update(ViewMessage::ToggleQuiet);
         assert!(crowded(&session) && session.window() == (0, end));
@@ -485,19 +485,19 @@ mod tests {
             let mut session = Session::landing();
             for event in 0..session.recording().last() {
                 session.update(PlaybackMessage::Seek(event));
-                let look = session.scene_input(event as f32, None, scale);
+                let input = session.scene_input(event as f32, None, scale);
                 let cut = |view: Viewport| {
-                    let frame = DiagramGeometry::of(&look, view, width, height);
-                    let (before, length) = frame.edges();
-                    let edges = [frame.along(view.first) - before, frame.along(view.first) - before + length];
-                    let radius = 8.0 * frame.glyph_scale() - 0.01;
+                    let geometry = DiagramGeometry::of(&input, view, width, height);
+                    let (before, length) = geometry.edges();
+                    let edges = [geometry.along(view.first) - before, geometry.along(view.first) - before + length];
+                    let radius = 8.0 * geometry.glyph_scale() - 0.01;
                     let is_cut = |event: u32| {
-                        let at = frame.along(look.ruler.own(event as f32));
+                        let at = geometry.along(input.ruler.own(event as f32));
                         edges.iter().any(|edge| (at - edge).abs() < radius)
                     };
                     (0..=session.recording().last()).filter(|event| is_cut(*event)).count()
                 };
-                let shown = session.geometry(&look, width, height);
+                let shown = session.geometry(&input, width, height);
                 assert_eq!(cut(shown.view), 0, "{width} x {height}, step {event}: {shown:?}");
                 cut_by_zoom += cut(Viewport { first: shown.view.first + 0.5, ..shown.view });
             }

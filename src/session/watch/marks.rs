@@ -10,7 +10,7 @@ use crate::sim::{EventKind, EventRow, flags};
 use crate::trace::Branch;
 
 /// Most marks of a story. More could not be told apart.
-const MOST: usize = 7;
+const MOST_MARKS: usize = 7;
 /// Weight from which on an event decides something: who leads, what breaks.
 const DECIDES: u8 = 6;
 /// Weight from which on a process turns to something else.
@@ -62,11 +62,12 @@ impl Shown {
         for event in events {
             let Some(row) = recording.row(event) else { continue };
             // Who leads already becomes no leader by another step.
-            let news = row.role != RoleStyle::Leader || leads.insert((row.process, row.badge));
-            ranked.push((weight(row, news), event));
+            let is_new_leader = row.role != RoleStyle::Leader || leads.insert((row.process, row.badge));
+            ranked.push((weight(row, is_new_leader), event));
         }
         ranked.sort_by_key(|(weight, event)| (std::cmp::Reverse(*weight), *event));
-        let strongest = ranked.into_iter().filter(|(weight, _)| *weight > 0).take(MOST - 1).map(|(_, event)| event);
+        let strongest =
+            ranked.into_iter().filter(|(weight, _)| *weight > 0).take(MOST_MARKS - 1).map(|(_, event)| event);
         let mut marks: Vec<u32> = strongest.chain([0, end]).collect();
         marks.sort_unstable();
         marks.dedup();
@@ -97,12 +98,12 @@ impl Session {
             return mark;
         }
         let wanted = first_interesting(self.recording(), event + 1);
-        wanted.unwrap_or_else(|| event.saturating_add(crate::session::session::AHEAD))
+        wanted.unwrap_or_else(|| event.saturating_add(crate::session::session::RECORDED_AHEAD))
     }
 }
 
 /// How much an event matters to who watches; 0 if it only goes by.
-fn weight(row: &EventRow, news: bool) -> u8 {
+fn weight(row: &EventRow, is_new_leader: bool) -> u8 {
     let mark = row.mark.unwrap_or(IndicationKind::Note);
     match row.kind {
         _ if row.has(flags::VIOLATION) => 9,
@@ -111,7 +112,7 @@ fn weight(row: &EventRow, news: bool) -> u8 {
         kind if kind.is_done() => 7,
         _ if mark == IndicationKind::Elected => 6,
         EventKind::Request => 5,
-        _ if row.has(flags::ROLE) && row.role == RoleStyle::Leader && news => 6,
+        _ if row.has(flags::ROLE) && row.role == RoleStyle::Leader && is_new_leader => 6,
         _ if mark > IndicationKind::Deliver => 4,
         _ if row.has(flags::ROLE) => 3,
         _ if mark == IndicationKind::Deliver => 2,

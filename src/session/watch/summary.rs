@@ -8,9 +8,9 @@ use crate::session::shown::Shown;
 use crate::session::{Phase, QuestionMessage, SessionMessage};
 
 /// Number of runs of one algorithm after which its summary is offered.
-const ENOUGH: usize = 3;
+const ENOUGH_RUNS: usize = 3;
 /// Most sentences of a summary: the last ones that were seen.
-const MOST: usize = 6;
+const MOST_SENTENCES: usize = 6;
 
 /// Runs and questions that the person has seen to their end.
 #[derive(Clone, Debug, Default)]
@@ -86,7 +86,7 @@ impl Shown {
         Some(SummaryView {
             name: card.name.to_owned(),
             learnt: algorithm.learnt().to_owned(),
-            seen: seen[seen.len().saturating_sub(MOST)..].to_vec(),
+            seen: seen[seen.len().saturating_sub(MOST_SENTENCES)..].to_vec(),
             next,
             laboratory: LabKind::behind(card.id),
         })
@@ -94,7 +94,7 @@ impl Shown {
 
     /// Were enough runs of this algorithm seen to sum them up?
     pub(in crate::session) fn has_seen_enough(&self) -> bool {
-        self.view.seen.of(self.run.entry.card.id).filter(|thing| thing.question.is_none()).count() >= ENOUGH
+        self.view.seen.of(self.run.entry.card.id).filter(|thing| thing.question.is_none()).count() >= ENOUGH_RUNS
     }
 
     /// The run or the question that ends here, if one does.

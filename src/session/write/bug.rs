@@ -31,7 +31,7 @@ impl Session {
             faults => format!("{faults},timers={TIMERS},requests={}", asked.clamp(2, REQUESTS)),
         };
         self.playback.playing = false;
-        self.workspace.checks = self.workspace.checks.anew();
+        self.workspace.checks = self.workspace.checks.with_defaults();
         self.workspace.checks.budget = budget;
         self.ask_tool(|tools| tools.checks.update(CheckMessage::Start, &tools.shown));
         let started = self.workspace.checks.last.as_ref().filter(|check| check.running).map(|check| check.number);

@@ -88,7 +88,7 @@ impl Session {
             return self.refuse(format!("There is no program of “{name}” yet: begin with an example under Write."));
         };
         let (document, missing) = with_twin(self.document(), entry, &program);
-        let next = match self.grown(&document) {
+        let next = match self.replay_document(&document) {
             Ok(next) => next,
             Err(why) => return self.refuse(why),
         };

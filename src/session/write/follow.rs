@@ -80,14 +80,14 @@ impl Shown {
     /// The same run with another program, at the same step if there is one. The error says why it cannot be.
     pub(in crate::session) fn with_other_program(&self, program: &Program) -> Result<Shown, String> {
         let old = self.program().unwrap_or_default();
-        self.grown(&with_program(self.document(), &old, program))
+        self.replay_document(&with_program(self.document(), &old, program))
     }
 
     /// The run of this document, which was made of the shown one, at the same step if there is one.
-    pub(in crate::session) fn grown(&self, document: &Document) -> Result<Shown, String> {
+    pub(in crate::session) fn replay_document(&self, document: &Document) -> Result<Shown, String> {
         let entry = document.validate().map_err(|error| format!("{error}."))?;
-        let grown = document.replay().map_err(|error| format!("{error}."))?;
-        let mut next = Shown::from_branches(entry, grown.branches, self.run.branch, self.playback.event);
+        let replayed = document.replay().map_err(|error| format!("{error}."))?;
+        let mut next = Shown::from_branches(entry, replayed.branches, self.run.branch, self.playback.event);
         next.run.title.clone_from(&document.title);
         next.record_futures();
         Ok(next)

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 /// Most programs that are kept. The one that was opened longest ago goes first.
-const MOST: usize = 60;
+const MOST_PROGRAMS: usize = 60;
 /// Longest text of all of them that is read, in bytes.
 const MAX_KEPT: usize = 4 << 20;
 
@@ -29,7 +29,7 @@ impl KeptPrograms {
     pub fn recall(&mut self, text: &str) {
         if text.len() <= MAX_KEPT {
             self.list = serde_json::from_str(text).unwrap_or_default();
-            self.list.truncate(MOST);
+            self.list.truncate(MOST_PROGRAMS);
         }
     }
 
@@ -45,10 +45,10 @@ impl KeptPrograms {
         let numbered = |number: usize| if number == 1 { name.to_owned() } else { format!("{name} {number}") };
         // What has a number already keeps it.
         let same = open.filter(|open| open.rsplit_once(' ').is_some_and(|(base, _)| base == name) && is_free(open));
-        let free = (1..=MOST + 1).map(numbered).find(|name| is_free(name));
+        let free = (1..=MOST_PROGRAMS + 1).map(numbered).find(|name| is_free(name));
         let name = same.or(free).unwrap_or_else(|| name.to_owned());
         self.list.insert(0, KeptProgram { name: name.clone(), run });
-        self.list.truncate(MOST);
+        self.list.truncate(MOST_PROGRAMS);
         (self.open, self.noted) = (Some(name), self.noted + 1);
     }
 

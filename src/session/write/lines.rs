@@ -14,9 +14,9 @@ use crate::session::cache::Cache;
 use crate::session::shown::Shown;
 
 /// Most events that are searched for those of a line. A run that is watched has fewer.
-const LOOKED_AT: u32 = 2_000;
+const MOST_SEARCHED: u32 = 2_000;
 /// Most events in a small picture.
-const SMALL: u32 = 24;
+const MOST_IN_THUMBNAIL: u32 = 24;
 
 /// The branch, its length, the playhead and the line for which events were found, and the events.
 pub(in crate::session) type LineCache = Cache<(usize, u32, u32, u16), Vec<u32>>;
@@ -54,7 +54,7 @@ impl Shown {
     }
 
     fn recent_events(&self) -> std::ops::RangeInclusive<u32> {
-        self.playback.event.saturating_sub(LOOKED_AT)..=self.playback.event
+        self.playback.event.saturating_sub(MOST_SEARCHED)..=self.playback.event
     }
 
     /// Lines of handlers that no event up to the playhead went through.
@@ -71,7 +71,7 @@ impl Shown {
 impl Shown {
     /// The whole run as a small picture without words, as wide and high as this in pixels.
     pub fn whole_run(&self, width: f32, height: f32) -> DisplayList {
-        let input = SceneInput::at(self.recording(), self.recording().last().min(SMALL), &FontTable);
+        let input = SceneInput::at(self.recording(), self.recording().last().min(MOST_IN_THUMBNAIL), &FontTable);
         let options = Options { screen: Screen::Card, whole: true, ..Options::default() };
         let mut picture = simple(&input, &options, width, height);
         // What would come later has no room here.

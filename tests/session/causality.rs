@@ -83,7 +83,7 @@ fn a_torn_cut_names_its_message_and_is_mended_both_ways() {
 }
 
 #[test]
-fn inquiries_change_nothing_of_the_run() {
+fn asking_about_causality_changes_nothing_of_the_run() {
     let mut session = open("two-phase-commit", catalog_first("two-phase-commit"));
     let (digest, event) = (session.recording().head().digest(), session.playback.event);
     for inquiry in [
