@@ -14,12 +14,12 @@ use crate::session::shown::Shown;
 /// Response of a tool to a message: changes that the session makes in their order, then a notice.
 #[derive(Default)]
 pub(super) struct Response {
-    pub wishes: Vec<Wish>,
+    pub changes: Vec<SessionChange>,
     pub notice: Option<Notice>,
 }
 
-/// Something that a tool cannot do itself.
-pub(super) enum Wish {
+/// Change of the session that a tool asks for, because it changes only itself.
+pub(super) enum SessionChange {
     /// Shows a panel over the run, which rests meanwhile.
     Panel(Panel),
     /// Goes to this event.
@@ -37,18 +37,18 @@ pub(super) enum Wish {
 }
 
 impl Response {
-    pub fn of(wishes: impl Into<Vec<Wish>>) -> Response {
-        Response { wishes: wishes.into(), notice: None }
+    pub fn of(changes: impl Into<Vec<SessionChange>>) -> Response {
+        Response { changes: changes.into(), notice: None }
     }
 
     /// Tells the person something.
     pub fn notify(text: String) -> Response {
-        Response { wishes: Vec::new(), notice: Some(Notice { text, bad: false }) }
+        Response { changes: Vec::new(), notice: Some(Notice { text, bad: false }) }
     }
 
     /// Tells the person why something was not done.
     pub fn refuse(text: String) -> Response {
-        Response { wishes: Vec::new(), notice: Some(Notice { text, bad: true }) }
+        Response { changes: Vec::new(), notice: Some(Notice { text, bad: true }) }
     }
 }
 
@@ -59,37 +59,37 @@ impl Session {
         self.respond(response);
     }
 
-    pub(super) fn respond(&mut self, Response { wishes, notice }: Response) {
-        wishes.into_iter().for_each(|wish| self.fulfil(wish));
+    pub(super) fn respond(&mut self, Response { changes, notice }: Response) {
+        changes.into_iter().for_each(|change| self.apply_change(change));
         if notice.is_some() {
             self.feedback.notice = notice;
         }
     }
 
-    fn fulfil(&mut self, wish: Wish) {
-        match wish {
-            Wish::Panel(panel) => {
+    fn apply_change(&mut self, change: SessionChange) {
+        match change {
+            SessionChange::Panel(panel) => {
                 self.view.panel = panel;
                 self.playback.playing &= panel == Panel::None;
             }
-            Wish::Go(event) => self.update_playback(PlaybackMessage::Seek(event)),
-            Wish::Explain => {
+            SessionChange::Go(event) => self.update_playback(PlaybackMessage::Seek(event)),
+            SessionChange::Explain => {
                 self.selection.selection = Selection::Event(self.playback.event);
                 self.view.looks.cone = true;
             }
-            Wish::Select(selection) => self.selection.selection = selection,
-            Wish::Run(run) => self.open_run(*run),
-            Wish::Document(text) => {
+            SessionChange::Select(selection) => self.selection.selection = selection,
+            SessionChange::Run(run) => self.open_run(*run),
+            SessionChange::Document(text) => {
                 self.open(&text);
                 self.record_ahead();
                 self.view.panel = Panel::None;
             }
-            Wish::Timestamps(stamp) => {
+            SessionChange::Timestamps(stamp) => {
                 if self.run.opening.is_none() && self.recording().plan().recorded.is_some() {
                     self.view.looks.stamp = stamp;
                 }
             }
-            Wish::Density(density) => self.view.density = density,
+            SessionChange::Density(density) => self.view.density = density,
         }
     }
 }

@@ -12,7 +12,7 @@ use crate::document::{self, Document};
 use crate::faults::When;
 use crate::model::Time;
 use crate::scene::words::sentence;
-use crate::session::response::{Response, Wish};
+use crate::session::response::{Response, SessionChange};
 use crate::session::shown::Shown;
 use crate::sim::{Action, PropertyKind, PropertyStatus, ScriptEntry, Step, World};
 
@@ -522,14 +522,14 @@ impl CheckPanel {
     /// cause it. Forks made since then stay.
     fn open_found(&self, goal: usize, shown: &Shown) -> Response {
         let found = self.last.as_ref().and_then(|check| check.found(&check.news, goal, Some(shown.document())));
-        found.map_or_else(Response::default, |(document, _)| opened(&document, Some(Wish::Explain)))
+        found.map_or_else(Response::default, |(document, _)| opened(&document, Some(SessionChange::Explain)))
     }
 
     /// Opens the same schedule with all rules kept, up to where none of its steps is possible any more.
     fn restore_rule(&self, goal: usize) -> Response {
         let restored = self.last.as_ref().and_then(|check| check.restored(goal));
         restored.map_or_else(Response::default, |restored| Response {
-            wishes: opened(&restored.document, None).wishes,
+            changes: opened(&restored.document, None).changes,
             notice: Response::notify(restored.sentence).notice,
         })
     }
@@ -546,9 +546,9 @@ impl CheckPanel {
 }
 
 /// Opens a document, and then does something more.
-fn opened(document: &Document, then: Option<Wish>) -> Response {
+fn opened(document: &Document, then: Option<SessionChange>) -> Response {
     match document.to_json() {
-        Ok(text) => Response::of([Wish::Document(text)].into_iter().chain(then).collect::<Vec<_>>()),
+        Ok(text) => Response::of([SessionChange::Document(text)].into_iter().chain(then).collect::<Vec<_>>()),
         Err(error) => Response::refuse(format!("{error}.")),
     }
 }

@@ -13,7 +13,7 @@ use crate::scene::draw::text::FontTable;
 use crate::scene::input::scene_input::Selection;
 use crate::session::Panel;
 use crate::session::analysis::client_history::{ClientHistory, client_history};
-use crate::session::response::{Response, Wish};
+use crate::session::response::{Response, SessionChange};
 use crate::session::shown::Shown;
 use crate::sim::prelude::ClientObject;
 
@@ -429,7 +429,7 @@ impl HistoryPanel {
                 if self.trial.as_ref().is_none_or(JudgedHistory::is_run) {
                     self.judge_run(shown);
                 }
-                return Response::of([Wish::Panel(Panel::History)]);
+                return Response::of([SessionChange::Panel(Panel::History)]);
             }
             HistoryMessage::Run => self.judge_run(shown),
             HistoryMessage::Read { name, text } if text.len() > LONGEST => return Response::refuse(too_long(&name)),
@@ -513,7 +513,11 @@ impl HistoryPanel {
     fn jump_to_call(&self) -> Response {
         let event = self.trial.as_ref().and_then(|judged| judged.calls.get(judged.chosen? as usize).copied());
         event.map_or_else(Response::default, |event| {
-            Response::of([Wish::Panel(Panel::None), Wish::Go(event), Wish::Select(Selection::Event(event))])
+            Response::of([
+                SessionChange::Panel(Panel::None),
+                SessionChange::Go(event),
+                SessionChange::Select(Selection::Event(event)),
+            ])
         })
     }
 }

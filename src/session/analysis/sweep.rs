@@ -1,7 +1,7 @@
 //! A sweep as the person sees it: how many seeds, how far it has come, what came out, and the way into one of its runs.
 
 use crate::document::{Document, USUAL_EVENTS};
-use crate::session::response::{Response, Wish};
+use crate::session::response::{Response, SessionChange};
 use crate::session::session::RECORDED_AHEAD;
 use crate::session::shown::Shown;
 use crate::sim::BuiltinScenario;
@@ -146,7 +146,7 @@ impl SweepPanel {
             SweepMessage::Start => return self.start(shown),
             SweepMessage::Open(seed) => {
                 let run = self.last.as_ref().and_then(|sweep| sweep.run_of(seed));
-                return run.map_or_else(Response::default, |run| Response::of([Wish::Run(Box::new(run))]));
+                return run.map_or_else(Response::default, |run| Response::of([SessionChange::Run(Box::new(run))]));
             }
             message => {
                 if let Some(sweep) = &mut self.last {

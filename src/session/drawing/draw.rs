@@ -10,7 +10,7 @@ use crate::scene::draw::text::FontTable;
 use crate::scene::drawing::{Blanks, DrawingLayout, DrawingOptions, drawing, record_of};
 use crate::scene::input::timestamps::TimestampKind;
 use crate::session::Panel;
-use crate::session::response::{Response, Wish};
+use crate::session::response::{Response, SessionChange};
 use crate::session::shown::Shown;
 
 /// Drawing that a person finds at first.
@@ -233,7 +233,7 @@ impl DrawingPanel {
                 if self.text.is_empty() {
                     self.read(FIRST.to_owned());
                 }
-                return Response::of([Wish::Panel(Panel::Draw)]);
+                return Response::of([SessionChange::Panel(Panel::Draw)]);
             }
             DrawMessage::FromRun => return self.draw_run(shown),
             DrawMessage::New => {
@@ -297,7 +297,9 @@ impl DrawingPanel {
             DrawMessage::Step => return self.step_through(),
             DrawMessage::Ask => {
                 let mut response = self.step_through();
-                response.wishes.extend([Wish::Density(Density::Tools), Wish::Panel(Panel::Exercise)]);
+                response
+                    .changes
+                    .extend([SessionChange::Density(Density::Tools), SessionChange::Panel(Panel::Exercise)]);
                 return response;
             }
         }
@@ -339,7 +341,7 @@ impl DrawingPanel {
         match record_of(shown.recording(), &shown.run.title, from, to) {
             Ok(run) => {
                 self.replace(crate::recorded::write_text(&run));
-                Response::of([Wish::Panel(Panel::Draw)])
+                Response::of([SessionChange::Panel(Panel::Draw)])
             }
             Err(error) => Response::refuse(format!("Not drawn: {error}.")),
         }
@@ -355,6 +357,6 @@ impl DrawingPanel {
             Some(LogicalClock::Hybrid) => TimestampKind::Hybrid,
             Some(LogicalClock::Matrix) | None => TimestampKind::None,
         };
-        Response::of([Wish::Document(self.text.clone()), Wish::Timestamps(stamps)])
+        Response::of([SessionChange::Document(self.text.clone()), SessionChange::Timestamps(stamps)])
     }
 }

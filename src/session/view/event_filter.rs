@@ -5,7 +5,7 @@ use std::rc::Rc;
 use crate::model::ProcessId;
 use crate::recorded::RecordedRun;
 use crate::scene::words::{exchange, sentence};
-use crate::session::response::{Response, Wish};
+use crate::session::response::{Response, SessionChange};
 use crate::session::shown::Shown;
 use crate::sim::{EventKind, EventRow, flags};
 use crate::trace::{ExchangePattern, Recording};
@@ -237,7 +237,7 @@ impl EventFilter {
             false => found.iter().rfind(|found| found.event < now),
         };
         match next.map(|found| found.event) {
-            Some(event) => Response::of([Wish::Go(event)]),
+            Some(event) => Response::of([SessionChange::Go(event)]),
             None if found.is_empty() => Response::notify("No event so far is like that.".to_owned()),
             None => Response::notify(format!("There is none {} this one.", if forward { "after" } else { "before" })),
         }
