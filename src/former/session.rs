@@ -3,7 +3,9 @@
 use std::ops::{Deref, DerefMut};
 
 use crate::check::{Symmetry, SymmetryError};
-use crate::session::{Session, Shown, View, Workspace};
+use crate::session::{FieldView, GroupView, PropertyView, Session, Shown, View, Workspace};
+
+pub use crate::session::FORM_ACTIONS as DEEDS;
 
 /// Lets `session.workspace.panel` mean `session.view.panel`, and likewise every other field of the view.
 #[doc(hidden)]
@@ -34,5 +36,27 @@ impl Session {
     #[deprecated(note = "its name is `CheckPanel::symmetry_of`")]
     pub fn symmetry(&self) -> Result<Symmetry, SymmetryError> {
         self.workspace.checks.symmetry_of(self)
+    }
+}
+
+impl Shown {
+    #[deprecated(note = "its name is `property_views`")]
+    pub fn lamps(&self) -> Vec<PropertyView> {
+        self.property_views()
+    }
+
+    #[deprecated(note = "its name is `fault_form_groups`")]
+    pub fn deed_groups(&self) -> Vec<GroupView> {
+        self.fault_form_groups()
+    }
+
+    #[deprecated(note = "its name is `target_field`")]
+    pub fn aim_field(&self) -> FieldView {
+        self.target_field()
+    }
+
+    #[deprecated(note = "its name is `unmet_assumptions`")]
+    pub fn shortfalls(&self) -> Vec<String> {
+        self.unmet_assumptions()
     }
 }

@@ -85,8 +85,17 @@ pub struct FieldView {
     pub name: String,
     /// Unit and range.
     pub meaning: &'static str,
+    /// See [`FieldView::id`].
+    #[doc(hidden)]
     pub knob: FieldId,
     pub control: FieldControl,
+}
+
+impl FieldView {
+    /// Setting that the field changes.
+    pub fn id(&self) -> FieldId {
+        self.knob
+    }
 }
 
 /// Fields that belong together, and what can be done with them.

@@ -27,6 +27,9 @@ mod view;
 mod watch;
 mod write;
 
+#[doc(hidden)]
+pub use crate::former::session::*;
+
 pub use crate::document::Density;
 pub use analysis::causality::{
     CausalityMessage, CausalityState, CausalityView, CutView, PairView, StatesView, WhyView,
@@ -55,7 +58,7 @@ pub use explore::found::{FoundGroupView, FoundView};
 pub use explore::page::{Explore, ExploreMessage, ExplorePage};
 pub use field::{FieldControl, FieldId, FieldView, GroupView, LinkField};
 pub use interfere::act::ActMessage;
-pub use interfere::fault_form::{DEEDS, FaultForm, FormAction};
+pub use interfere::fault_form::{FORM_ACTIONS, FaultForm, FormAction};
 pub use interfere::next_up::{NextUpKind, NextUpRow};
 pub use interfere::quick_action::QuickAction;
 pub use interfere::selection::{SelectionMessage, SelectionState};

@@ -327,7 +327,7 @@ fn only_a_resurrected_value_spoils_the_history_of_a_delete() {
     ] {
         let mut session = Session::shipped(entry(), entry().scenario(id).expect("it is listed"));
         session.update(SessionMessage::History(HistoryMessage::Show));
-        let (status, said) = session.workspace.histories.trial.as_ref().expect("a history").verdict();
+        let (status, said) = session.workspace.histories.judged().expect("a history").verdict();
         assert_eq!(status, expected, "{id}: {said}");
     }
 }

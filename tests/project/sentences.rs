@@ -43,13 +43,13 @@ fn listen(session: &Session, said: &mut Said) {
     tell(session.inspector().title);
     let replayed = session.recording().replayed(session.playback.event);
     sentence::changes(&replayed, false).into_iter().for_each(&mut tell);
-    session.lamps().into_iter().for_each(|lamp| tell(lamp.sentence));
-    session.shortfalls().into_iter().for_each(&mut tell);
+    session.property_views().into_iter().for_each(|lamp| tell(lamp.sentence));
+    session.unmet_assumptions().into_iter().for_each(&mut tell);
     session.why().into_iter().for_each(|why| tell(why.sentence));
     tell(session.causality().sentence);
     if let Some(view) = session.comparison() {
+        view.knowledge().iter().for_each(|row| tell(row.sentence.clone()));
         tell(view.divergence);
-        view.twins.into_iter().for_each(|twin| tell(twin.sentence));
         view.explained.into_iter().flatten().for_each(&mut tell);
     }
     let mut label = |text: String| _ = said.insert((Form::Label, text));

@@ -50,8 +50,8 @@ fn no_cohort_can_tell_a_crashed_coordinator_from_a_slow_one() {
     let mut compared = 0;
     for _ in 0..20 {
         let view = session.comparison().expect("two forks are compared");
-        assert!(!view.twins[0].twin, "the coordinator knows: {}", view.twins[0].sentence);
-        let cohorts = &view.twins[1..];
+        assert!(!view.knowledge()[0].twin, "the coordinator knows: {}", view.knowledge()[0].sentence);
+        let cohorts = &view.knowledge()[1..];
         // In the middle of one moment a cohort may have been ahead in one of the two, but never elsewhere.
         let apart = cohorts.iter().find(|twin| twin.sentence.contains("can tell"));
         assert!(apart.is_none(), "step {}: {apart:?}", session.playback.event);

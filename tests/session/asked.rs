@@ -105,8 +105,13 @@ fn shown(whole: &Session) -> String {
     let picture = |view| outside::picture(session, view, Theme::Light, (1200.0, 500.0)).expect("a picture");
     let list = format!("{:?} {:?}", picture("arena"), picture("space-time"));
     let words = format!("{} {} {}", session.run.title, whole.feedback.spoken, session.arena_label());
-    let panels =
-        format!("{:?} {:?} {:?} {:?}", session.lamps(), session.tracks(), session.choices(), session.inspector());
+    let panels = format!(
+        "{:?} {:?} {:?} {:?}",
+        session.property_views(),
+        session.tracks(),
+        session.choices(),
+        session.inspector()
+    );
     let replies = EventFilter { kind: ShownEvents::Exchange(ExchangePattern::Reply), ..EventFilter::default() };
     let events = [EventFilter::default(), replies].map(|filter| session.event_list(&filter, 1_000));
     let forks = format!("{:?} {:?} {events:?}", session.forks(), session.question_view());

@@ -131,7 +131,7 @@ fn a_client_history_goes_to_the_panel_that_judges_it() {
     assert!(preview[0].contains("2 operations"), "{preview:?}");
     session.update(ReadMessage::Open);
     assert_eq!(session.view.panel, Panel::History);
-    assert!(session.workspace.histories.trial.is_some());
+    assert!(session.workspace.histories.judged().is_some());
 }
 
 #[test]

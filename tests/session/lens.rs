@@ -159,7 +159,7 @@ fn everything(session: &mut Session) -> Vec<(String, String)> {
         say("next up", format!("{:?}", shown.choices()));
         say("next up by number", format!("{:?}", session.choices()));
         say("legend", format!("{:?}", shown.legend()));
-        say("lamps", format!("{:?}", shown.lamps()));
+        say("lamps", format!("{:?}", shown.property_views()));
         say("forks", format!("{:?}", shown.forks()));
         say("why", format!("{:?}", shown.why()));
         say("tracks", format!("{:?}", shown.tracks()));
@@ -171,7 +171,7 @@ fn everything(session: &mut Session) -> Vec<(String, String)> {
         );
         say("clock", shown.clock_text());
         say("watched", format!("{:?}", session.watch_view()));
-        say("deeds", format!("{:?} {:?}", shown.deed_groups(), shown.aim_field()));
+        say("deeds", format!("{:?} {:?}", shown.fault_form_groups(), shown.target_field()));
     }
     // What is looked into by hand: by the numbers of what is shown.
     let (events, messages) = (session.visible().recording().last(), session.visible().recording().messages());
@@ -345,13 +345,13 @@ fn a_lens_is_turned_by_a_key_and_kept_in_a_link() {
     session.update(SelectionMessage::Select(Selection::Process(ProcessId(1))));
     session.update(message_for_key("E", true).expect("Shift and E"));
     assert_eq!((session.lens.process, session.playback.event), (Some(ProcessId(1)), event));
-    assert!(session.visible().lens.eyes.is_some());
+    assert!(session.visible().lens.viewpoint().is_some());
     assert!(session.visible().recording().last() < event, "something is hidden");
     let fragment = session.fragment();
     let mut opened = Session::landing();
     opened.update(RunMessage::Open(fragment));
     assert_eq!((opened.lens.process, opened.playback.event), (Some(ProcessId(1)), event));
-    assert!(opened.visible().lens.eyes.is_some(), "the opened run is shown through the lens");
+    assert!(opened.visible().lens.viewpoint().is_some(), "the opened run is shown through the lens");
     // A step is one of the process's own events.
     let known = session.visible().recording().causal_order().events_of(ProcessId(1)).len();
     session.update(PlaybackMessage::Step(1));
@@ -360,7 +360,7 @@ fn a_lens_is_turned_by_a_key_and_kept_in_a_link() {
     session.update(PlaybackMessage::Step(-1));
     assert_eq!(session.visible().recording().causal_order().events_of(ProcessId(1)).len(), known);
     session.update(LensMessage::Toggle);
-    assert!(session.lens.process.is_none() && session.visible().lens.eyes.is_none());
+    assert!(session.lens.process.is_none() && session.visible().lens.viewpoint().is_none());
 }
 
 #[test]

@@ -32,7 +32,7 @@ fn tell(session: &mut Session, message: HistoryMessage) {
 }
 
 fn judged_history(session: &Session) -> &JudgedHistory {
-    session.workspace.histories.trial.as_ref().expect("a history")
+    session.workspace.histories.judged().expect("a history")
 }
 
 fn paste(session: &mut Session, text: &str) -> Option<String> {
@@ -79,7 +79,7 @@ fn shipped_runs_are_linearizable_unless_a_safety_property_is_broken() {
         for shipped in (entry.scenarios)() {
             let session = shown(entry.card.id, shipped.id);
             assert_eq!(session.view.panel, Panel::History);
-            let Some(judged_history) = &session.workspace.histories.trial else { continue };
+            let Some(judged_history) = session.workspace.histories.judged() else { continue };
             sound(judged_history);
             if entry.card.id == "dynamo-quorum" {
                 // It promises that replicas agree in the end, and no more.
@@ -251,7 +251,7 @@ fn what_is_asked_before_a_crash_is_never_answered() {
 fn files_are_opened_judged_and_refused() {
     let mut session = Session::free_run(catalog::find("lamport-clock").expect("it is listed"));
     tell(&mut session, HistoryMessage::Show);
-    assert!(session.workspace.histories.trial.is_none(), "no operation of a client is in it");
+    assert!(session.workspace.histories.judged().is_none(), "no operation of a client is in it");
     assert_eq!(paste(&mut session, &history("register-2.log")), None);
     assert_eq!(models().nth(judged_history(&session).asked().0), Some("cas-register"), "it is guessed");
     assert_eq!(judged_history(&session).verdict().0, JudgementStatus::Fails);
@@ -292,7 +292,7 @@ fn files_are_opened_judged_and_refused() {
         (Some("kv"), JudgementStatus::Fits)
     );
     tell(&mut session, HistoryMessage::Run);
-    assert!(session.workspace.histories.trial.is_none(), "nobody was asked in the new run");
+    assert!(session.workspace.histories.judged().is_none(), "nobody was asked in the new run");
 }
 
 #[test]

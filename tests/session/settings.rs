@@ -6,8 +6,8 @@ use orrery::links::{CutPolicy, DelayDistribution, LinkAbstraction, Network, Timi
 use orrery::model::{ProcessId, Time};
 use orrery::scene::input::scene_input::Selection;
 use orrery::session::{
-    ActMessage, DEEDS, FieldControl, FieldId, FieldView, FormAction, LinkField, Panel, PanelMessage, PlaybackMessage,
-    RunMessage, SelectionMessage, Session, SessionMessage, SetupMessage,
+    ActMessage, FORM_ACTIONS, FieldControl, FieldId, FieldView, FormAction, LinkField, Panel, PanelMessage,
+    PlaybackMessage, RunMessage, SelectionMessage, Session, SessionMessage, SetupMessage,
 };
 use orrery::sim::Plan;
 
@@ -37,7 +37,7 @@ fn fields(session: &Session) -> Vec<FieldView> {
 
 /// What stands in the field now.
 fn shown(session: &Session, field_id: FieldId) -> String {
-    let field = fields(session).into_iter().find(|field| field.knob == field_id);
+    let field = fields(session).into_iter().find(|field| field.id() == field_id);
     match field.unwrap_or_else(|| panic!("no field for {field_id:?}")).control {
         FieldControl::Number { value, .. } => value,
         FieldControl::Choice { chosen, .. } => chosen,
@@ -193,9 +193,9 @@ fn what_cannot_be_is_refused_with_a_sentence_and_changes_nothing() {
 #[test]
 fn what_the_algorithm_assumes_and_the_run_lacks_is_told() {
     let mut session = Session::free_run(catalog::find("ricart-agrawala").expect("an algorithm"));
-    assert_eq!(session.shortfalls(), Vec::<String>::new());
+    assert_eq!(session.unmet_assumptions(), Vec::<String>::new());
     set(&mut session, all(LinkField::Loss), "100");
-    let told = session.shortfalls();
+    let told = session.unmet_assumptions();
     assert_eq!(told.len(), 1, "{told:?}");
     assert!(told[0].ends_with("assumes that no message is lost; the network loses 100 in a thousand."), "{}", told[0]);
 }
@@ -222,8 +222,8 @@ fn the_link_carries_every_setting() {
 
 /// The field of a deed.
 fn drafted(session: &Session, field_id: FieldId) -> FieldControl {
-    let fields = session.deed_groups().into_iter().flat_map(|group| group.fields);
-    fields.into_iter().find(|field| field.knob == field_id).expect("a field").control
+    let fields = session.fault_form_groups().into_iter().flat_map(|group| group.fields);
+    fields.into_iter().find(|field| field.id() == field_id).expect("a field").control
 }
 
 #[test]
@@ -271,7 +271,7 @@ fn what_is_put_together_can_be_scripted_and_nothing_is_out_of_reach() {
     let mut session = raft();
     session.update(SelectionMessage::Select(Selection::Process(B)));
     let last = session.script_acts().pop().expect("groups");
-    assert_eq!(last.1.len(), DEEDS.len());
+    assert_eq!(last.1.len(), FORM_ACTIONS.len());
     // Nonsense in any field is refused or bounded, never worse.
     let knobs = [
         FieldId::Share,
@@ -292,8 +292,8 @@ fn what_is_put_together_can_be_scripted_and_nothing_is_out_of_reach() {
     ]) {
         for text in ["999999999999", "-999999999999", "x"] {
             set(&mut session, field_id, text);
-            DEEDS.iter().for_each(|(action, _)| session.update(ActMessage::Form(*action)));
-            assert!(!session.deed_groups().is_empty());
+            FORM_ACTIONS.iter().for_each(|(action, _)| session.update(ActMessage::Form(*action)));
+            assert!(!session.fault_form_groups().is_empty());
             session.inspector();
         }
         session.update(SelectionMessage::Select(Selection::Process(B)));

@@ -113,10 +113,19 @@ pub struct CompareView {
     pub differences: Vec<DifferenceView>,
     /// Number of further differences.
     pub more: usize,
+    /// See [`CompareView::knowledge`].
+    #[doc(hidden)]
     pub twins: Vec<KnowledgeView>,
     pub explained: Option<Vec<String>>,
     /// Whether a run is too long to be compared to its end.
     pub cut: bool,
+}
+
+impl CompareView {
+    /// For each process, whether it could tell the two runs apart.
+    pub fn knowledge(&self) -> &[KnowledgeView] {
+        &self.twins
+    }
 }
 
 impl Shown {

@@ -86,7 +86,7 @@ fn the_table_has_what_differs_and_nothing_else() {
     session.update(PlaybackMessage::Seek(12));
     let before = session.comparison().expect("compared");
     assert_eq!((before.moments, before.differences.len()), ([12, 12], 0));
-    assert!(before.twins.iter().all(|twin| twin.twin));
+    assert!(before.knowledge().iter().all(|twin| twin.twin));
 }
 
 /// The crash of one process is not known to the others until they notice.
@@ -95,13 +95,13 @@ fn a_process_that_has_noticed_nothing_sees_twin_worlds() {
     let mut session = forked(20, 3);
     tend(&mut session, CompareMessage::Toggle);
     let view = session.comparison().expect("compared");
-    let twin = |process: usize| view.twins[process].twin;
-    assert!(!twin(3), "{:?}", view.twins[3]);
-    assert!(twin(0) && view.twins[0].sentence.contains("both worlds look the same"), "{:?}", view.twins[0]);
+    let twin = |process: usize| view.knowledge()[process].twin;
+    assert!(!twin(3), "{:?}", view.knowledge()[3]);
+    assert!(twin(0) && view.knowledge()[0].sentence.contains("both worlds look the same"), "{:?}", view.knowledge()[0]);
     session.update(PlaybackMessage::Newest);
     let late = session.comparison().expect("compared");
-    let noticed = late.twins.iter().find(|row| !row.twin && row.process != ProcessId(3));
-    assert!(noticed.is_some_and(|row| row.sentence.contains("run 1, step")), "{:?}", late.twins);
+    let noticed = late.knowledge().iter().find(|row| !row.twin && row.process != ProcessId(3));
+    assert!(noticed.is_some_and(|row| row.sentence.contains("run 1, step")), "{:?}", late.knowledge());
     tend(&mut session, CompareMessage::Explain);
     let told = session.comparison().and_then(|view| view.explained).expect("explained");
     assert!(told.len() >= 4 && told[0].contains("one run up to step 20"), "{told:?}");

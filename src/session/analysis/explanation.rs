@@ -35,7 +35,7 @@ impl Shown {
     /// The opened property.
     pub fn explanation(&self) -> Option<ExplanationView> {
         let place = self.causality.explained?;
-        let property = self.lamps().into_iter().nth(usize::from(place))?;
+        let property = self.property_views().into_iter().nth(usize::from(place))?;
         let recording = self.recording();
         let events = self.explained_events();
         let events =
@@ -50,12 +50,13 @@ impl Shown {
 
     /// The events that the diagram lights for the opened property.
     pub fn explained_events(&self) -> Rc<Vec<u32>> {
-        let broken = self.causality.explained.filter(|_| self.lens.eyes.is_none()).and_then(|property| {
-            match self.world().property_status(property) {
-                PropertyStatus::Broken { event, .. } => Some((event, property)),
-                _ => None,
-            }
-        });
+        let broken =
+            self.causality.explained.filter(|_| self.lens.viewpoint().is_none()).and_then(|property| {
+                match self.world().property_status(property) {
+                    PropertyStatus::Broken { event, .. } => Some((event, property)),
+                    _ => None,
+                }
+            });
         let Some((event, property)) = broken else { return Rc::default() };
         let key = (self.run.branch, self.recording().len(), event, property);
         self.caches.evidence.get_or_compute(key, || self.recording().evidence(event, property))
@@ -69,7 +70,7 @@ impl Session {
             self.causality.explained = None;
             return;
         }
-        if usize::from(property) >= self.lamps().len() {
+        if usize::from(property) >= self.property_views().len() {
             return;
         }
         self.causality.explained = Some(property);
@@ -93,7 +94,7 @@ impl Session {
     pub(in crate::session) fn explain_next(&mut self) {
         let from = self.causality.explained.map_or(0, |property| usize::from(property) + 1);
         let broken: Vec<usize> = self
-            .lamps()
+            .property_views()
             .iter()
             .enumerate()
             .filter(|(_, property)| property.state == StatusTone::Broken)

@@ -84,9 +84,18 @@ pub fn models() -> impl Iterator<Item = &'static str> {
 /// Histories of a session and their judgements.
 #[derive(Default)]
 pub struct HistoryPanel {
+    /// See [`HistoryPanel::judged`].
+    #[doc(hidden)]
     pub trial: Option<JudgedHistory>,
     /// The place of the chosen consistency.
     pub consistency: usize,
+}
+
+impl HistoryPanel {
+    /// History that the panel shows, with its judgement.
+    pub fn judged(&self) -> Option<&JudgedHistory> {
+        self.trial.as_ref()
+    }
 }
 
 /// History, how it was judged, and where its points stand.
@@ -426,7 +435,7 @@ impl HistoryPanel {
     pub(in crate::session) fn update(&mut self, message: HistoryMessage, shown: &Shown) -> Response {
         match message {
             HistoryMessage::Show => {
-                if self.trial.as_ref().is_none_or(JudgedHistory::is_run) {
+                if self.judged().is_none_or(JudgedHistory::is_run) {
                     self.judge_run(shown);
                 }
                 return Response::of([SessionChange::Panel(Panel::History)]);
@@ -502,7 +511,7 @@ impl HistoryPanel {
         let ClientHistory { mut history, calls, cut } = client_history(shown.recording());
         history.initial = initial.map(Datum::Number);
         let same = |judged: &JudgedHistory| judged.is_run() && judged.model == model && judged.history == history;
-        if history.operations.is_empty() || self.trial.as_ref().is_some_and(same) {
+        if history.operations.is_empty() || self.judged().is_some_and(same) {
             self.trial.take_if(|_| history.operations.is_empty());
             return;
         }
@@ -511,7 +520,7 @@ impl HistoryPanel {
     }
 
     fn jump_to_call(&self) -> Response {
-        let event = self.trial.as_ref().and_then(|judged| judged.calls.get(judged.chosen? as usize).copied());
+        let event = self.judged().and_then(|judged| judged.calls.get(judged.chosen? as usize).copied());
         event.map_or_else(Response::default, |event| {
             Response::of([
                 SessionChange::Panel(Panel::None),

@@ -4,10 +4,10 @@ use crate::lab::LabKind;
 use crate::scene::input::arrangement::ArenaLayout;
 use crate::session::message::SessionMessage;
 use crate::session::{
-    ActMessage, ArenaMessage, BranchMessage, CausalityMessage, ChallengeMessage, CompareMessage, DEEDS, DiagramMessage,
-    DrawMessage, EventFilterMessage, HistoryMessage, LabMessage, LaneMessage, LateMessage, LectureMessage, LensMessage,
-    OpenMessage, Panel, PanelMessage, PlaybackMessage, PresentMessage, QuestionMessage, QuickAction, ReadMessage,
-    RunMessage, SelectionMessage, ViewMessage, WriteMessage,
+    ActMessage, ArenaMessage, BranchMessage, CausalityMessage, ChallengeMessage, CompareMessage, DiagramMessage,
+    DrawMessage, EventFilterMessage, FORM_ACTIONS, HistoryMessage, LabMessage, LaneMessage, LateMessage,
+    LectureMessage, LensMessage, OpenMessage, Panel, PanelMessage, PlaybackMessage, PresentMessage, QuestionMessage,
+    QuickAction, ReadMessage, RunMessage, SelectionMessage, ViewMessage, WriteMessage,
 };
 
 /// Named act.
@@ -198,7 +198,7 @@ fn keyless_commands() -> Vec<Command> {
     all.push(run("Laboratory: When was it too late?", &[], LateMessage::Example));
     all.push(run("When was it too late in this run?", &[], LateMessage::Ask));
     all.push(view("Put every process back to its place in the network layout", &[], ArenaMessage::PutBack));
-    all.extend(DEEDS.map(|(action, name)| command("Faults and requests", name, &[], ActMessage::Form(action))));
+    all.extend(FORM_ACTIONS.map(|(action, name)| command("Faults and requests", name, &[], ActMessage::Form(action))));
     all
 }
 

@@ -212,7 +212,7 @@ impl Session {
             SessionMessage::View(ViewMessage::ToggleLayers) => self.layers().len() > 1,
             SessionMessage::Run(RunMessage::Opening(_)) => self.run.opening.is_some(),
             SessionMessage::Causality(CausalityMessage::ExplainNext) => {
-                self.lamps().iter().any(|property| property.state == StatusTone::Broken)
+                self.property_views().iter().any(|property| property.state == StatusTone::Broken)
             }
             _ => true,
         }

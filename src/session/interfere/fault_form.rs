@@ -40,7 +40,7 @@ pub enum FormAction {
 }
 
 /// Every action of the fault form, with the name under which the search finds it.
-pub const DEEDS: [(FormAction, &str); 14] = [
+pub const FORM_ACTIONS: [(FormAction, &str); 14] = [
     (FormAction::OmitSending, "Send omission: the process loses messages that it sends"),
     (FormAction::OmitReceiving, "Receive omission: the process loses messages that reach it"),
     (FormAction::OmitBoth, "Send and receive omission of the process"),
@@ -195,11 +195,11 @@ impl Shown {
 
     /// Actions that the forms mean now, for the script. Forms without a valid meaning are left out.
     pub(in crate::session) fn form_actions(&self) -> Vec<Action> {
-        DEEDS.iter().filter_map(|(action, _)| self.form_fault(*action).ok()).map(Action::Fault).collect()
+        FORM_ACTIONS.iter().filter_map(|(action, _)| self.form_fault(*action).ok()).map(Action::Fault).collect()
     }
 
     /// Groups of the fault form for the selection.
-    pub fn deed_groups(&self) -> Vec<GroupView> {
+    pub fn fault_form_groups(&self) -> Vec<GroupView> {
         let world = self.world();
         let partition = self.partition_group(&world);
         let Some(process) = self.target_process() else { return vec![partition] };
@@ -364,7 +364,7 @@ impl Shown {
     }
 
     /// The process that is interfered with, as a field.
-    pub fn aim_field(&self) -> FieldView {
+    pub fn target_field(&self) -> FieldView {
         let mut options = vec!["–".to_owned()];
         options.extend(names(self.recording().plan().processes));
         let chosen = self.target_process().map_or(0, |process| process.index() + 1);

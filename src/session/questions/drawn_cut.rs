@@ -35,7 +35,7 @@ impl Shown {
         let all = history.at(asked.stop);
         let cut = match &asked.given {
             // Under a lens there is no whole run to cut.
-            _ if !asked.wants_cut() || self.lens.eyes.is_some() => return None,
+            _ if !asked.wants_cut() || self.lens.viewpoint().is_some() => return None,
             Some(Given::Cut(lanes)) => Frontier(lanes.clone()),
             // Who chose one of those on offer has drawn none.
             Some(_) => return None,

@@ -64,7 +64,7 @@ fn presets() -> impl Iterator<Item = (String, String)> {
 
 impl Shown {
     /// Assumptions of the algorithm that this run does not meet, in sentences.
-    pub fn shortfalls(&self) -> Vec<String> {
+    pub fn unmet_assumptions(&self) -> Vec<String> {
         let name = self.card().name;
         self.recording().unmet_assumptions().into_iter().map(|shortfall| format!("{name} {shortfall}.")).collect()
     }

@@ -75,7 +75,7 @@ impl Shown {
     /// Values of the charts at the playhead.
     pub fn chart_rows(&self) -> Vec<ChartRow> {
         let world = self.world();
-        let sample = ChartSample::of(self.recording(), &world, self.playback.event, self.lens.eyes.as_deref());
+        let sample = ChartSample::of(self.recording(), &world, self.playback.event, self.lens.viewpoint());
         let mut rows: Vec<ChartRow> = FLYING
             .iter()
             .zip(sample.flying)
@@ -91,7 +91,7 @@ impl Shown {
         for (place, name) in world.algorithm().charted().iter().enumerate() {
             let value = |(process, values): (ProcessId, &Option<Vec<u32>>)| match values {
                 Some(values) => Some(format!("{process} {}", values[place])),
-                None if self.lens.eyes.as_ref().is_some_and(|viewpoint| viewpoint.is_blank(process)) => None,
+                None if self.lens.viewpoint().is_some_and(|viewpoint| viewpoint.is_blank(process)) => None,
                 None => Some(format!("{process} down")),
             };
             let values = ProcessId::all(world.plan().processes).zip(&sample.measures).filter_map(value).collect();

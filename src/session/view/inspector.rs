@@ -85,9 +85,9 @@ pub struct LinkView {
 
 impl Shown {
     /// Every property with its status at the playhead. Under a lens there are none.
-    pub fn lamps(&self) -> Vec<PropertyView> {
+    pub fn property_views(&self) -> Vec<PropertyView> {
         // No process can judge the whole.
-        if self.lens.eyes.is_some() {
+        if self.lens.viewpoint().is_some() {
             return Vec::new();
         }
         let world = self.world();
@@ -130,7 +130,7 @@ impl Shown {
 
     /// The state of a process in one line, as far as it is shown.
     pub(in crate::session) fn process_sentence(&self, world: &World, process: ProcessId) -> String {
-        match &self.lens.eyes {
+        match self.lens.viewpoint() {
             Some(viewpoint) => knowledge::standing(viewpoint, world, process),
             None => sentence::standing(world, process),
         }
@@ -166,7 +166,7 @@ impl Shown {
             return view;
         };
         view.process = Some(process);
-        if happened == Some(process) && self.lens.eyes.is_none() {
+        if happened == Some(process) && self.lens.viewpoint().is_none() {
             view.fields = self.logged(&replayed.step.row);
         }
         // Of a selected event, what it changed; else how things stand at the playhead.
@@ -176,7 +176,7 @@ impl Shown {
         };
         view.standing = self.process_sentence(&world, process);
         view.verbs = self.process_verbs(process);
-        if self.lens.eyes.as_ref().is_some_and(|viewpoint| viewpoint.is_blank(process)) {
+        if self.lens.viewpoint().is_some_and(|viewpoint| viewpoint.is_blank(process)) {
             return view;
         }
         let before = if happened == Some(process) { replayed.before } else { world.clone() };
@@ -196,7 +196,7 @@ impl Shown {
         }
         let changed = diff::changes(&earlier, &now);
         view.changes.extend(changed.iter().map(|(name, change)| diff::sentence(name, change)));
-        if self.lens.eyes.is_some() {
+        if self.lens.viewpoint().is_some() {
             return view;
         }
         let others = ProcessId::all(world.plan().processes).filter(|other| *other != process);
@@ -239,7 +239,7 @@ impl Shown {
     fn link_title(&self, from: ProcessId, to: ProcessId) -> String {
         let world = self.world();
         let state = match (world.is_cut(from, to), world.is_cut(to, from)) {
-            _ if self.lens.eyes.is_some() => "what it does is out of sight".to_owned(),
+            _ if self.lens.viewpoint().is_some() => "what it does is out of sight".to_owned(),
             (true, true) => "cut in both directions".to_owned(),
             (true, false) => format!("cut from {from} to {to}"),
             (false, true) => format!("cut from {to} to {from}"),
@@ -284,7 +284,7 @@ impl Shown {
         ];
         let world = self.world();
         view.verbs.push(fault_button(&world, "Damage".to_owned(), "", Fault::Corrupt { message: row.id }));
-        if self.lens.eyes.is_none() && world.host(row.id.from).is_some_and(Host::is_byzantine) {
+        if self.lens.viewpoint().is_none() && world.host(row.id.from).is_some_and(Host::is_byzantine) {
             let lies = world.algorithm().forgeries().iter().zip(0..);
             view.verbs.extend(lies.map(|(name, forgery)| {
                 fault_button(&world, format!("Forge: {name}"), "", Fault::Forge { message: row.id, forgery })
@@ -302,7 +302,8 @@ impl Shown {
         let last = recording.world_at(row.ended.saturating_sub(1).max(row.sent));
         let now = self.world();
         let flying = now.message(row.id).or_else(|| last.message(row.id));
-        let given = (row.forged && self.lens.eyes.is_none() || flying.is_none()).then(|| forged::given(recording, row));
+        let given =
+            (row.forged && self.lens.viewpoint().is_none() || flying.is_none()).then(|| forged::given(recording, row));
         let given = given.flatten().map(|(message, _)| algorithm.fields(&*message));
         let said = flying.map(|message| algorithm.fields(&*message.payload));
         let was = |field: &(&'static str, Value)| {
@@ -389,7 +390,7 @@ impl Shown {
             strategies.push(("Byzantine: send anything".to_owned(), ByzantineStrategy::Arbitrary));
             strategies.push(("Byzantine: send nothing".to_owned(), ByzantineStrategy::Silent));
         }
-        if self.lens.eyes.is_none() && world.host(process).is_some_and(Host::is_byzantine) {
+        if self.lens.viewpoint().is_none() && world.host(process).is_some_and(Host::is_byzantine) {
             strategies.push(("Follow the algorithm again".to_owned(), ByzantineStrategy::Honest));
         }
         verbs.extend(strategies.into_iter().map(|(name, strategy)| fault(&name, "", byzantine(strategy))));

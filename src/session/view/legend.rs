@@ -93,7 +93,7 @@ impl Shown {
         }
         marks.insert(LegendMark::Now);
         // No process can judge the whole.
-        if self.lens.eyes.is_none() {
+        if self.lens.viewpoint().is_none() {
             marks.extend(self.world().property_statuses().iter().filter_map(|status| match status {
                 PropertyStatus::Holds | PropertyStatus::Reached => Some(LegendMark::Holds),
                 PropertyStatus::Open(_) => Some(LegendMark::Unsure),

@@ -31,8 +31,16 @@ pub enum LensMessage {
 pub struct Lens {
     /// The process; `None`: everything is seen.
     pub process: Option<ProcessId>,
-    /// Knowledge of the process, where nothing is shown but what it can know.
+    /// See [`Lens::viewpoint`].
+    #[doc(hidden)]
     pub eyes: Option<Rc<Viewpoint>>,
+}
+
+impl Lens {
+    /// Knowledge of the process, where nothing is shown but what it can know.
+    pub fn viewpoint(&self) -> Option<&Viewpoint> {
+        self.eyes.as_deref()
+    }
 }
 
 /// View through the lens: what one process can know at the playhead.
@@ -55,7 +63,7 @@ impl Shown {
 
     /// The sentence about the whole picture: whose knowledge it is, and how far that reaches.
     pub fn horizon(&self) -> Option<String> {
-        let viewpoint = self.lens.eyes.as_deref()?;
+        let viewpoint = self.lens.viewpoint()?;
         let process = viewpoint.process;
         if !viewpoint.has_heard() {
             return Some(format!("{process} has heard nothing yet."));
@@ -65,7 +73,7 @@ impl Shown {
 
     /// Last known state of each other process, and since when it is known.
     pub fn last_heard(&self) -> Vec<(ProcessId, String)> {
-        let Some(viewpoint) = self.lens.eyes.as_deref() else { return Vec::new() };
+        let Some(viewpoint) = self.lens.viewpoint() else { return Vec::new() };
         let others = ProcessId::all(self.recording().plan().processes).filter(|other| *other != viewpoint.process);
         others
             .take(24)
@@ -75,7 +83,7 @@ impl Shown {
 
     /// Time at the playhead: simulated time, or under a lens the clock of its process.
     pub fn clock_text(&self) -> String {
-        match self.lens.eyes.as_deref() {
+        match self.lens.viewpoint() {
             Some(viewpoint) => self.recording().clock(self.playback.event, viewpoint.process).to_string(),
             None => self.world().now().to_string(),
         }
@@ -85,7 +93,7 @@ impl Shown {
     pub fn is_hidden_by_lens(&self, panel: Panel) -> bool {
         let asks_ahead = matches!(panel, Panel::Sweep | Panel::Check);
         self.limit().is_some() && asks_ahead
-            || self.lens.eyes.is_some()
+            || self.lens.viewpoint().is_some()
                 && (asks_ahead || matches!(panel, Panel::Why | Panel::States | Panel::History | Panel::Forks))
     }
 }

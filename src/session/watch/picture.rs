@@ -21,7 +21,7 @@ impl Session {
         let event = shown.playback.event;
         let Some(question) = shown.question_view() else {
             let notes = shown.notes().into_iter().collect();
-            if shown.lens.eyes.is_some() {
+            if shown.lens.viewpoint().is_some() {
                 // What a lesson marks has other numbers there.
                 return Options { screen, notes, ..Options::default() };
             }
@@ -68,7 +68,7 @@ impl Shown {
     /// Does somebody look at another step than that of the question or of its answer?
     pub fn is_beside(&self, question: &QuestionView) -> bool {
         match question.phase {
-            _ if self.lens.eyes.is_some() => false,
+            _ if self.lens.viewpoint().is_some() => false,
             Phase::Open => self.playback.event < question.stop,
             Phase::Told => {
                 question.until.is_some_and(|until| ![until, until.max(question.stop)].contains(&self.playback.event))

@@ -134,7 +134,7 @@ impl Shown {
     /// What can be done next: at the end three ways on, before it the next mark and one act; nothing while the run plays. Each frame asks for it.
     pub fn ways_on(&self) -> Vec<WayView> {
         let (event, end) = (self.playback.event, self.story_end());
-        if event == 0 || self.playback.playing || self.lens.eyes.is_some() {
+        if event == 0 || self.playback.playing || self.lens.viewpoint().is_some() {
             return Vec::new();
         }
         if self.recording().plan().program.is_some() {

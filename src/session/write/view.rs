@@ -300,7 +300,7 @@ impl Session {
 
     /// Promises of the program. That no line fails is told only once one does; from then on nothing is known to hold.
     pub fn write_promises(&self) -> Vec<(u8, PropertyView)> {
-        let mut all = self.lamps();
+        let mut all = self.property_views();
         if all.first().is_some_and(|first| first.state == StatusTone::Broken) {
             all.iter_mut()
                 .filter(|view| view.state == StatusTone::Holds)

@@ -121,7 +121,7 @@ fn twins(view: &CompareView, act: &Callback<SessionMessage>) -> Html {
         <>
             <h3 class="label">{ "Which process can tell the two runs apart?" }</h3>
             <ul class="twins">
-                for row in view.twins.iter() {
+                for row in view.knowledge().iter() {
                     <li>
                         <button type="button" class="boxed" aria-pressed={row.chosen.to_string()} onclick={emit(act, twin(row.process))}
                             aria-label={format!("Tie the lanes of {}", row.process)}>{ row.process.to_string() }</button>

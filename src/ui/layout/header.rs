@@ -33,7 +33,7 @@ pub fn text_button(act: &Callback<SessionMessage>, message: SessionMessage, clas
 
 pub fn header(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     let plan = session.recording().plan();
-    let shortfalls = session.shortfalls();
+    let shortfalls = session.unmet_assumptions();
     let variants = session.run.entry.card.variants.iter();
     let rules: Vec<&str> = variants.filter(|variant| session.has_variant(variant.id)).map(|rule| rule.rule).collect();
     let broken = !rules.is_empty();
@@ -97,7 +97,7 @@ pub fn lamps(session: &Shown, act: &Callback<SessionMessage>) -> Html {
         <div key={session.run.opened} class="lamps-row">
             // The row may be wider than the screen; whoever has no pointer scrolls it with the arrow keys.
             <ul class="lamps" aria-label="Properties" tabindex="0">
-                for (place, view) in session.lamps().iter().enumerate() { { lamp(session, place as u8, view, act) } }
+                for (place, view) in session.property_views().iter().enumerate() { { lamp(session, place as u8, view, act) } }
                 if let Some(process) = session.lens.process { { lens::unjudged(process) } }
             </ul>
             if session.lens.process.is_none() {

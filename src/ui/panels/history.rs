@@ -118,7 +118,7 @@ pub fn panel(
     (shared, colours): (&SharedSession, &Rc<Colours>),
     act: &Callback<SessionMessage>,
 ) -> Html {
-    let trial = session.workspace.histories.trial.as_ref();
+    let trial = session.workspace.histories.judged();
     let (model, consistency) = trial.map_or((0, session.workspace.histories.consistency), JudgedHistory::asked);
     let pasted = {
         let act = act.clone();
@@ -223,7 +223,7 @@ fn save(shared: &SharedSession, colours: &Rc<Colours>) -> Callback<MouseEvent> {
     let (shared, colours) = (shared.clone(), colours.clone());
     Callback::from(move |_: MouseEvent| {
         let session = shared.borrow();
-        let Some(trial) = &session.workspace.histories.trial else { return };
+        let Some(trial) = session.workspace.histories.judged() else { return };
         let title = trial.file.as_deref().unwrap_or(&session.run.title);
         let (description, background) = (&trial.verdict().1, Some(Tone::Canvas));
         let words = SvgOptions { title, description, background, ..SvgOptions::default() };
@@ -416,7 +416,7 @@ fn place(event: &PointerEvent) -> (f32, f32) {
 impl Picture {
     fn paint(&mut self, props: &Props) -> Option<()> {
         let session = props.session.borrow();
-        let trial = session.workspace.histories.trial.as_ref()?;
+        let trial = session.workspace.histories.judged()?;
         let (room, whole) = (self.room.cast::<Element>()?, self.whole.cast::<HtmlElement>()?);
         let canvas = self.canvas.cast::<HtmlCanvasElement>()?;
         let scale = session.view.looks.theme.enlargement();

@@ -148,9 +148,9 @@ fn fact(name: &'static str, word: &'static str, meaning: &'static str) -> Html {
 fn interfere(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     html! {
         <div class="interfere">
-            { fields::fields(&[session.aim_field()], act) }
+            { fields::fields(&[session.target_field()], act) }
             <div class="folds">
-                for group in session.deed_groups().iter() { { fields::group(group, act, true, html! {}) } }
+                for group in session.fault_form_groups().iter() { { fields::group(group, act, true, html! {}) } }
             </div>
         </div>
     }

@@ -46,7 +46,7 @@ pub fn setup(session: &Shown, act: &Callback<SessionMessage>) -> Html {
 
 /// Assumptions of the algorithm that this run does not meet.
 pub fn shortfalls(session: &Shown) -> Html {
-    let shortfalls = session.shortfalls();
+    let shortfalls = session.unmet_assumptions();
     if shortfalls.is_empty() {
         return html! {};
     }

@@ -34,7 +34,7 @@ pub fn fields(views: &[FieldView], act: &Callback<SessionMessage>) -> Html {
 }
 
 pub fn field(view: &FieldView, act: &Callback<SessionMessage>) -> Html {
-    let (act_on, knob) = (act.clone(), view.knob);
+    let (act_on, knob) = (act.clone(), view.id());
     let control = match &view.control {
         FieldControl::Number { value, fraction } => {
             let onchange = Callback::from(move |event: Event| {
