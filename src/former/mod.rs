@@ -23,6 +23,7 @@ pub mod lesson;
 pub mod links;
 pub mod model;
 pub mod scene;
+pub mod session;
 pub mod sim;
 pub mod sim_recorded;
 pub mod sweep;

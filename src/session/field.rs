@@ -85,8 +85,17 @@ pub struct FieldView {
     pub name: String,
     /// Unit and range.
     pub meaning: &'static str,
+    /// See [`FieldView::id`].
+    #[doc(hidden)]
     pub knob: FieldId,
     pub control: FieldControl,
+}
+
+impl FieldView {
+    /// Setting that the field changes.
+    pub fn id(&self) -> FieldId {
+        self.knob
+    }
 }
 
 /// Fields that belong together, and what can be done with them.
@@ -107,19 +116,19 @@ pub(in crate::session) const HUNDREDTHS: u32 = 2;
 pub(in crate::session) fn number(
     name: &str,
     meaning: &'static str,
-    knob: FieldId,
+    field_id: FieldId,
     value: i64,
     digits: u32,
 ) -> FieldView {
     let control = FieldControl::Number { value: written(value, digits), fraction: digits > 0 };
-    FieldView { name: name.to_owned(), meaning, knob, control }
+    FieldView { name: name.to_owned(), meaning, knob: field_id, control }
 }
 
 /// A choice among names; its value is the place in the list.
 pub(in crate::session) fn choice(
     name: &str,
     meaning: &'static str,
-    knob: FieldId,
+    field_id: FieldId,
     names: Vec<String>,
     chosen: usize,
 ) -> FieldView {
@@ -127,7 +136,7 @@ pub(in crate::session) fn choice(
     FieldView {
         name: name.to_owned(),
         meaning,
-        knob,
+        knob: field_id,
         control: FieldControl::Choice { options, chosen: chosen.to_string() },
     }
 }
@@ -141,7 +150,7 @@ pub(in crate::session) fn names(processes: u16) -> Vec<String> {
     ProcessId::all(processes).map(|process| process.to_string()).collect()
 }
 
-/// A whole number of the smallest unit, with so many digits behind the point and no idle zeros.
+/// Decimal text of `value`, which counts the smallest unit: `digits` digits behind the point, without trailing zeros.
 fn written(value: i64, digits: u32) -> String {
     let one = 10u64.pow(digits);
     let (whole, rest) = (value.unsigned_abs() / one, value.unsigned_abs() % one);

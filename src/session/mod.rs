@@ -5,6 +5,7 @@
 
 mod analysis;
 mod api;
+mod cache;
 mod challenge;
 mod commands;
 mod drawing;
@@ -14,6 +15,7 @@ mod interfere;
 mod lab;
 mod lecture;
 mod lesson;
+mod lookup;
 mod message;
 mod questions;
 mod response;
@@ -24,6 +26,9 @@ mod tools;
 mod view;
 mod watch;
 mod write;
+
+#[doc(hidden)]
+pub use crate::former::session::*;
 
 pub use crate::document::Density;
 pub use analysis::causality::{
@@ -53,7 +58,7 @@ pub use explore::found::{FoundGroupView, FoundView};
 pub use explore::page::{Explore, ExploreMessage, ExplorePage};
 pub use field::{FieldControl, FieldId, FieldView, GroupView, LinkField};
 pub use interfere::act::ActMessage;
-pub use interfere::fault_form::{DEEDS, FaultForm, FormAction};
+pub use interfere::fault_form::{FORM_ACTIONS, FaultForm, FormAction};
 pub use interfere::next_up::{NextUpKind, NextUpRow};
 pub use interfere::quick_action::QuickAction;
 pub use interfere::selection::{SelectionMessage, SelectionState};

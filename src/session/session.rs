@@ -19,7 +19,7 @@ use crate::session::lesson::learning::{Learning, LessonMessage};
 use crate::session::message::SessionMessage;
 use crate::session::questions::asked::QuestionMessage;
 use crate::session::run::branches::UndoStack;
-use crate::session::run::opening::{OpenMessage, Opening};
+use crate::session::run::opening::OpenMessage;
 use crate::session::shown::{Shown, View};
 use crate::session::tools;
 use crate::session::view::event_filter::EventFilter;
@@ -32,8 +32,8 @@ use crate::trace::BranchTree;
 /// Events a second while playing.
 pub const SPEEDS: [f32; 9] = [0.25, 0.5, 1.0, 2.0, 4.0, 10.0, 50.0, 250.0, 1000.0];
 pub(super) const USUAL_SPEED: usize = 2;
-/// After an act, so many events are recorded ahead, so that its consequences can be seen as a promise.
-pub(super) const AHEAD: u32 = 24;
+/// Number of events that are recorded ahead after an act, so that the diagram shows its consequences.
+pub(super) const RECORDED_AHEAD: u32 = 24;
 
 /// A sentence for the person.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -47,17 +47,12 @@ pub struct Notice {
 ///
 /// All that can be read of what is shown can be read of the session too.
 pub struct Session {
-    shown: Shown,
     /// What one process can know at the playhead, while a lens is on.
-    pub(super) seen: Option<LensView>,
+    pub(super) lens_view: Option<LensView>,
     /// What has happened by now, while the future is hidden.
     pub(super) past: Option<Box<Shown>>,
     /// What can be gone back on.
     pub(super) undo: UndoStack,
-    /// Document that replaces the run as soon as its run has been replayed.
-    pub opening: Option<Opening>,
-    /// The fragment of the run that was shown before this one.
-    pub left: String,
     pub workspace: Workspace,
     pub feedback: Feedback,
 }
@@ -66,34 +61,32 @@ impl Deref for Session {
     type Target = Shown;
 
     fn deref(&self) -> &Shown {
-        &self.shown
+        &self.workspace.shown
     }
 }
 
 impl DerefMut for Session {
     fn deref_mut(&mut self) -> &mut Shown {
-        &mut self.shown
+        &mut self.workspace.shown
     }
 }
 
 impl From<Shown> for Session {
     fn from(shown: Shown) -> Session {
         Session {
-            shown,
-            seen: None,
+            lens_view: None,
             past: None,
             undo: UndoStack::default(),
-            opening: None,
-            left: String::new(),
-            workspace: Workspace::default(),
+            workspace: Workspace::new(shown),
             feedback: Feedback::default(),
         }
     }
 }
 
-/// Tools of the person, which outlive the shown run. Each keeps its own state.
-#[derive(Default)]
+/// The shown run and the tools of the person, which outlive it. Each tool keeps its own state.
 pub struct Workspace {
+    /// The whole run, to which the session dereferences. The page draws [`Session::visible`], which has no way back to it.
+    pub(crate) shown: Shown,
     /// Library of runs and its search.
     pub explore: Explore,
     /// The search of all that could happen.
@@ -121,6 +114,29 @@ pub struct Workspace {
     pub awaited: Option<Next>,
     /// Algorithms whose questions could not be had.
     pub(super) missing: Set<String>,
+}
+
+impl Workspace {
+    pub(crate) fn new(shown: Shown) -> Workspace {
+        Workspace {
+            shown,
+            explore: Explore::default(),
+            checks: CheckPanel::default(),
+            sweeps: SweepPanel::default(),
+            histories: HistoryPanel::default(),
+            events: EventFilter::default(),
+            drawing: DrawingPanel::default(),
+            reading: ReadingPanel::default(),
+            writing: WritingPanel::default(),
+            shares_undone: false,
+            learning: Learning::default(),
+            lectures: LectureDesk::default(),
+            challenges: Challenges::default(),
+            labs: Labs::default(),
+            awaited: None,
+            missing: Set::new(),
+        }
+    }
 }
 
 /// Notices to the person.
@@ -155,18 +171,13 @@ impl Session {
         Shown::free_run(entry).into()
     }
 
-    /// The person's tools, and what they may look at.
-    pub(super) fn tools_and_shown(&mut self) -> (&mut Workspace, &Shown) {
-        (&mut self.workspace, &self.shown)
-    }
-
     /// Does what the person asks. Every refusal becomes a notice, and nothing else changes.
     pub fn update(&mut self, message: impl Into<SessionMessage>) {
         let message = message.into();
         let (selection, spoken) = (self.selection.selection, self.feedback.spoken.clone());
         self.update_whole(message);
         if self.selection.selection != selection && self.feedback.spoken == spoken {
-            self.feedback.spoken = self.visible().selected();
+            self.feedback.spoken = self.visible().selection_sentence();
         }
     }
 
@@ -188,7 +199,7 @@ impl Session {
         tools::follow(self, &message);
         self.note_seen();
         let Some(process) = self.lens.process else {
-            self.seen = None;
+            self.lens_view = None;
             self.refresh_past();
             if self.past.is_some() && before != (self.playback.event, self.run.branch) {
                 self.feedback.spoken = self.visible().playhead_sentence();
@@ -215,8 +226,8 @@ impl Session {
     /// Does what the person asks, of a session that is shown whole.
     pub(super) fn apply(&mut self, message: SessionMessage) {
         let (before, branch) = (self.playback.event, self.run.branch);
-        self.caches.causal.take();
-        self.caches.cone.take();
+        self.caches.causal.clear();
+        self.caches.cone.clear();
         if !matches!(
             message,
             SessionMessage::Playback(PlaybackMessage::Tick(_))
@@ -272,9 +283,9 @@ impl Session {
 
     /// Opens another run. The browser can go back to the one that is left.
     pub(super) fn open_run(&mut self, next: Shown) {
-        self.left = self.fragment();
+        self.run.left = self.fragment();
         // Nobody waits any longer for what was to be opened before.
-        (self.workspace.awaited, self.workspace.learning.awaited, self.opening) = (None, None, None);
+        (self.workspace.awaited, self.workspace.learning.awaited, self.run.opening) = (None, None, None);
         self.workspace.challenges.awaited = None;
         self.undo = UndoStack::default();
         self.replace(next);
@@ -285,7 +296,7 @@ impl Session {
     pub(super) fn replace(&mut self, mut next: Shown) -> Shown {
         if self.run.entry.card.id != next.run.entry.card.id {
             // What was asked of one algorithm means nothing to another.
-            self.workspace.checks = std::mem::take(&mut self.workspace.checks).anew();
+            self.workspace.checks = std::mem::take(&mut self.workspace.checks).with_defaults();
         }
         let (looks, panel) = (self.view.looks.clone().over(&next.view.looks), next.view.panel);
         next.view = View { looks, panel, ..self.view.clone() };
@@ -293,8 +304,9 @@ impl Session {
         (next.view.picture.from, next.view.picture.to) = (None, None);
         next.playback.jumps = self.playback.jumps + 1;
         next.run.opened = self.run.opened;
-        (self.seen, self.past) = (None, None);
-        let before = std::mem::replace(&mut self.shown, next);
+        (next.run.opening, next.run.left) = (self.run.opening.take(), std::mem::take(&mut self.run.left));
+        (self.lens_view, self.past) = (None, None);
+        let before = std::mem::replace(&mut self.workspace.shown, next);
         name_processes(self.recording().plan().process_names());
         self.speak();
         before

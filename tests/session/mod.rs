@@ -2,13 +2,14 @@
 
 mod asked;
 mod back;
+mod causality;
 mod challenges;
 mod check_panel;
 mod event_list;
 mod exercises;
 mod explore;
 mod finding;
-mod inquiries;
+mod former_names;
 mod lens;
 mod keys;
 mod labs;

@@ -14,16 +14,17 @@ use crate::scene::input::timestamps::own_stamp;
 use crate::scene::symbols::mark::MarkState;
 use crate::scene::words::sentence;
 use crate::session::Panel;
+use crate::session::cache::Cache;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::sim::{EventKind, PropertyStatus};
 
-/// Vectors and matrices are written out for so many processes, longer ones would not be read.
-const WRITTEN: u16 = 10;
-/// The lattice of global states has no more than so many.
+/// Most processes for which vectors and matrices are written out. Nobody would read longer ones.
+const MOST_IN_VECTOR: u16 = 10;
+/// Most global states in the lattice.
 const MAX_STATES: u32 = 600;
-/// An explanation lists so many events at most, the last ones.
-const LISTED: usize = 30;
+/// Most events that an explanation lists: the last ones.
+const MOST_EXPLAINING_EVENTS: usize = 30;
 
 /// Choices about causality: the pinned event, the cut and the moved event.
 #[derive(Clone, Debug, Default)]
@@ -40,7 +41,7 @@ pub struct CausalityState {
     pub explained: Option<u8>,
 }
 
-/// An act of the person on what this panel shows.
+/// Messages about causality.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CausalityMessage {
     /// Remembers the event that is looked at, to compare others with it; the same one again forgets it.
@@ -52,11 +53,11 @@ pub enum CausalityMessage {
     /// The greatest consistent cut inside this one.
     Narrow,
     NoCut,
-    /// Lets the cut pass this process after so many of its events.
+    /// Sets the number of this process's events that lie inside the cut.
     Cut(ProcessId, u32),
-    /// Moves the cut's handle at the process that is looked at by so many events.
+    /// Moves the cut's handle at the focused process by this number of events.
     Handle(i32),
-    /// Draws the event that is looked at so many places later.
+    /// Draws the focused event later by this number of places.
     Slide(i32),
     /// Draws this event at this place.
     SlideTo(u32, u32),
@@ -100,7 +101,7 @@ pub struct CutView {
     pub handled: ProcessId,
 }
 
-/// Event among all others.
+/// Causal relations of the focused event.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct CausalityView {
     pub event: u32,
@@ -118,7 +119,7 @@ pub struct CausalityView {
 /// The global states that the run could have gone through.
 #[derive(Clone, Debug, Default)]
 pub struct StatesView {
-    /// After this event the first of them was: 0, unless there are too many since the start.
+    /// Event of the first global state: 0, unless there are too many since the start.
     pub from: u32,
     pub lattice: CutLattice,
     /// The places of the cuts that the run went through.
@@ -129,7 +130,7 @@ pub struct StatesView {
 }
 
 /// The event, the branch and the length of the recording that they were worked out for.
-pub(in crate::session) type StatesCache = Option<((u32, usize, u32), Rc<StatesView>)>;
+pub(in crate::session) type StatesCache = Cache<(u32, usize, u32), StatesView>;
 
 /// Explanation of a violated property.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -141,61 +142,49 @@ pub struct WhyView {
 
 impl Shown {
     /// The event that is looked at: the selected one, or else the one at the playhead.
-    pub(in crate::session) fn looked_at(&self) -> u32 {
+    pub(in crate::session) fn focused_event(&self) -> u32 {
         match self.selection.selection {
             Selection::Event(event) => event.min(self.recording().last()),
             _ => self.playback.event,
         }
     }
 
-    fn told(&self, point: ProcessEvent) -> EventLink {
+    fn event_link(&self, point: ProcessEvent) -> EventLink {
         (point.event, sentence::event(self.recording(), point.event))
     }
 
     /// Causal marks of the diagram while the pointer is here. They are computed once for an event.
     pub fn causal(&self, hover: Option<HitTarget>) -> Option<Rc<CausalOverlay>> {
-        let drawn = self.drawn();
+        let drawn = self.causal_overlay();
         let focus = match hover {
             Some(HitTarget::Event(event)) => event.min(self.recording().last()),
-            _ if self.view.looks.cone => self.looked_at(),
+            _ if self.view.looks.cone => self.focused_event(),
             _ => return drawn,
         };
-        let length = self.recording().len();
-        let mut kept = self.caches.cone.borrow_mut();
-        if let Some((_, _, causal)) = kept.as_ref().filter(|(event, events, _)| (*event, *events) == (focus, length)) {
-            return Some(causal.clone());
-        }
-        let cone = Some(CausalCone::of(self.recording(), focus));
-        let causal = Rc::new(CausalOverlay { cone, ..drawn.as_deref().cloned().unwrap_or_default() });
-        *kept = Some((focus, length, causal.clone()));
-        Some(causal)
+        Some(self.caches.cone.get_or_compute((focus, self.recording().len()), || {
+            let cone = Some(CausalCone::of(self.recording(), focus));
+            CausalOverlay { cone, ..drawn.as_deref().cloned().unwrap_or_default() }
+        }))
     }
 
     /// Causal marks of the diagram without the cone. None of them follows the pointer.
-    pub(in crate::session) fn drawn(&self) -> Option<Rc<CausalOverlay>> {
+    pub(in crate::session) fn causal_overlay(&self) -> Option<Rc<CausalOverlay>> {
         if self.causality.pinned.is_none() && self.causality.cut.is_none() && self.causality.slide.is_none() {
             return None;
         }
-        let of = (self.looked_at(), self.recording().len());
-        if let Some((_, _, causal)) =
-            self.caches.causal.borrow().as_ref().filter(|(event, events, _)| (*event, *events) == of)
-        {
-            return Some(causal.clone());
-        }
-        let causal = Rc::new(CausalOverlay {
+        let key = (self.focused_event(), self.recording().len());
+        Some(self.caches.causal.get_or_compute(key, || CausalOverlay {
             cone: None,
             pair: self.pair().map(Rc::new),
             cut: self.drawn_cut().map(Rc::new),
-            slide: self.slid(),
-        });
-        *self.caches.causal.borrow_mut() = Some((of.0, of.1, causal.clone()));
-        Some(causal)
+            slide: self.event_slide(),
+        }))
     }
 
     /// The sentence of a mark under the pointer; of an event also how it stands to what is looked at.
     pub fn told_of(&self, hit: HitTarget, label: String) -> String {
         let mut label = if label.is_empty() { self.sentence_of(hit) } else { label };
-        let (HitTarget::Event(event), at) = (hit, self.looked_at()) else { return label };
+        let (HitTarget::Event(event), at) = (hit, self.focused_event()) else { return label };
         let causal = self.causal(Some(hit)).filter(|_| event != at);
         let row = self.recording().row(at);
         let standing = causal.and_then(|causal| causal.cone.as_ref()?.standing(at, row?));
@@ -209,11 +198,11 @@ impl Shown {
     }
 
     pub fn causality(&self) -> CausalityView {
-        let (recording, event) = (self.recording(), self.looked_at());
+        let (recording, event) = (self.recording(), self.focused_event());
         let history = recording.causal_order();
         let pinned = self.causality.pinned.filter(|pinned| *pinned < history.len());
-        let mut view = CausalityView { event, pinned, cut: self.judged(), ..Default::default() };
-        view.slide = self.drawn().and_then(|drawn| Some(drawn.slide.as_ref()?.sentence.clone()));
+        let mut view = CausalityView { event, pinned, cut: self.cut_view(), ..Default::default() };
+        view.slide = self.causal_overlay().and_then(|drawn| Some(drawn.slide.as_ref()?.sentence.clone()));
         let all = history.vector(&history.at(recording.last())).total();
         let Some(point) = history.point(event) else {
             let reached = all - history.vector(&recording.influence(event)).total();
@@ -232,22 +221,22 @@ impl Shown {
         let (before, after) = (vector.total() - own, all - history.vector(&history.future(point)).total() - own);
         view.sentence = format!(
             "{} could have influenced it, it could influence {}, and {} happened independently.",
-            capital(&events(before)),
+            sentence::capital(&events(before)),
             events(after),
             events(all - before - after - own)
         );
         view.causes =
-            [history.before(point), history.cause(point)].into_iter().flatten().map(|at| self.told(at)).collect();
+            [history.before(point), history.cause(point)].into_iter().flatten().map(|at| self.event_link(at)).collect();
         view.causes.dedup();
         let mut effects: Vec<ProcessEvent> =
             history.after(point).into_iter().chain(history.receipts(point).take(8)).collect();
         effects.dedup();
-        view.effects = effects.into_iter().map(|at| self.told(at)).collect();
+        view.effects = effects.into_iter().map(|at| self.event_link(at)).collect();
         if own == 1 {
             let clock = |event, process| recording.clock(event, process).0;
             let lamport = recording.row(event).map_or(0, |row| row.lamport);
             view.stamps.push(("Lamport", format!("({lamport}, {})", point.process)));
-            if history.processes() <= WRITTEN {
+            if history.processes() <= MOST_IN_VECTOR {
                 view.stamps.push(("vector", vector.to_string()));
                 let known = |process| history.nth_of(process, past.of(process)).map(|last| history.past(last));
                 let nothing = Frontier(vec![0; past.0.len()]);
@@ -264,19 +253,21 @@ impl Shown {
         }
         view.stamps.push(("physical", recording.clock(event, point.process).to_string()));
         view.pair =
-            self.drawn().and_then(|drawn| drawn.pair.clone()).filter(|pair| !pair.sign.is_empty()).map(|pair| {
-                let ends = pair.hops.iter().flat_map(|hop| [hop.sent, hop.received]);
-                let mut path: Vec<EventLink> = Vec::new();
-                if let Some((from, to)) = pair.ends {
-                    for point in [from].into_iter().chain(ends.clone()).chain([to]) {
-                        let step = self.told(point);
-                        if path.last() != Some(&step) {
-                            path.push(step);
+            self.causal_overlay().and_then(|drawn| drawn.pair.clone()).filter(|pair| !pair.sign.is_empty()).map(
+                |pair| {
+                    let ends = pair.hops.iter().flat_map(|hop| [hop.sent, hop.received]);
+                    let mut path: Vec<EventLink> = Vec::new();
+                    if let Some((from, to)) = pair.ends {
+                        for point in [from].into_iter().chain(ends.clone()).chain([to]) {
+                            let step = self.event_link(point);
+                            if path.last() != Some(&step) {
+                                path.push(step);
+                            }
                         }
                     }
-                }
-                PairView { sign: pair.sign, sentence: pair.sentence.clone(), path }
-            });
+                    PairView { sign: pair.sign, sentence: pair.sentence.clone(), path }
+                },
+            );
         view
     }
 
@@ -284,7 +275,7 @@ impl Shown {
     fn pair(&self) -> Option<PairOverlay> {
         let history = self.recording().causal_order();
         let pinned = self.causality.pinned.filter(|pinned| *pinned < history.len())?;
-        let mut pair = PairOverlay { pinned, other: self.looked_at(), ..PairOverlay::default() };
+        let mut pair = PairOverlay { pinned, other: self.focused_event(), ..PairOverlay::default() };
         let (Some(a), Some(b)) = (history.point(pinned), history.point(pair.other)) else { return Some(pair) };
         if a == b {
             return Some(pair);
@@ -313,14 +304,8 @@ impl Shown {
 
     /// The global states up to the playhead.
     pub fn states(&self) -> Rc<StatesView> {
-        let of = (self.playback.event, self.run.branch, self.recording().len());
-        let mut kept = self.caches.global_states.borrow_mut();
-        if let Some((_, view)) = kept.as_ref().filter(|(kept, _)| *kept == of) {
-            return view.clone();
-        }
-        let view = Rc::new(self.global_states());
-        *kept = Some((of, view.clone()));
-        view
+        let key = (self.playback.event, self.run.branch, self.recording().len());
+        self.caches.global_states.get_or_compute(key, || self.global_states())
     }
 
     fn global_states(&self) -> StatesView {
@@ -364,10 +349,10 @@ impl Shown {
         };
         let mut sentences =
             vec![format!("{begin} to step {} the run could have gone through {count}, {orders}.", self.playback.event)];
-        let lamps: Vec<Vec<PropertyStatus>> = states.iter().map(|state| state.property_statuses()).collect();
+        let statuses: Vec<Vec<PropertyStatus>> = states.iter().map(|state| state.property_statuses()).collect();
         for (index, info) in recording.algorithm().properties().iter().enumerate() {
             let safety = matches!(info.kind, crate::sim::PropertyKind::Always);
-            let holds = |place: usize| match lamps[place].get(index) {
+            let holds = |place: usize| match statuses[place].get(index) {
                 Some(PropertyStatus::Broken { .. }) => safety,
                 Some(PropertyStatus::Reached) => !safety,
                 _ => false,
@@ -387,8 +372,8 @@ impl Shown {
         let recording = self.recording();
         let world = self.world();
         let history = recording.causal_order();
-        let one = |breach: &crate::sim::FirstViolation| {
-            let needed = recording.needed_for(breach.event, breach.property);
+        let one = |violated: &crate::sim::FirstViolation| {
+            let needed = recording.needed_for(violated.event, violated.property);
             let inside = |point: ProcessEvent| history.nth(point) <= needed.of(point.process);
             let weighty = |event: u32| {
                 let Some(row) = recording.row(event) else { return false };
@@ -404,21 +389,21 @@ impl Shown {
                 }
             };
             let mut chosen: Vec<u32> = Vec::new();
-            for event in (1..=breach.event).rev().filter(|event| weighty(*event)).take(LISTED / 2) {
+            for event in (1..=violated.event).rev().filter(|event| weighty(*event)).take(MOST_EXPLAINING_EVENTS / 2) {
                 chosen.push(event);
                 // How it came to matter: the messages from there to the violation.
-                if let (Some(from), Some(to)) = (history.point(event), history.point(breach.event)) {
+                if let (Some(from), Some(to)) = (history.point(event), history.point(violated.event)) {
                     let hops = history.path(from, to).unwrap_or_default();
                     chosen.extend(hops.iter().flat_map(|hop| [hop.sent.event, hop.received.event]));
                 }
             }
-            chosen.push(breach.event);
-            let listed = (1..=breach.event).filter(|event| chosen.contains(event)).collect::<Vec<u32>>();
-            let listed = &listed[listed.len().saturating_sub(LISTED)..];
-            let [part, whole] = [&needed, &history.at(breach.event)].map(|cut| history.vector(cut).total());
+            chosen.push(violated.event);
+            let listed = (1..=violated.event).filter(|event| chosen.contains(event)).collect::<Vec<u32>>();
+            let listed = &listed[listed.len().saturating_sub(MOST_EXPLAINING_EVENTS)..];
+            let [part, whole] = [&needed, &history.at(violated.event)].map(|cut| history.vector(cut).total());
             let name =
-                recording.algorithm().properties().get(usize::from(breach.property)).map_or("", |info| info.name);
-            let (said, step) = (sentence::full(breach.violation.sentence.clone()), breach.event);
+                recording.algorithm().properties().get(usize::from(violated.property)).map_or("", |info| info.name);
+            let (said, step) = (sentence::full(violated.violation.sentence.clone()), violated.event);
             let takes = match whole {
                 1 => format!("It takes the only event up to step {step}."),
                 _ => format!(
@@ -434,12 +419,12 @@ impl Shown {
 }
 
 impl Session {
-    pub(in crate::session) fn update_causality(&mut self, inquiry: CausalityMessage) {
-        if let CausalityMessage::Show(shown) = inquiry {
+    pub(in crate::session) fn update_causality(&mut self, message: CausalityMessage) {
+        if let CausalityMessage::Show(shown) = message {
             self.view.looks.causality = shown;
             return;
         }
-        if inquiry == CausalityMessage::Cone {
+        if message == CausalityMessage::Cone {
             self.view.looks.cone = !self.view.looks.cone;
             self.feedback.spoken = match self.view.looks.cone {
                 true => self.causality().sentence,
@@ -447,13 +432,13 @@ impl Session {
             };
             return;
         }
-        match inquiry {
+        match message {
             CausalityMessage::Explain(property) => return self.explain(property),
             CausalityMessage::ExplainNext => return self.explain_next(),
             _ => {}
         }
-        let event = self.looked_at();
-        match inquiry {
+        let event = self.focused_event();
+        match message {
             CausalityMessage::Pin => {
                 self.causality.pinned = if self.causality.pinned == Some(event) { None } else { Some(event) }
             }
@@ -466,7 +451,7 @@ impl Session {
             CausalityMessage::Widen | CausalityMessage::Narrow => {
                 let history = self.recording().causal_order();
                 let cut = self.causality.cut.clone().unwrap_or_else(|| history.at(self.playback.event));
-                let widen = inquiry == CausalityMessage::Widen;
+                let widen = message == CausalityMessage::Widen;
                 let cut = if widen {
                     history.smallest_consistent_above(&cut)
                 } else {
@@ -492,7 +477,7 @@ impl Session {
             | CausalityMessage::Explain(_)
             | CausalityMessage::ExplainNext => {}
         }
-        self.caches.causal.take();
+        self.caches.causal.clear();
     }
 }
 
@@ -502,10 +487,4 @@ fn events(count: u32) -> String {
         1 => "1 event".to_owned(),
         more => format!("{more} events"),
     }
-}
-
-fn capital(text: &str) -> String {
-    let mut text = text.to_owned();
-    text[..1].make_ascii_uppercase();
-    text
 }

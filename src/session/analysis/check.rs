@@ -12,7 +12,7 @@ use crate::document::{self, Document};
 use crate::faults::When;
 use crate::model::Time;
 use crate::scene::words::sentence;
-use crate::session::response::{Response, Wish};
+use crate::session::response::{Response, SessionChange};
 use crate::session::shown::Shown;
 use crate::sim::{Action, PropertyKind, PropertyStatus, ScriptEntry, Step, World};
 
@@ -25,17 +25,19 @@ pub fn not_promised(world: &World, found: &Counterexample, property: u8) -> Vec<
     let faults = found.schedule.acts().into_iter().filter(|(_, act)| matches!(act, Action::Fault(_)));
     plan.script.extend(faults.map(|(_, act)| ScriptEntry { when: When::At(Time::ZERO), act }));
     let Some(entry) = catalog::find(world.algorithm().card().id) else { return Vec::new() };
-    let behaviour = (entry.behaviour)(&plan);
-    let info = behaviour.properties().get(usize::from(property));
-    info.map_or(Vec::new(), |info| world.plan().not_promised(&*behaviour, info))
+    let algorithm = (entry.behaviour)(&plan);
+    let info = algorithm.properties().get(usize::from(property));
+    info.map_or(Vec::new(), |info| world.plan().not_promised(&*algorithm, info))
 }
 
-/// A page searches no more states than this at a time, and takes no more memory.
+/// Most states of a search in the page.
 const MOST_STATES: u32 = 5_000_000;
-/// About ten seconds.
+/// Default limit of states, which takes about ten seconds.
 const USUAL_STATES: u32 = 500_000;
-const BYTES: usize = 1 << 30;
-const DEPTH: u32 = 1_000;
+/// Most memory of a search in the page, in bytes.
+const MOST_BYTES: usize = 1 << 30;
+/// Most steps of a searched run.
+const MOST_DEPTH: u32 = 1_000;
 
 /// Messages to the checker.
 #[derive(Clone, Debug, PartialEq)]
@@ -80,7 +82,7 @@ pub struct CheckPanel {
 
 impl CheckPanel {
     /// Default panel that keeps the last search.
-    pub(in crate::session) fn anew(&self) -> CheckPanel {
+    pub(in crate::session) fn with_defaults(&self) -> CheckPanel {
         CheckPanel { last: self.last.clone(), started: self.started, ..CheckPanel::default() }
     }
 
@@ -111,19 +113,20 @@ impl Default for CheckPanel {
     }
 }
 
-/// Search.
+/// Search that was started, with its results so far.
 #[derive(Clone)]
 pub struct CheckJob {
-    /// Tells it from those before it, whose late answers are not for it.
+    /// Number of the job, by which late answers to earlier jobs are recognised.
     pub number: u32,
     pub task: CheckTask,
-    /// The run that is searched, as text, and its title.
+    /// Title of the run that is searched.
     pub title: String,
     /// The algorithm of that run, and whether it breaks a rule.
     pub algorithm: &'static str,
     pub breaks: bool,
     pub running: bool,
     pub failed: bool,
+    /// Latest progress that the search has reported.
     pub news: CheckProgress,
     /// By goal: its property's name.
     pub names: Vec<String>,
@@ -135,7 +138,7 @@ pub struct CheckJob {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CheckTask {
     document: String,
-    /// `None`: before anything but what the script says of the system itself.
+    /// Event after which the search begins. `None`: at the start, after the script's initial faults.
     from: Option<u32>,
     properties: Vec<u8>,
     /// Free, by the clock, or as each property needs it.
@@ -155,17 +158,17 @@ pub struct CheckProgress {
     pub depth: u32,
     pub waiting: usize,
     pub bytes: usize,
-    /// Worked for so many milliseconds.
+    /// Time spent on the search, ms.
     pub millis: u64,
     pub over: bool,
     /// Pace and budget of the round under way.
     pub free: bool,
     pub budget: String,
-    /// Up to renaming of these processes states were counted; empty if each counts.
+    /// Interchangeable processes: states that differ only by their names counted once.
     pub alike: Vec<String>,
     /// Limit that ended the search.
     pub limit: Option<String>,
-    /// By goal.
+    /// Result for each goal.
     pub answers: Vec<PropertyReply>,
 }
 
@@ -185,7 +188,7 @@ pub enum PropertyReply {
         /// None of its steps can be left out.
         minimal: bool,
         free: bool,
-        /// After so many events it goes round for ever.
+        /// Number of events before the cycle that repeats for ever.
         round: Option<u32>,
         /// Assumptions without which the property is not promised, and which the run or what was found does not meet.
         #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -204,7 +207,7 @@ pub struct CoverageReply {
     pub budget: String,
     pub states: u32,
     pub depth: u32,
-    /// Was that all there is within the budget?
+    /// Whether every state within the budget was searched.
     pub whole: bool,
     /// Limit that ended the search.
     pub limit: Option<String>,
@@ -239,7 +242,7 @@ pub struct RunningCheck {
     from: u32,
     properties: Vec<u8>,
     world: World,
-    inquiry: StagedCheck,
+    check: StagedCheck,
     millis: u64,
 }
 
@@ -251,23 +254,23 @@ impl CheckTask {
     /// Reads a task and begins it.
     pub fn begin(text: &str) -> Result<RunningCheck, String> {
         let task: CheckTask = serde_json::from_str(text).map_err(|error| error.to_string())?;
-        let (from, world, wish) = task.asked()?;
-        let inquiry = StagedCheck::new(world.clone(), wish);
-        Ok(RunningCheck { from, properties: task.properties, world, inquiry, millis: 0 })
+        let (from, world, request) = task.request()?;
+        let check = StagedCheck::new(world.clone(), request);
+        Ok(RunningCheck { from, properties: task.properties, world, check, millis: 0 })
     }
 
     /// Reason why no round of the search can use symmetry reduction.
-    fn unalike(&self) -> Option<SymmetryError> {
-        let (_, world, wish) = self.asked().ok()?;
-        StagedCheck::unalike(&world, &wish)
+    fn symmetry_error(&self) -> Option<SymmetryError> {
+        let (_, world, request) = self.request().ok()?;
+        StagedCheck::unalike(&world, &request)
     }
 
     /// The event after which it begins, the world there, and what is searched for.
-    fn asked(&self) -> Result<(u32, World, CheckRequest), String> {
+    fn request(&self) -> Result<(u32, World, CheckRequest), String> {
         let opened = document::open(&self.document).map_err(|error| error.to_string())?;
         let document = opened.document;
-        let grown = document.replay().map_err(|error| error.to_string())?;
-        let mut recording = grown.branches.get(document.view.branch as usize).recording.clone();
+        let replayed = document.replay().map_err(|error| error.to_string())?;
+        let mut recording = replayed.branches.get(document.view.branch as usize).recording.clone();
         let (from, world) = match self.from {
             None => {
                 let mut world: World = (*recording.world_at(0)).clone();
@@ -279,33 +282,39 @@ impl CheckTask {
             }
         };
         let budget = self.budget.as_deref().map(|text| Budget::default().read(text)).transpose();
-        let wish = CheckRequest {
+        let request = CheckRequest {
             goals: self.properties.iter().map(|&property| (property, SearchGoal::Violation)).collect(),
             pace: self.free.map(|free| if free { SchedulingMode::Free } else { SchedulingMode::Clock }),
             budget: budget.map_err(|error| error.to_string())?,
             repeats: false,
             symmetry: self.symmetry,
             order: SearchOrder::Breadth,
-            limits: SearchLimits { depth: DEPTH, states: self.states, bytes: BYTES, cycles: true, sleep: false },
+            limits: SearchLimits {
+                depth: MOST_DEPTH,
+                states: self.states,
+                bytes: MOST_BYTES,
+                cycles: true,
+                sleep: false,
+            },
         };
-        Ok((from, world, wish))
+        Ok((from, world, request))
     }
 }
 
 impl RunningCheck {
-    /// Goes on until `now` says that so many milliseconds have passed, or the search is over.
+    /// Searches for `millis` milliseconds by the clock `now`, or until the search is over.
     pub fn work(&mut self, millis: f64, now: impl Fn() -> f64) -> CheckProgress {
         let began = now();
         let mut over = false;
         while !over && now() - began < millis {
-            over = self.inquiry.run_for(200);
+            over = self.check.run_for(200);
         }
         self.millis += (now() - began) as u64;
-        let (states, transitions, depth, bytes) = self.inquiry.totals();
-        let (round, rounds) = self.inquiry.round();
-        let (waiting, stop) = (self.inquiry.tally().waiting, self.inquiry.stop());
+        let (states, transitions, depth, bytes) = self.check.totals();
+        let (round, rounds) = self.check.round();
+        let (waiting, stop) = (self.check.tally().waiting, self.check.stop());
         let answers = (0..self.properties.len()).map(|goal| self.reply(goal)).collect();
-        let question = self.inquiry.question();
+        let question = self.check.question();
         CheckProgress {
             round,
             rounds,
@@ -325,8 +334,8 @@ impl RunningCheck {
     }
 
     fn reply(&mut self, goal: usize) -> PropertyReply {
-        let answer = self.inquiry.answer(goal);
-        let waits = self.inquiry.waits(goal).unwrap_or_default().to_owned();
+        let answer = self.check.answer(goal);
+        let waits = self.check.waits(goal).unwrap_or_default().to_owned();
         let extent = |searched: SearchCoverage| CoverageReply { waits, ..searched.into() };
         match answer {
             check::PropertyResult::Nothing(searched) => PropertyReply::Nothing(extent(searched)),
@@ -383,8 +392,8 @@ impl CheckJob {
         document.plan.set_rules(rules);
         document.origin = None;
         document.title = format!("{}, all rules kept", document.title);
-        let grown = document.replay().ok()?;
-        let mut recording = grown.branches.get(document.view.branch as usize).recording.clone();
+        let replayed = document.replay().ok()?;
+        let mut recording = replayed.branches.get(document.view.branch as usize).recording.clone();
         recording.record_to(from.saturating_add(1));
         let (mut world, mut step) = ((*recording.world_at(*from)).clone(), Step::default());
         let (mut kept, mut made) = (Vec::new(), 0);
@@ -418,8 +427,8 @@ impl CheckJob {
 
     fn found_steps(&self, news: &CheckProgress, goal: usize) -> Vec<String> {
         let Some((document, from)) = self.found(news, goal, None) else { return Vec::new() };
-        let Ok(grown) = document.replay() else { return Vec::new() };
-        let mut recording = grown.branches.get(document.view.branch as usize).recording.clone();
+        let Ok(replayed) = document.replay() else { return Vec::new() };
+        let mut recording = replayed.branches.get(document.view.branch as usize).recording.clone();
         recording.record_to(document.view.event + 1);
         let last = document.view.event.min(recording.last());
         (from + 1..=last).map(|event| sentence::event(&recording, event)).collect()
@@ -490,7 +499,7 @@ impl CheckPanel {
             symmetry: self.symmetry,
         };
         // What no round of it could make use of is refused, not left out.
-        if let Some(why) = task.symmetry.then(|| task.unalike()).flatten() {
+        if let Some(why) = task.symmetry.then(|| task.symmetry_error()).flatten() {
             return Err(format!("{why}."));
         }
         self.started += 1;
@@ -513,14 +522,14 @@ impl CheckPanel {
     /// cause it. Forks made since then stay.
     fn open_found(&self, goal: usize, shown: &Shown) -> Response {
         let found = self.last.as_ref().and_then(|check| check.found(&check.news, goal, Some(shown.document())));
-        found.map_or_else(Response::default, |(document, _)| opened(&document, Some(Wish::Explain)))
+        found.map_or_else(Response::default, |(document, _)| opened(&document, Some(SessionChange::Explain)))
     }
 
     /// Opens the same schedule with all rules kept, up to where none of its steps is possible any more.
     fn restore_rule(&self, goal: usize) -> Response {
         let restored = self.last.as_ref().and_then(|check| check.restored(goal));
         restored.map_or_else(Response::default, |restored| Response {
-            wishes: opened(&restored.document, None).wishes,
+            changes: opened(&restored.document, None).changes,
             notice: Response::notify(restored.sentence).notice,
         })
     }
@@ -537,9 +546,9 @@ impl CheckPanel {
 }
 
 /// Opens a document, and then does something more.
-fn opened(document: &Document, then: Option<Wish>) -> Response {
+fn opened(document: &Document, then: Option<SessionChange>) -> Response {
     match document.to_json() {
-        Ok(text) => Response::of([Wish::Document(text)].into_iter().chain(then).collect::<Vec<_>>()),
+        Ok(text) => Response::of([SessionChange::Document(text)].into_iter().chain(then).collect::<Vec<_>>()),
         Err(error) => Response::refuse(format!("{error}.")),
     }
 }

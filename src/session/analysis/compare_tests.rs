@@ -40,7 +40,7 @@ fn nothing_can_be_compared_before_there_is_a_fork() {
 #[test]
 fn the_ghost_shows_only_what_no_longer_happens_and_is_the_way_back() {
     let mut session = forked(20, 3);
-    let ghost = session.ghost_look().expect("an act leaves a ghost");
+    let ghost = session.abandoned_future().expect("an act leaves a ghost");
     assert_eq!((ghost.base, ghost.name), (20, "main"));
     assert!(!ghost.events.is_empty() && ghost.events.iter().all(|event| *event > 20));
     let own = ghost.events.to_vec();
@@ -48,9 +48,9 @@ fn the_ghost_shows_only_what_no_longer_happens_and_is_the_way_back() {
     tend(&mut session, CompareMessage::Other(own[0]));
     assert_eq!((session.run.branch, session.playback.event, session.comparison.ghost), (0, own[0], Some(1)));
     tend(&mut session, CompareMessage::Ghost);
-    assert!(session.ghost_look().is_none());
+    assert!(session.abandoned_future().is_none());
     tend(&mut session, CompareMessage::Ghost);
-    assert!(session.ghost_look().is_some());
+    assert!(session.abandoned_future().is_some());
 }
 
 #[test]
@@ -86,7 +86,7 @@ fn the_table_has_what_differs_and_nothing_else() {
     session.update(PlaybackMessage::Seek(12));
     let before = session.comparison().expect("compared");
     assert_eq!((before.moments, before.differences.len()), ([12, 12], 0));
-    assert!(before.twins.iter().all(|twin| twin.twin));
+    assert!(before.knowledge().iter().all(|twin| twin.twin));
 }
 
 /// The crash of one process is not known to the others until they notice.
@@ -95,13 +95,13 @@ fn a_process_that_has_noticed_nothing_sees_twin_worlds() {
     let mut session = forked(20, 3);
     tend(&mut session, CompareMessage::Toggle);
     let view = session.comparison().expect("compared");
-    let twin = |process: usize| view.twins[process].twin;
-    assert!(!twin(3), "{:?}", view.twins[3]);
-    assert!(twin(0) && view.twins[0].sentence.contains("both worlds look the same"), "{:?}", view.twins[0]);
+    let twin = |process: usize| view.knowledge()[process].twin;
+    assert!(!twin(3), "{:?}", view.knowledge()[3]);
+    assert!(twin(0) && view.knowledge()[0].sentence.contains("both worlds look the same"), "{:?}", view.knowledge()[0]);
     session.update(PlaybackMessage::Newest);
     let late = session.comparison().expect("compared");
-    let noticed = late.twins.iter().find(|row| !row.twin && row.process != ProcessId(3));
-    assert!(noticed.is_some_and(|row| row.sentence.contains("run 1, step")), "{:?}", late.twins);
+    let noticed = late.knowledge().iter().find(|row| !row.twin && row.process != ProcessId(3));
+    assert!(noticed.is_some_and(|row| row.sentence.contains("run 1, step")), "{:?}", late.knowledge());
     tend(&mut session, CompareMessage::Explain);
     let told = session.comparison().and_then(|view| view.explained).expect("explained");
     assert!(told.len() >= 4 && told[0].contains("one run up to step 20"), "{told:?}");

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use crate::scene::words::consequence;
 use crate::session::analysis::causality::EventLink;
+use crate::session::cache::Cache;
 use crate::session::message::SessionMessage;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
@@ -28,13 +29,13 @@ pub struct ExplanationView {
 }
 
 /// The events, and the branch, its length, the event and the property for which they were found.
-pub(in crate::session) type EvidenceCache = Option<((usize, u32, u32, u8), Rc<Vec<u32>>)>;
+pub(in crate::session) type EvidenceCache = Cache<(usize, u32, u32, u8), Vec<u32>>;
 
 impl Shown {
     /// The opened property.
     pub fn explanation(&self) -> Option<ExplanationView> {
         let place = self.causality.explained?;
-        let property = self.lamps().into_iter().nth(usize::from(place))?;
+        let property = self.property_views().into_iter().nth(usize::from(place))?;
         let recording = self.recording();
         let events = self.explained_events();
         let events =
@@ -49,21 +50,16 @@ impl Shown {
 
     /// The events that the diagram lights for the opened property.
     pub fn explained_events(&self) -> Rc<Vec<u32>> {
-        let broken = self.causality.explained.filter(|_| self.lens.eyes.is_none()).and_then(|property| {
-            match self.world().property_status(property) {
-                PropertyStatus::Broken { event, .. } => Some((event, property)),
-                _ => None,
-            }
-        });
+        let broken =
+            self.causality.explained.filter(|_| self.lens.viewpoint().is_none()).and_then(|property| {
+                match self.world().property_status(property) {
+                    PropertyStatus::Broken { event, .. } => Some((event, property)),
+                    _ => None,
+                }
+            });
         let Some((event, property)) = broken else { return Rc::default() };
-        let of = (self.run.branch, self.recording().len(), event, property);
-        let mut kept = self.caches.evidence.borrow_mut();
-        if let Some((_, events)) = kept.as_ref().filter(|(known, _)| *known == of) {
-            return events.clone();
-        }
-        let events = Rc::new(self.recording().evidence(event, property));
-        *kept = Some((of, events.clone()));
-        events
+        let key = (self.run.branch, self.recording().len(), event, property);
+        self.caches.evidence.get_or_compute(key, || self.recording().evidence(event, property))
     }
 }
 
@@ -74,7 +70,7 @@ impl Session {
             self.causality.explained = None;
             return;
         }
-        if usize::from(property) >= self.lamps().len() {
+        if usize::from(property) >= self.property_views().len() {
             return;
         }
         self.causality.explained = Some(property);
@@ -98,10 +94,10 @@ impl Session {
     pub(in crate::session) fn explain_next(&mut self) {
         let from = self.causality.explained.map_or(0, |property| usize::from(property) + 1);
         let broken: Vec<usize> = self
-            .lamps()
+            .property_views()
             .iter()
             .enumerate()
-            .filter(|(_, lamp)| lamp.state == StatusTone::Broken)
+            .filter(|(_, property)| property.state == StatusTone::Broken)
             .map(|(at, _)| at)
             .collect();
         match broken.iter().find(|place| **place >= from) {

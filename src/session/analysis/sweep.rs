@@ -1,16 +1,16 @@
 //! A sweep as the person sees it: how many seeds, how far it has come, what came out, and the way into one of its runs.
 
 use crate::document::{Document, USUAL_EVENTS};
-use crate::session::response::{Response, Wish};
-use crate::session::session::AHEAD;
+use crate::session::response::{Response, SessionChange};
+use crate::session::session::RECORDED_AHEAD;
 use crate::session::shown::Shown;
 use crate::sim::BuiltinScenario;
 use crate::sweep::{FOREVER, FinalStatus, RunOutcome, SweepPlan, SweepSummary};
 
-/// A page holds no more outcomes than this.
+/// Most seeds of a sweep in the page.
 pub const MOST_SEEDS: u32 = 10_000;
 const USUAL_SEEDS: u32 = 200;
-/// So many rows of the table are shown at first, and more at a time.
+/// Number of rows that the table shows at first, and adds each time more are asked for.
 const ROWS: usize = 100;
 
 /// Messages to the panel of sweeps.
@@ -41,13 +41,13 @@ pub enum SweepMessage {
 pub enum SweepSorting {
     #[default]
     Seed,
-    /// The worst first.
+    /// By outcome, worst first.
     Outcome,
-    /// The most first.
+    /// By number of messages, most first.
     Messages,
-    /// The latest first.
+    /// By time of the decision, latest first.
     Decision,
-    /// The longest first.
+    /// By number of events, most first.
     Events,
 }
 
@@ -68,7 +68,7 @@ impl Default for SweepPanel {
 /// Plan under many seeds, as far as it has come. The seeds are 1, 2, 3 and so on.
 #[derive(Clone)]
 pub struct SweepJob {
-    /// Tells it from those before it, whose late answers are not for it.
+    /// Number of the job, by which late answers to earlier jobs are recognised.
     pub number: u32,
     pub job: SweepPlan,
     pub title: String,
@@ -78,6 +78,7 @@ pub struct SweepJob {
     pub workers: Option<u32>,
     /// In the order of their arrival.
     pub outcomes: Vec<RunOutcome>,
+    /// Summary of the outcomes so far.
     pub tally: SweepSummary,
     pub order: SweepSorting,
     /// Places in `outcomes`, in the order of the table.
@@ -95,20 +96,20 @@ impl SweepJob {
 
     /// The violated properties that the algorithm does not promise under this plan, each with a reason.
     pub fn not_promised(&self) -> Vec<(String, String)> {
-        let behaviour = (self.job.entry.behaviour)(&self.job.plan);
-        let counted = behaviour.properties().iter().zip(&self.tally.properties);
+        let algorithm = (self.job.entry.behaviour)(&self.job.plan);
+        let counted = algorithm.properties().iter().zip(&self.tally.properties);
         let violated = counted.filter(|(_, counts)| counts[FinalStatus::Violated as usize] > 0);
-        let reasons = violated.map(|(info, _)| (info.name.to_owned(), self.job.plan.not_promised(&*behaviour, info)));
+        let reasons = violated.map(|(info, _)| (info.name.to_owned(), self.job.plan.not_promised(&*algorithm, info)));
         reasons.flat_map(|(name, reasons)| reasons.into_iter().map(move |why| (name.clone(), why))).collect()
     }
 
     fn add(&mut self, outcome: RunOutcome) {
         self.tally.add(&outcome);
         self.outcomes.push(outcome);
-        self.file(self.outcomes.len() - 1);
+        self.insert_sorted(self.outcomes.len() - 1);
     }
 
-    fn file(&mut self, place: usize) {
+    fn insert_sorted(&mut self, place: usize) {
         let (order, outcomes) = (self.order, &self.outcomes);
         let key = key(order, &outcomes[place]);
         let at = self.sorted.partition_point(|&other| self::key(order, &outcomes[other as usize]) < key);
@@ -118,7 +119,7 @@ impl SweepJob {
     fn sort(&mut self, order: SweepSorting) {
         self.order = order;
         self.sorted.clear();
-        (0..self.outcomes.len()).for_each(|place| self.file(place));
+        (0..self.outcomes.len()).for_each(|place| self.insert_sorted(place));
     }
 }
 
@@ -145,7 +146,7 @@ impl SweepPanel {
             SweepMessage::Start => return self.start(shown),
             SweepMessage::Open(seed) => {
                 let run = self.last.as_ref().and_then(|sweep| sweep.run_of(seed));
-                return run.map_or_else(Response::default, |run| Response::of([Wish::Run(Box::new(run))]));
+                return run.map_or_else(Response::default, |run| Response::of([SessionChange::Run(Box::new(run))]));
             }
             message => {
                 if let Some(sweep) = &mut self.last {
@@ -204,7 +205,7 @@ impl SweepJob {
         let violated = outcome.verdicts.iter().filter(|verdict| verdict.standing == FinalStatus::Violated);
         let moment = violated.filter_map(|verdict| verdict.since).next().or(outcome.decided);
         let event = moment.map_or(0, |moment| moment.event);
-        let events = outcome.events.min(2_000).max(event + AHEAD);
+        let events = outcome.events.min(2_000).max(event + RECORDED_AHEAD);
         let mut run = Shown::with_plan(self.job.entry, self.job.plan.clone().seed(seed), events, event);
         (run.run.title, run.run.shipped) = (self.title.clone(), self.shipped.clone());
         Some(run)

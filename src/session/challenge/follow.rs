@@ -1,14 +1,14 @@
 //! Judging a challenge: after every act, as far ahead as it takes.
 
 use crate::lesson::{Standing, Task, Work};
+use crate::session::Phase;
 use crate::session::challenge::opening::OpenChallenge;
 use crate::session::message::SessionMessage;
 use crate::session::session::Session;
-use crate::session::{Phase, RunMessage};
 use crate::trace::Decision;
 
-/// After so many different attempts somebody who tries what is impossible is told so.
-const ENOUGH: usize = 3;
+/// Number of different failed attempts after which an impossible challenge says that it is impossible.
+const ENOUGH_FAILURES: usize = 3;
 
 impl OpenChallenge {
     /// Keeps an attempt that has failed. One that goes on from another takes its place.
@@ -29,7 +29,7 @@ impl OpenChallenge {
 }
 
 impl Session {
-    /// After any message.
+    /// Judges the open challenge again after a message.
     pub(in crate::session) fn follow_challenge(&mut self, message: &SessionMessage) {
         if !self.is_in_challenge() {
             return;
@@ -42,10 +42,7 @@ impl Session {
             return;
         }
         let is_act = matches!(message, SessionMessage::Act(_));
-        let is_other_run = matches!(
-            message,
-            SessionMessage::Script(_) | SessionMessage::Branch(_) | SessionMessage::Run(RunMessage::Configure(_))
-        );
+        let is_other_run = message.changes_run() && !is_act;
         self.with_challenge(|session, open| {
             // What was refused, or would have happened anyway, is no act.
             if is_other_run || is_act && session.recording().decisions() != open.attempt.acts {
@@ -107,7 +104,11 @@ impl Session {
         }
         let Some(challenge) = self.workspace.challenges.list().get(open.place) else { return };
         let is_impossible = challenge.impossible.is_some() && !open.attempt.without && open.phase == Phase::Open;
-        if is_impossible && !open.is_refuted && !self.playback.playing && open.failures(&challenge.task) >= ENOUGH {
+        if is_impossible
+            && !open.is_refuted
+            && !self.playback.playing
+            && open.failures(&challenge.task) >= ENOUGH_FAILURES
+        {
             self.refute_challenge(open);
         }
     }
@@ -135,7 +136,7 @@ impl Session {
         for act in acts {
             self.recording_mut().record_to(act.after + 1);
             self.seek(act.after);
-            if self.act(&act.action) {
+            if self.act(&act.action).is_err() {
                 break;
             }
         }

@@ -7,7 +7,7 @@ use crate::document::Density;
 use crate::lesson::{
     Attempt, Begun, CHALLENGES, Challenge, LessonError, goals_of, read_challenges, shipped_challenges,
 };
-use crate::session::session::{AHEAD, Session};
+use crate::session::session::{RECORDED_AHEAD, Session};
 use crate::session::shown::Shown;
 use crate::session::{Panel, Phase};
 use crate::sim::Plan;
@@ -54,16 +54,16 @@ pub(in crate::session) struct OpenChallenge {
     pub place: usize,
     /// Number of opened runs when it began. Another number means that the person looks at another run.
     pub opened: u32,
-    /// With which plan the run began, and after which event the person does.
+    /// Plan with which the run began, and the event after which the person may act.
     pub plan: Rc<Plan>,
     pub start: u32,
     /// What was done in the run that is shown.
     pub attempt: Attempt,
-    /// Its fragment.
+    /// Fragment of the link to the attempt.
     pub link: String,
     /// Open until the goal is reached, then running to the event that shows it.
     pub phase: Phase,
-    /// That event.
+    /// Event that shows that the goal is reached.
     pub outcome: u32,
     /// Whether the acts are somebody else's: a solution that was asked for, or that of a link.
     pub is_shown: bool,
@@ -172,7 +172,7 @@ impl Session {
         let without = without && challenge.impossible.is_some();
         let Begun { entry, plan, mut run } = challenge.setup(without).begin()?;
         let start = challenge.task.start.reach(&mut run).ok_or("the run does not get there")?;
-        run.record_to(start + AHEAD);
+        run.record_to(start + RECORDED_AHEAD);
         let mut next = Shown::from_branches(entry, BranchTree::new(run), 0, start);
         next.run.title.clone_from(&challenge.task.ask);
         // What was tried before the rule was left out says nothing of what can be done now.

@@ -48,7 +48,7 @@ const NO_KEYS: [&str; 12] = [
     "Process",
     "Unidentified",
 ];
-/// Longer names of keys there are none.
+/// Longest name of a key, in characters.
 const LONGEST: usize = 24;
 
 impl Keymap {
@@ -210,9 +210,9 @@ impl Session {
                 self.causality.cut.is_some()
             }
             SessionMessage::View(ViewMessage::ToggleLayers) => self.layers().len() > 1,
-            SessionMessage::Run(RunMessage::Opening(_)) => self.opening.is_some(),
+            SessionMessage::Run(RunMessage::Opening(_)) => self.run.opening.is_some(),
             SessionMessage::Causality(CausalityMessage::ExplainNext) => {
-                self.lamps().iter().any(|lamp| lamp.state == StatusTone::Broken)
+                self.property_views().iter().any(|property| property.state == StatusTone::Broken)
             }
             _ => true,
         }

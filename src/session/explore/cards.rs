@@ -14,13 +14,14 @@ use crate::session::shown::Shown;
 use crate::sim::BuiltinScenario;
 use crate::trace::Recording;
 
-/// Cards stand in rows of so many where there is room.
-const ROW: usize = 3;
+/// Number of cards in a row where there is room.
+const CARDS_IN_ROW: usize = 3;
 
-/// To read a question, to answer it and to see what follows takes about so many seconds, and so many to look at an event.
+/// Estimated time to read a question, answer it and see what follows, in seconds.
 const QUESTION_S: usize = 40;
+/// Estimated time to look at an event, in seconds.
 const EVENT_S: usize = 3;
-/// Of a long run so many events are looked at: the others are passed over.
+/// Most events that count for the estimate: a reader skips the rest of a long run.
 const MOST_EVENTS: u32 = 40;
 
 /// Runs to begin an algorithm with, where that is not the first of its list: ids of algorithm and scenario.
@@ -122,7 +123,7 @@ impl Session {
         let most = best.iter().map(Vec::len).max().unwrap_or(0);
         let turns = (0..most).flat_map(|turn| (0..best.len()).map(move |algorithm| (turn, algorithm)));
         let there = turns.filter(|(turn, algorithm)| *turn < best[*algorithm].len());
-        for (_, algorithm) in there.take(all.len().next_multiple_of(ROW)) {
+        for (_, algorithm) in there.take(all.len().next_multiple_of(CARDS_IN_ROW)) {
             taken[algorithm] += 1;
         }
         let some = all.iter().zip(best.iter().zip(taken)).flat_map(|((entry, scenarios), (best, taken))| {

@@ -5,8 +5,8 @@ use crate::scene::words::sentence;
 use crate::session::interfere::fault_form::FormAction;
 use crate::session::interfere::quick_action::QuickAction;
 use crate::session::interfere::split::SplitMessage;
-use crate::session::run::branches::fitting;
-use crate::session::run::document::ahead_of;
+use crate::session::run::branches::{TOO_MANY_FORKS, fork_name};
+use crate::session::run::document::fork_length;
 use crate::session::session::Session;
 use crate::sim::Action;
 
@@ -24,6 +24,9 @@ pub enum ActMessage {
     Primary,
 }
 
+/// Refusal of an act. The notice of the session has the reason.
+pub(in crate::session) struct Refused;
+
 impl Session {
     pub(in crate::session) fn update_act(&mut self, message: ActMessage) {
         match message {
@@ -33,7 +36,7 @@ impl Session {
             }
             ActMessage::Quick(quick) => match self.action_for(quick) {
                 Ok(action) => {
-                    if !self.act(&action) && quick == QuickAction::Isolate {
+                    if self.act(&action).is_ok() && quick == QuickAction::Isolate {
                         self.end_split();
                     }
                 }
@@ -52,9 +55,8 @@ impl Session {
         }
     }
 
-    /// Makes this happen at the playhead. If it happens next anyway, that is one step; else the run forks. Was it
-    /// refused?
-    pub(in crate::session) fn act(&mut self, action: &Action) -> bool {
+    /// Makes this happen at the playhead. If it happens next anyway, that is one step; else the run forks.
+    pub(in crate::session) fn act(&mut self, action: &Action) -> Result<(), Refused> {
         self.playback.playing = false;
         let before = (self.run.branch, self.playback.event);
         // In a challenge it matters that it happens earlier, even if nothing else would come before it.
@@ -62,12 +64,12 @@ impl Session {
         if !is_early && self.recording().happens_next(self.playback.event, action) {
             self.step(1);
             self.note_act(before);
-            return false;
+            return Ok(());
         }
         let in_the_past = self.playback.event < self.recording().last();
         if in_the_past && self.run.branches.is_full() {
-            self.refuse("There are too many forks to add another; share this one and start from its link.".into());
-            return true;
+            self.refuse(TOO_MANY_FORKS.into());
+            return Err(Refused);
         }
         let name = format!(
             "{} at {}",
@@ -76,7 +78,7 @@ impl Session {
         );
         let (length, earlier) = (self.recording().len(), (!in_the_past).then(|| self.recording().clone()));
         let (own, event) = (self.run.branch, self.playback.event);
-        match self.run.branches.act(own, event, action, fitting(&name)) {
+        match self.run.branches.act(own, event, action, fork_name(&name)) {
             Ok(branch) => {
                 if branch != self.run.branch {
                     self.note_ghost(self.run.branch);
@@ -87,12 +89,12 @@ impl Session {
                     None => self.note_act(before),
                     Some(earlier) => self.note_future(before, before.1, earlier),
                 }
-                self.record_to(ahead_of(self.playback.event, length));
-                false
+                self.record_to(fork_length(self.playback.event, length));
+                Ok(())
             }
             Err(refusal) => {
                 self.refuse(format!("Not now: {refusal}."));
-                true
+                Err(Refused)
             }
         }
     }

@@ -1,4 +1,4 @@
-//! Interference beyond the five verbs: what is put together from a few numbers first, then done.
+//! Fault form: faults that need numbers, such as omission rates, clock steps and partitions.
 
 use crate::faults::{ByzantineStrategy, EffectFilter, Fault};
 use crate::links::CutPolicy;
@@ -11,12 +11,12 @@ use crate::session::run::setup::{IN_TRANSIT, in_transit};
 use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::session::{ActMessage, QuickActionView};
-use crate::sim::Action;
+use crate::sim::{Action, World};
 
-/// Of more processes not every one has a field of its own.
-const LISTED: u16 = 24;
+/// Most processes that have a field of their own.
+const MOST_LISTED: u16 = 24;
 /// Most processes whose messages are offered for a replay.
-const REPLAYED: u16 = 12;
+const MOST_REPLAYED: u16 = 12;
 /// The names of the groups of a partition; the first place is no group.
 const SIDES: [&str; 5] = ["–", "α", "β", "γ", "δ"];
 
@@ -39,8 +39,8 @@ pub enum FormAction {
     Partition,
 }
 
-/// Every deed with the name under which the search finds it.
-pub const DEEDS: [(FormAction, &str); 14] = [
+/// Every action of the fault form, with the name under which the search finds it.
+pub const FORM_ACTIONS: [(FormAction, &str); 14] = [
     (FormAction::OmitSending, "Send omission: the process loses messages that it sends"),
     (FormAction::OmitReceiving, "Receive omission: the process loses messages that reach it"),
     (FormAction::OmitBoth, "Send and receive omission of the process"),
@@ -57,7 +57,7 @@ pub const DEEDS: [(FormAction, &str); 14] = [
     (FormAction::Partition, "Split the network into groups"),
 ];
 
-/// The numbers of the deeds, as last set.
+/// Values of the fault form, as last set.
 #[derive(Clone, Debug, PartialEq)]
 pub struct FaultForm {
     /// Of a thousand messages, how many are omitted.
@@ -96,7 +96,7 @@ impl Default for FaultForm {
 }
 
 impl Shown {
-    /// The process that deeds are about.
+    /// Process that the form's faults strike.
     fn target_process(&self) -> Option<ProcessId> {
         let process = match self.selection.selection {
             Selection::Nothing => None,
@@ -107,8 +107,8 @@ impl Shown {
         process.filter(|process| process.0 < self.recording().plan().processes)
     }
 
-    /// The link that deeds are about: the selected one, or that to the first other process.
-    fn aimed_link(&self, from: ProcessId) -> (ProcessId, ProcessId) {
+    /// Link that the form's faults strike: the selected one, or that to the first other process.
+    fn target_link(&self, from: ProcessId) -> (ProcessId, ProcessId) {
         match self.selection.selection {
             Selection::Link(from, to) => (from, to),
             _ => (from, ProcessId(u16::from(from.0 == 0))),
@@ -116,7 +116,7 @@ impl Shown {
     }
 
     /// Processes that lie together: the chosen group with the process itself.
-    fn liars(&self, process: ProcessId) -> Vec<ProcessId> {
+    fn colluders(&self, process: ProcessId) -> Vec<ProcessId> {
         let mut group = self.selection.group.clone();
         group.insert(process);
         group.into_iter().collect()
@@ -134,18 +134,18 @@ impl Shown {
             (0..).zip(forgeries).map(|(place, name)| (format!("forges: {name}"), ByzantineStrategy::Forge(place))),
         );
         let replay = |of: ProcessId| (format!("replays what it last sent to {of}"), ByzantineStrategy::Replay(of));
-        all.extend(ProcessId::all(recording.plan().processes.min(REPLAYED)).map(replay));
+        all.extend(ProcessId::all(recording.plan().processes.min(MOST_REPLAYED)).map(replay));
         all
     }
 
-    fn kinds(&self) -> Vec<String> {
+    fn message_kinds(&self) -> Vec<String> {
         self.recording().algorithm().kinds().iter().map(|kind| kind.name.to_owned()).collect()
     }
 
-    /// The fault that a deed means now, or why it means none.
-    fn deed(&self, deed: FormAction) -> Result<Fault, String> {
+    /// Fault that an action of the form means now, or why it means none.
+    fn form_fault(&self, action: FormAction) -> Result<Fault, String> {
         let draft = &self.selection.draft;
-        if deed == FormAction::Partition {
+        if action == FormAction::Partition {
             let side = |side: usize| {
                 let inside = draft.sides.iter().filter(move |(_, other)| **other == side);
                 inside.map(|(process, _)| *process).collect::<Vec<_>>()
@@ -156,17 +156,17 @@ impl Shown {
         let process = self.target_process().ok_or("Choose a process or a link first.")?;
         let omit = |send, receive| Fault::Omit { process, send, receive };
         let lie = |to: Vec<ProcessId>, kind, strategy| Fault::Byzantine {
-            processes: self.liars(process),
+            processes: self.colluders(process),
             to,
             kind,
             strategy,
         };
-        let (from, to) = self.aimed_link(process);
+        let (from, to) = self.target_link(process);
         let cut = |both: bool| match draft.in_transit {
             CutPolicy::Lose => Fault::Cut { from, to, both },
             in_transit => Fault::Partition { groups: vec![vec![from], vec![to]], one_way: !both, in_transit },
         };
-        Ok(match deed {
+        Ok(match action {
             FormAction::OmitSending => omit(draft.share, 0),
             FormAction::OmitReceiving => omit(0, draft.share),
             FormAction::OmitBoth => omit(draft.share, draft.share),
@@ -195,151 +195,176 @@ impl Shown {
 
     /// Actions that the forms mean now, for the script. Forms without a valid meaning are left out.
     pub(in crate::session) fn form_actions(&self) -> Vec<Action> {
-        DEEDS.iter().filter_map(|(deed, _)| self.deed(*deed).ok()).map(Action::Fault).collect()
+        FORM_ACTIONS.iter().filter_map(|(action, _)| self.form_fault(*action).ok()).map(Action::Fault).collect()
     }
 
-    /// Fault forms for the selection, beyond the five verbs.
-    pub fn deed_groups(&self) -> Vec<GroupView> {
-        let (recording, draft, world) = (self.recording(), &self.selection.draft, self.world());
-        let count = recording.plan().processes;
-        let listed = || ProcessId::all(count.min(LISTED));
-        let act = |deed: FormAction, name: String| {
-            let refused = match self.deed(deed) {
-                Ok(fault) => world.refusal(&Action::Fault(fault)).map(|refusal| refusal.to_string()),
-                Err(why) => Some(why),
-            };
-            QuickActionView { name, key: "", message: SessionMessage::Act(ActMessage::Form(deed)), refused }
+    /// Groups of the fault form for the selection.
+    pub fn fault_form_groups(&self) -> Vec<GroupView> {
+        let world = self.world();
+        let partition = self.partition_group(&world);
+        let Some(process) = self.target_process() else { return vec![partition] };
+        vec![
+            self.omission_group(&world, process),
+            self.byzantine_group(&world, process),
+            self.clock_group(&world, process),
+            self.crash_point_group(&world, process),
+            self.link_group(&world, process),
+            partition,
+        ]
+    }
+
+    fn omission_group(&self, world: &World, process: ProcessId) -> GroupView {
+        let draft = &self.selection.draft;
+        let (send, receive) = world.host(process).map_or((0, 0), |host| host.omission());
+        GroupView {
+            name: "Omission",
+            state: if send.max(receive) > 0 {
+                format!("omits {send} of 1000 sent, {receive} received")
+            } else {
+                String::new()
+            },
+            hint: "The process loses a share of what it sends or receives, and does not notice.",
+            fields: vec![number("messages", "of 1000, 0 to 1000", FieldId::Share, i64::from(draft.share), 0)],
+            acts: vec![
+                self.form_button(world, FormAction::OmitSending, "Omit to send".into()),
+                self.form_button(world, FormAction::OmitReceiving, "Omit to receive".into()),
+                self.form_button(world, FormAction::OmitBoth, "Omit to send and receive".into()),
+                self.form_button(world, FormAction::CureOmission, "End the omission".into()),
+            ],
+        }
+    }
+
+    fn byzantine_group(&self, world: &World, process: ProcessId) -> GroupView {
+        let draft = &self.selection.draft;
+        let host = world.host(process);
+        let byzantine = host.is_some_and(|host| host.is_byzantine());
+        let strategies = self.strategies();
+        let chosen = strategies.iter().position(|(_, strategy)| *strategy == draft.strategy).unwrap_or(0);
+        let many = |name: &str, meaning, field_id, on: &dyn Fn(ProcessId) -> bool| {
+            let control = FieldControl::Many(
+                ProcessId::all(world.plan().processes.min(MOST_LISTED)).map(|process| (process, on(process))).collect(),
+            );
+            FieldView { name: name.to_owned(), meaning, knob: field_id, control }
         };
-        let transit = || {
-            let what = "what is in flight or sent";
-            choice("at a cut", what, FieldId::InTransit, words(&IN_TRANSIT), draft.in_transit as usize)
-        };
-        let sides: Vec<FieldView> = listed()
+        let colluders = self.colluders(process);
+        let mut kinds = vec!["any".to_owned()];
+        kinds.extend(self.message_kinds());
+        let strategies = strategies.into_iter().map(|(name, _)| name).collect();
+        GroupView {
+            name: "Byzantine",
+            state: if byzantine { format!("{process} is Byzantine") } else { String::new() },
+            hint: "Its messages are changed as they leave it. It counts as Byzantine from then on, also when it follows the algorithm again.",
+            fields: vec![
+                many("processes", "they collude", FieldId::Liar, &|process| colluders.contains(&process)),
+                many("to", "none: to all", FieldId::To, &|process| draft.to.contains(&process)),
+                choice("strategy", "what it does instead", FieldId::Strategy, strategies, chosen),
+                choice("kind", "of message", FieldId::Kind, kinds, draft.kind.map_or(0, |kind| usize::from(kind) + 1)),
+            ],
+            acts: vec![
+                self.form_button(world, FormAction::Lie, format!("Make {} Byzantine", sentence::names(&colluders))),
+                self.form_button(world, FormAction::BeHonest, "Follow the algorithm again".into()),
+            ],
+        }
+    }
+
+    fn clock_group(&self, world: &World, process: ProcessId) -> GroupView {
+        let draft = &self.selection.draft;
+        let host = world.host(process);
+        GroupView {
+            name: "Clock",
+            state: host.map_or(String::new(), |host| format!("shows {}", host.clock(world.true_time()))),
+            hint: "",
+            fields: vec![
+                number("by", "ms, up to an hour", FieldId::Jump, draft.jump, MICROS),
+                number("rate", "ppm too fast, slow when negative; to 500000", FieldId::Rate, i64::from(draft.ppm), 0),
+            ],
+            acts: vec![
+                self.form_button(world, FormAction::ClockForward, "Step forward".into()),
+                self.form_button(world, FormAction::ClockBack, "Step back".into()),
+                self.form_button(world, FormAction::ClockRate, "Set the rate".into()),
+            ],
+        }
+    }
+
+    fn crash_point_group(&self, world: &World, process: ProcessId) -> GroupView {
+        let draft = &self.selection.draft;
+        let host = world.host(process);
+        let mut points = words(&["effect", "send", "write to stable storage", "indication"]);
+        points.extend(self.message_kinds().into_iter().map(|kind| format!("send of {kind}")));
+        GroupView {
+            name: "Crash at an exact point",
+            state: host.and_then(|host| host.doom).map_or(String::new(), |armed| {
+                let fault = match armed.kind {
+                    Some(_) => Fault::CrashAfterSends { process, sends: armed.left, kind: armed.kind },
+                    None => Fault::CrashAfterEffects { process, count: armed.left, of: armed.of },
+                };
+                format!("armed: {}", sentence::action(world.algorithm().as_ref(), &Action::Fault(fault)))
+            }),
+            hint: "Right after the k-th, in the middle of a step; 0: in its next step, before anything of it happens.",
+            fields: vec![
+                number("k", "0, 1, 2 …", FieldId::Count, i64::from(draft.count), 0),
+                choice("counted", "what is counted", FieldId::Point, points, draft.point),
+            ],
+            acts: vec![self.form_button(world, FormAction::CrashPoint, format!("Crash {process} there"))],
+        }
+    }
+
+    fn link_group(&self, world: &World, process: ProcessId) -> GroupView {
+        let (from, to) = self.target_link(process);
+        let count = world.plan().processes;
+        GroupView {
+            name: "Link",
+            state: format!("{from} to {to}"),
+            hint: "",
+            fields: vec![
+                choice("to", "the other end", FieldId::Peer, names(count), to.index()),
+                self.in_transit_field(),
+            ],
+            acts: vec![
+                self.form_button(world, FormAction::CutOneWay, format!("Cut {from}→{to}")),
+                self.form_button(world, FormAction::CutBothWays, "Cut both ways".into()),
+                self.form_button(world, FormAction::HealLink, "Heal".into()),
+            ],
+        }
+    }
+
+    fn partition_group(&self, world: &World) -> GroupView {
+        let draft = &self.selection.draft;
+        let sides: Vec<FieldView> = ProcessId::all(world.plan().processes.min(MOST_LISTED))
             .map(|process| {
                 let side = draft.sides.get(&process).copied().unwrap_or(0);
                 choice(&process.to_string(), "", FieldId::Side(process), words(&SIDES), side)
             })
             .collect();
-        let mut partition = vec![transit()];
+        let mut fields = vec![self.in_transit_field()];
         let ways = words(&["both ways", "from earlier to later groups only"]);
-        partition.push(choice("cut", "between the groups", FieldId::OneWay, ways, draft.one_way.into()));
-        partition.extend(sides);
-        let partition = GroupView {
+        fields.push(choice("cut", "between the groups", FieldId::OneWay, ways, draft.one_way.into()));
+        fields.extend(sides);
+        GroupView {
             name: "Split the network",
             state: String::new(),
             hint: "A process in no group (–) keeps all its links: it can be a bridge.",
-            fields: partition,
-            acts: vec![act(FormAction::Partition, "Split the network".into())],
+            fields,
+            acts: vec![self.form_button(world, FormAction::Partition, "Split the network".into())],
+        }
+    }
+
+    /// Button of the form, with the reason if its fault is impossible now.
+    fn form_button(&self, world: &World, action: FormAction, name: String) -> QuickActionView {
+        let refused = match self.form_fault(action) {
+            Ok(fault) => world.refusal(&Action::Fault(fault)).map(|refusal| refusal.to_string()),
+            Err(why) => Some(why),
         };
-        let Some(process) = self.target_process() else { return vec![partition] };
-        let host = world.host(process);
-        let (send, receive) = host.map_or((0, 0), |host| host.omission());
-        let byzantine = host.is_some_and(|host| host.is_byzantine());
-        let strategies = self.strategies();
-        let chosen = strategies.iter().position(|(_, strategy)| *strategy == draft.strategy).unwrap_or(0);
-        let many = |name: &str, meaning, knob, on: &dyn Fn(ProcessId) -> bool| {
-            let control = FieldControl::Many(listed().map(|process| (process, on(process))).collect());
-            FieldView { name: name.to_owned(), meaning, knob, control }
-        };
-        let liars = self.liars(process);
-        let mut kinds = vec!["any".to_owned()];
-        kinds.extend(self.kinds());
-        let mut points = words(&["effect", "send", "write to stable storage", "indication"]);
-        points.extend(self.kinds().into_iter().map(|kind| format!("send of {kind}")));
-        let (from, to) = self.aimed_link(process);
-        let group = |name, state, hint, fields, acts| GroupView { name, state, hint, fields, acts };
-        let strategies = strategies.into_iter().map(|(name, _)| name).collect();
-        vec![
-            group(
-                "Omission",
-                if send.max(receive) > 0 {
-                    format!("omits {send} of 1000 sent, {receive} received")
-                } else {
-                    String::new()
-                },
-                "The process loses a share of what it sends or receives, and does not notice.",
-                vec![number("messages", "of 1000, 0 to 1000", FieldId::Share, i64::from(draft.share), 0)],
-                vec![
-                    act(FormAction::OmitSending, "Omit to send".into()),
-                    act(FormAction::OmitReceiving, "Omit to receive".into()),
-                    act(FormAction::OmitBoth, "Omit to send and receive".into()),
-                    act(FormAction::CureOmission, "End the omission".into()),
-                ],
-            ),
-            group(
-                "Byzantine",
-                if byzantine { format!("{process} is Byzantine") } else { String::new() },
-                "Its messages are changed as they leave it. It counts as Byzantine from then on, also when it follows the algorithm again.",
-                vec![
-                    many("processes", "they collude", FieldId::Liar, &|process| liars.contains(&process)),
-                    many("to", "none: to all", FieldId::To, &|process| draft.to.contains(&process)),
-                    choice("strategy", "what it does instead", FieldId::Strategy, strategies, chosen),
-                    choice(
-                        "kind",
-                        "of message",
-                        FieldId::Kind,
-                        kinds,
-                        draft.kind.map_or(0, |kind| usize::from(kind) + 1),
-                    ),
-                ],
-                vec![
-                    act(FormAction::Lie, format!("Make {} Byzantine", sentence::names(&liars))),
-                    act(FormAction::BeHonest, "Follow the algorithm again".into()),
-                ],
-            ),
-            group(
-                "Clock",
-                host.map_or(String::new(), |host| format!("shows {}", host.clock(world.true_time()))),
-                "",
-                vec![
-                    number("by", "ms, up to an hour", FieldId::Jump, draft.jump, MICROS),
-                    number(
-                        "rate",
-                        "ppm too fast, slow when negative; to 500000",
-                        FieldId::Rate,
-                        i64::from(draft.ppm),
-                        0,
-                    ),
-                ],
-                vec![
-                    act(FormAction::ClockForward, "Step forward".into()),
-                    act(FormAction::ClockBack, "Step back".into()),
-                    act(FormAction::ClockRate, "Set the rate".into()),
-                ],
-            ),
-            group(
-                "Crash at an exact point",
-                host.and_then(|host| host.doom).map_or(String::new(), |doom| {
-                    let fault = match doom.kind {
-                        Some(_) => Fault::CrashAfterSends { process, sends: doom.left, kind: doom.kind },
-                        None => Fault::CrashAfterEffects { process, count: doom.left, of: doom.of },
-                    };
-                    format!("armed: {}", sentence::action(recording.algorithm().as_ref(), &Action::Fault(fault)))
-                }),
-                "Right after the k-th, in the middle of a step; 0: in its next step, before anything of it happens.",
-                vec![
-                    number("k", "0, 1, 2 …", FieldId::Count, i64::from(draft.count), 0),
-                    choice("counted", "what is counted", FieldId::Point, points, draft.point),
-                ],
-                vec![act(FormAction::CrashPoint, format!("Crash {process} there"))],
-            ),
-            group(
-                "Link",
-                format!("{from} to {to}"),
-                "",
-                vec![choice("to", "the other end", FieldId::Peer, names(count), to.index()), transit()],
-                vec![
-                    act(FormAction::CutOneWay, format!("Cut {from}→{to}")),
-                    act(FormAction::CutBothWays, "Cut both ways".into()),
-                    act(FormAction::HealLink, "Heal".into()),
-                ],
-            ),
-            partition,
-        ]
+        QuickActionView { name, key: "", message: SessionMessage::Act(ActMessage::Form(action)), refused }
+    }
+
+    fn in_transit_field(&self) -> FieldView {
+        let chosen = self.selection.draft.in_transit as usize;
+        choice("at a cut", "what is in flight or sent", FieldId::InTransit, words(&IN_TRANSIT), chosen)
     }
 
     /// The process that is interfered with, as a field.
-    pub fn aim_field(&self) -> FieldView {
+    pub fn target_field(&self) -> FieldView {
         let mut options = vec!["–".to_owned()];
         options.extend(names(self.recording().plan().processes));
         let chosen = self.target_process().map_or(0, |process| process.index() + 1);
@@ -348,12 +373,11 @@ impl Shown {
 }
 
 impl Session {
-    /// Does a deed. The panel in which it was put together closes, so that it can be seen.
-    pub(in crate::session) fn apply_form_action(&mut self, deed: FormAction) {
-        match self.deed(deed) {
+    /// Applies an action of the form, and closes its panel so that the result can be seen.
+    pub(in crate::session) fn apply_form_action(&mut self, action: FormAction) {
+        match self.form_fault(action) {
             Ok(fault) => {
-                let refused = self.act(&Action::Fault(fault));
-                if !refused {
+                if self.act(&Action::Fault(fault)).is_ok() {
                     self.view.panel = crate::session::Panel::None;
                 }
             }
@@ -361,14 +385,14 @@ impl Session {
         }
     }
 
-    /// Sets a number of the draft. Is it one?
-    pub(in crate::session) fn draft(&mut self, knob: FieldId, value: i64) -> bool {
+    /// Sets a field of the fault form. Returns whether the form has this field.
+    pub(in crate::session) fn set_form_field(&mut self, field_id: FieldId, value: i64) -> bool {
         let place = usize::try_from(value).unwrap_or(usize::MAX);
         let share = u16::try_from(value).unwrap_or(u16::MAX);
         let strategy = self.strategies().into_iter().nth(place).map(|(_, strategy)| strategy);
-        let kinds = self.kinds().len();
+        let kinds = self.message_kinds().len();
         let draft = &mut self.selection.draft;
-        match knob {
+        match field_id {
             FieldId::Process => {
                 let process = share.checked_sub(1).map(ProcessId);
                 self.selection.selection = process.map_or(Selection::Nothing, Selection::Process);

@@ -9,8 +9,8 @@ use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::sim::Action;
 
-/// So many processes have a box to tick; of more, a line or the arena chooses.
-const TICKED: u16 = 12;
+/// Most processes that have a box to tick. Further ones are chosen in the arena.
+const MOST_TICK_BOXES: u16 = 12;
 
 /// Messages that choose the sides of a network split.
 #[derive(Clone, Debug, PartialEq)]
@@ -50,7 +50,8 @@ impl Shown {
         if !self.selection.split.open {
             return None;
         }
-        let ticks = ProcessId::all(count.min(TICKED)).map(|process| (process, group.contains(&process))).collect();
+        let ticks =
+            ProcessId::all(count.min(MOST_TICK_BOXES)).map(|process| (process, group.contains(&process))).collect();
         let group: Vec<ProcessId> = group.iter().copied().collect();
         let parted = !group.is_empty() && group.len() < usize::from(count);
         let name = parted.then(|| sentence::capital(&sentence::split(&group, count)));
@@ -84,14 +85,14 @@ impl Session {
             }
             SplitMessage::Apply => {
                 let group: Vec<ProcessId> = self.selection.group.iter().copied().collect();
-                if !self.act(&Action::Fault(Fault::Isolate { group })) {
+                if self.act(&Action::Fault(Fault::Isolate { group })).is_ok() {
                     self.end_split();
                 }
             }
         }
     }
 
-    /// Takes the choice away. Is there one?
+    /// Closes the choice of sides.
     pub(in crate::session) fn end_split(&mut self) {
         (self.selection.split, self.selection.group) = (Split::default(), Set::new());
     }

@@ -4,13 +4,14 @@ use crate::faults::Fault;
 use crate::lesson::Verb;
 use crate::model::{MILLISECOND, ProcessId};
 use crate::scene::words::sentence;
+use crate::session::lookup::messages_in_flight;
 use crate::session::shown::Shown;
 use crate::sim::{Action, PendingEvent, World};
 
-/// So much longer takes a message that is delayed.
+/// Delay that is added to a message, µs.
 const DELAY: u64 = 100 * MILLISECOND;
-/// More than so many things of one kind are not offered.
-const MOST: usize = 16;
+/// Most acts of one kind that are offered.
+const MOST_OFFERED: usize = 16;
 
 /// Possible acts of one verb.
 #[derive(Clone, Debug, PartialEq)]
@@ -26,7 +27,7 @@ impl Shown {
         let world = self.world();
         let group = |verb: &Verb| {
             let acts = offered(&world, *verb).into_iter().filter(|(_, action)| world.refusal(action).is_none());
-            ActGroup { verb: *verb, acts: acts.take(MOST).collect() }
+            ActGroup { verb: *verb, acts: acts.take(MOST_OFFERED).collect() }
         };
         verbs.iter().map(group).filter(|group| !group.acts.is_empty()).collect()
     }
@@ -58,7 +59,7 @@ fn offered(world: &World, verb: Verb) -> Vec<(String, Action)> {
             links.map(cut).collect()
         }
         Verb::Request => {
-            let requests = world.requests_up_to(MOST, 0).into_iter();
+            let requests = world.requests_up_to(MOST_OFFERED, 0).into_iter();
             requests.map(|choice| (sentence::action(&**world.algorithm(), &choice.action), choice.action)).collect()
         }
         Verb::Fire => {
@@ -72,10 +73,6 @@ fn offered(world: &World, verb: Verb) -> Vec<(String, Action)> {
             timers.map(named).collect()
         }
         Verb::Deliver | Verb::Delay | Verb::Drop => {
-            let messages = world.pending().iter().filter_map(|pending| match &pending.what {
-                PendingEvent::Message(message) => Some(message),
-                PendingEvent::Timer { .. } => None,
-            });
             let named = |message: &crate::sim::InFlight| {
                 let kind = world.algorithm().kinds().get(usize::from(message.kind)).map_or("message", |kind| kind.name);
                 let id = message.id;
@@ -86,7 +83,7 @@ fn offered(world: &World, verb: Verb) -> Vec<(String, Action)> {
                 };
                 (format!("{kind} {}→{}", id.from, id.to), action)
             };
-            messages.map(named).collect()
+            messages_in_flight(world).map(named).collect()
         }
     }
 }

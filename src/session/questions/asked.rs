@@ -13,7 +13,7 @@ use crate::session::questions::draft::QuestionDraft;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::session::tools;
-use crate::session::{ChallengeMessage, LessonMessage, RunMessage};
+use crate::session::{ChallengeMessage, LessonMessage};
 use crate::sim::BuiltinScenario;
 
 /// Messages to questions.
@@ -26,7 +26,7 @@ pub enum QuestionMessage {
     Answer(Given),
     /// Votes for an answer in front of others, by its place, without being told what happens; or takes that back.
     Vote(Option<u16>),
-    /// Lets the cut that is drawn pass a process after so many of its events, the start included.
+    /// Sets the number of this process's events that lie inside the drawn cut, its start included.
     MoveCut(ProcessId, u32),
     /// Goes at once to where the run was to play on to.
     Arrive,
@@ -142,7 +142,7 @@ pub(in crate::session) fn shipped_questions() -> Rc<Questions> {
 impl Shown {
     /// The question that follows the one that is asked: the one that it names, else the next of its algorithm that was not
     /// answered yet.
-    pub(in crate::session) fn following(&self) -> Option<Next> {
+    pub(in crate::session) fn next_question(&self) -> Option<Next> {
         let asked = self.questions.asked.as_ref()?;
         let id = self.run.entry.card.id;
         // Who has begun with an algorithm stays with it.
@@ -191,7 +191,7 @@ impl Session {
             // Lessons and challenges come with the tools.
             QuestionMessage::Next if self.is_in_lesson() => tools::apply(self, LessonMessage::Next.into()),
             QuestionMessage::Next if self.is_in_challenge() => tools::apply(self, ChallengeMessage::Next.into()),
-            QuestionMessage::Next => match self.following() {
+            QuestionMessage::Next => match self.next_question() {
                 Some(next) => self.go_to_question(next),
                 None if self.run.shipped.is_some() && self.questions.exercise.questions.is_empty() => self.sum_up(),
                 None => self.notify("That was the last question here. Explore has more.".to_owned()),
@@ -411,11 +411,7 @@ impl Session {
     /// After an act of the person, which may have made another run of it, or have moved the playhead.
     pub(in crate::session) fn follow_question(&mut self, message: &SessionMessage) {
         let acts = matches!(message, SessionMessage::Act(_));
-        let changes = acts
-            || matches!(
-                message,
-                SessionMessage::Script(_) | SessionMessage::Branch(_) | SessionMessage::Run(RunMessage::Configure(_))
-            );
+        let changes = message.changes_run();
         let Some(mut asked) = self.questions.asked.take() else {
             if changes && !self.questions.exercise.notes.is_empty() {
                 self.note_beside_events();

@@ -3,6 +3,7 @@
 use crate::causality::Frontier;
 use crate::model::ProcessId;
 use crate::question::{Given, Right};
+use crate::session::lookup::last_in_cut;
 use crate::session::questions::asked::{Asked, Phase};
 use crate::session::session::Session;
 use crate::session::shown::Shown;
@@ -33,14 +34,14 @@ impl Shown {
         let history = self.recording().causal_order();
         let all = history.at(asked.stop);
         let cut = match &asked.given {
-            // Through the eyes of one process there is no whole run to cut.
-            _ if !asked.wants_cut() || self.lens.eyes.is_some() => return None,
+            // Under a lens there is no whole run to cut.
+            _ if !asked.wants_cut() || self.lens.viewpoint().is_some() => return None,
             Some(Given::Cut(lanes)) => Frontier(lanes.clone()),
             // Who chose one of those on offer has drawn none.
             Some(_) => return None,
             None => asked.cut.clone().unwrap_or_else(|| all.clone()),
         };
-        let last = |process| history.nth_of(process, cut.of(process)).map_or(0, |point| point.event);
+        let last = |process| last_in_cut(&history, &cut, process);
         let last = ProcessId::all(history.processes()).map(last).collect();
         let is_consistent = (asked.phase == Phase::Told).then(|| history.is_consistent(&cut));
         Some(DrawnCut { lanes: cut.0, most: all.0, last, is_consistent })
@@ -48,7 +49,7 @@ impl Shown {
 }
 
 impl Session {
-    /// Lets the cut pass this process after so many of its events, the start included.
+    /// Sets the number of this process's events that lie inside the cut, its start included.
     pub(in crate::session) fn move_cut(&mut self, process: ProcessId, events: u32) {
         let Some(asked) = self.questions.asked.as_ref().filter(|asked| asked.phase == Phase::Open && asked.wants_cut())
         else {

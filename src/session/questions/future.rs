@@ -1,8 +1,9 @@
-//! The hidden future: what is shown is a session of its own, over what has happened alone.
+//! Hiding the future: the page reads a `Shown` whose recording ends at the playhead.
 //!
 //! So nothing on the page, be it a picture, a sentence or an exported file, has anything else to draw upon.
 
 use crate::question::Given;
+use crate::session::lookup::first_interesting;
 use crate::session::message::SessionMessage;
 use crate::session::questions::asked::{Phase, QuestionMessage, QuestionState};
 use crate::session::session::{SPEEDS, Session, USUAL_SPEED};
@@ -81,10 +82,7 @@ impl Session {
             PlaybackMessage::Tick(events) => PlaybackMessage::Tick(events.min(left)),
             PlaybackMessage::Seek(wanted) => seek(wanted),
             PlaybackMessage::Newest => seek(limit),
-            PlaybackMessage::NextInteresting => {
-                let events = self.recording().interesting();
-                seek(events.get(events.partition_point(|other| *other <= event)).copied().unwrap_or(limit))
-            }
+            PlaybackMessage::NextInteresting => seek(first_interesting(self.recording(), event + 1).unwrap_or(limit)),
             other => other,
         };
         self.apply(SessionMessage::Playback(allowed));
@@ -118,7 +116,7 @@ impl Session {
 
 impl Shown {
     /// Questions and notes that go with what has happened by now.
-    pub(in crate::session) fn questions_there(&self) -> QuestionState {
+    pub(in crate::session) fn questions_so_far(&self) -> QuestionState {
         let QuestionState { asked, exercise, .. } = &self.questions;
         QuestionState {
             asked: asked.clone(),

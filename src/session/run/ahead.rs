@@ -1,11 +1,12 @@
 //! Commands that run ahead: they end where nothing more happens by itself, and say so.
 
+use crate::session::lookup::first_interesting;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::trace::{MAX_EVENTS, Recording};
 
-/// A search for the next event of some kind gives up after so many.
-const SEARCH: u32 = 10_000;
+/// Most events that are recorded in search of the next one of some kind.
+const MOST_SEARCHED: u32 = 10_000;
 
 /// Result of a search ahead.
 pub(in crate::session) enum Ahead {
@@ -35,7 +36,7 @@ impl Session {
             return Ahead::Found(event);
         }
         let mut further = self.recording().clone();
-        let most = further.len().saturating_add(SEARCH);
+        let most = further.len().saturating_add(MOST_SEARCHED);
         let found = loop {
             if !further.record() {
                 break Ahead::Ends;
@@ -52,7 +53,7 @@ impl Session {
 
     pub(in crate::session) fn next_interesting(&mut self) {
         self.playback.playing = false;
-        match self.search_ahead(self.playback.event + 1, interesting) {
+        match self.search_ahead(self.playback.event + 1, first_interesting) {
             Ahead::Found(event) => self.seek(event),
             Ahead::Ends => self.newest(),
             Ahead::GoesOn => self.notify(quiet("")),
@@ -85,14 +86,14 @@ impl Session {
             self.playback.played_out.filter(|place| *place == (self.run.branch, self.playback.event));
     }
 
-    /// Playing goes on by so many events. It ends with the run, and where the run only repeats itself.
+    /// Plays `events` further events. Playing ends with the run, and where the run only repeats itself.
     pub(in crate::session) fn play_on(&mut self, events: u32) {
         let stretch = self.playback.stretch.filter(|_| self.is_watched());
         let events = stretch.map_or(events, |(_, mark)| events.min(mark.saturating_sub(self.playback.event)));
         let (wanted, last) = (self.playback.event.saturating_add(events), self.recording().last());
         if wanted > last
             && self.playback.played_out.is_none()
-            && let Ahead::GoesOn = self.search_ahead(last + 1, interesting)
+            && let Ahead::GoesOn = self.search_ahead(last + 1, first_interesting)
         {
             (self.playback.playing, self.playback.event) = (false, last);
             self.playback.played_out = Some((self.run.branch, last));
@@ -126,16 +127,10 @@ impl Session {
     }
 }
 
-/// The first decision, change of role, fault or violation from this event on.
-fn interesting(run: &Recording, from: u32) -> Option<u32> {
-    let events = run.interesting();
-    events.get(events.partition_point(|event| *event < from)).copied()
-}
-
 /// Notice for a run that only repeats itself.
 fn quiet(then: &str) -> String {
     format!(
-        "Nothing more happens by itself: {SEARCH} events on there is still no decision, change of role, fault or violation. \
+        "Nothing more happens by itself: {MOST_SEARCHED} events on there is still no decision, change of role, fault or violation. \
         Hand in a request, or let something fail.{then}"
     )
 }

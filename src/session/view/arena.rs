@@ -3,11 +3,11 @@
 use crate::model::ProcessId;
 use crate::scene::input::arrangement::{ArenaLayout, ArenaOffset};
 use crate::scene::input::scene_input::Selection;
+use crate::session::lookup::messages_in_flight;
 use crate::session::message::SessionMessage;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::session::view::options::{OptionGroupView, OptionView, option};
-use crate::sim::PendingEvent;
 
 /// Messages that place processes in the arena.
 #[derive(Clone, Debug, PartialEq)]
@@ -15,7 +15,7 @@ pub enum ArenaMessage {
     /// Lays the arena out anew.
     SetLayout(ArenaLayout),
     NextLayout,
-    /// Moves a process from where its layout puts it by so many thousandths of the arena's width and height.
+    /// Sets a process's offset from its place in the layout, in thousandths of the arena's width and height.
     MoveTo(ProcessId, ArenaOffset),
     /// Moves it on from where it stands now.
     MoveBy(ProcessId, ArenaOffset),
@@ -99,7 +99,7 @@ impl Session {
         self.notify(format!("{}.", how.trim_end_matches('.')));
     }
 
-    pub(in crate::session) fn place(&mut self, process: ProcessId, (right, down): ArenaOffset) {
+    pub(in crate::session) fn move_to(&mut self, process: ProcessId, (right, down): ArenaOffset) {
         if process.0 >= self.recording().plan().processes {
             return;
         }
@@ -113,11 +113,11 @@ impl Session {
         self.view.looks.arrangement.moved.insert(process, (within(right), within(down)));
     }
 
-    pub(in crate::session) fn nudge(&mut self, process: ProcessId, by: ArenaOffset) {
+    pub(in crate::session) fn move_by(&mut self, process: ProcessId, by: ArenaOffset) {
         let arrangement = &self.view.looks.arrangement;
         let free = arrangement.layout == ArenaLayout::Free;
         let (right, down) = arrangement.moved.get(&process).copied().filter(|_| free).unwrap_or_default();
-        self.place(process, (right.saturating_add(by.0), down.saturating_add(by.1)));
+        self.move_to(process, (right.saturating_add(by.0), down.saturating_add(by.1)));
     }
 
     pub(in crate::session) fn toggle_moving(&mut self) {
@@ -136,10 +136,8 @@ impl Session {
     /// The first message on this link, or the one after that which is selected, in the order of their arrival.
     pub(in crate::session) fn select_on_link(&mut self, from: ProcessId, to: ProcessId) {
         let world = self.world();
-        let mut serials = world.pending().iter().rev().filter_map(|pending| match &pending.what {
-            PendingEvent::Message(message) if (message.id.from, message.id.to) == (from, to) => Some(message.serial),
-            _ => None,
-        });
+        let on_link = messages_in_flight(&world).rev().filter(|message| (message.id.from, message.id.to) == (from, to));
+        let mut serials = on_link.map(|message| message.serial);
         let first = serials.clone().next();
         let selected = self.selection.selection;
         let next = match serials.any(|serial| selected == Selection::Message(serial)) {
@@ -157,8 +155,8 @@ impl Session {
         match message {
             ArenaMessage::SetLayout(layout) => self.set_layout(layout),
             ArenaMessage::NextLayout => self.set_layout(self.view.looks.arrangement.layout.next()),
-            ArenaMessage::MoveTo(process, shift) => self.place(process, shift),
-            ArenaMessage::MoveBy(process, shift) => self.nudge(process, shift),
+            ArenaMessage::MoveTo(process, shift) => self.move_to(process, shift),
+            ArenaMessage::MoveBy(process, shift) => self.move_by(process, shift),
             ArenaMessage::ToggleMoving => self.toggle_moving(),
             ArenaMessage::PutBack => {
                 let moved = std::mem::take(&mut self.view.looks.arrangement.moved);

@@ -5,12 +5,12 @@ use std::rc::Rc;
 use crate::model::ProcessId;
 use crate::recorded::RecordedRun;
 use crate::scene::words::{exchange, sentence};
-use crate::session::response::{Response, Wish};
+use crate::session::response::{Response, SessionChange};
 use crate::session::shown::Shown;
 use crate::sim::{EventKind, EventRow, flags};
 use crate::trace::{ExchangePattern, Recording};
 
-/// So many events before and after the playhead are searched, which takes less than half a second.
+/// Number of events that are searched on each side of the playhead, which takes less than half a second.
 const REACH: u32 = 100_000;
 /// Longest text that is searched for, in characters.
 const LONGEST: usize = 200;
@@ -200,7 +200,7 @@ impl Shown {
         let middle = self.playback.event / REACH * REACH;
         let from = middle.saturating_sub(REACH).max(recording.first());
         let to = middle.saturating_add(2 * REACH).min(recording.last());
-        let mut known = self.marks().found.borrow_mut();
+        let mut known = self.diagram_cache().found.borrow_mut();
         let of = Some((filter.clone(), from, to));
         if known.of != of {
             *known = FoundEvents { events: Rc::new(filter.finds(recording, from, to)), of };
@@ -237,7 +237,7 @@ impl EventFilter {
             false => found.iter().rfind(|found| found.event < now),
         };
         match next.map(|found| found.event) {
-            Some(event) => Response::of([Wish::Go(event)]),
+            Some(event) => Response::of([SessionChange::Go(event)]),
             None if found.is_empty() => Response::notify("No event so far is like that.".to_owned()),
             None => Response::notify(format!("There is none {} this one.", if forward { "after" } else { "before" })),
         }

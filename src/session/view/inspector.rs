@@ -1,4 +1,4 @@
-//! View data of the page: lamps, the inspector, the setup, the lists.
+//! View data of the page: properties, the inspector, the setup, the lists.
 
 use crate::faults::{ByzantineStrategy, Fault};
 use crate::model::{ProcessId, Set, Value, Variable, interned};
@@ -11,7 +11,7 @@ use crate::session::{ActMessage, Panel, PanelMessage, QuickAction, RunMessage, S
 use crate::sim::{Action, EventRow, Host, ProcessStatus, PropertyKind, PropertyStatus, World, flags};
 use crate::trace::NEVER;
 
-/// Of a longer list the inspector shows the last so many.
+/// Most items of a list that the inspector shows: the last ones.
 const ITEMS: usize = 24;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -65,10 +65,12 @@ pub struct InspectorView {
     pub step: String,
     pub changes: Vec<String>,
     pub process: Option<ProcessId>,
+    /// State of the process in one line.
     pub standing: String,
     pub variables: Vec<VariableView>,
     /// Fields of the selected message.
     pub fields: Vec<VariableView>,
+    /// Quick actions on the selection.
     pub verbs: Vec<QuickActionView>,
     /// For a process: every link to another one.
     pub links: Vec<LinkView>,
@@ -82,17 +84,18 @@ pub struct LinkView {
 }
 
 impl Shown {
-    pub fn lamps(&self) -> Vec<PropertyView> {
+    /// Every property with its status at the playhead. Under a lens there are none.
+    pub fn property_views(&self) -> Vec<PropertyView> {
         // No process can judge the whole.
-        if self.lens.eyes.is_some() {
+        if self.lens.viewpoint().is_some() {
             return Vec::new();
         }
         let world = self.world();
-        let lamps = world.algorithm().properties().iter().zip(world.property_statuses());
+        let statuses = world.algorithm().properties().iter().zip(world.property_statuses());
         let is_asked = self.limit().is_some();
-        lamps
-            .map(|(info, lamp)| {
-                let (state, sentence, event) = match lamp {
+        statuses
+            .map(|(info, status)| {
+                let (state, sentence, event) = match status {
                     // The marks may tell the answer.
                     _ if is_asked => (StatusTone::Open, "Answer the question first.".to_owned(), None),
                     PropertyStatus::Holds => (StatusTone::Holds, "Holds up to here.".to_owned(), None),
@@ -126,9 +129,9 @@ impl Shown {
     }
 
     /// The state of a process in one line, as far as it is shown.
-    pub(in crate::session) fn standing(&self, world: &World, process: ProcessId) -> String {
-        match &self.lens.eyes {
-            Some(eyes) => knowledge::standing(eyes, world, process),
+    pub(in crate::session) fn process_sentence(&self, world: &World, process: ProcessId) -> String {
+        match self.lens.viewpoint() {
+            Some(viewpoint) => knowledge::standing(viewpoint, world, process),
             None => sentence::standing(world, process),
         }
     }
@@ -163,7 +166,7 @@ impl Shown {
             return view;
         };
         view.process = Some(process);
-        if happened == Some(process) && self.lens.eyes.is_none() {
+        if happened == Some(process) && self.lens.viewpoint().is_none() {
             view.fields = self.logged(&replayed.step.row);
         }
         // Of a selected event, what it changed; else how things stand at the playhead.
@@ -171,9 +174,9 @@ impl Shown {
             Selection::Event(_) => replayed.after.clone(),
             _ => self.world(),
         };
-        view.standing = self.standing(&world, process);
+        view.standing = self.process_sentence(&world, process);
         view.verbs = self.process_verbs(process);
-        if self.lens.eyes.as_ref().is_some_and(|eyes| eyes.is_blank(process)) {
+        if self.lens.viewpoint().is_some_and(|viewpoint| viewpoint.is_blank(process)) {
             return view;
         }
         let before = if happened == Some(process) { replayed.before } else { world.clone() };
@@ -193,7 +196,7 @@ impl Shown {
         }
         let changed = diff::changes(&earlier, &now);
         view.changes.extend(changed.iter().map(|(name, change)| diff::sentence(name, change)));
-        if self.lens.eyes.is_some() {
+        if self.lens.viewpoint().is_some() {
             return view;
         }
         let others = ProcessId::all(world.plan().processes).filter(|other| *other != process);
@@ -219,10 +222,10 @@ impl Shown {
     }
 
     /// Description of the selection for screen readers.
-    pub(in crate::session) fn selected(&self) -> String {
+    pub(in crate::session) fn selection_sentence(&self) -> String {
         match self.selection.selection {
             Selection::Nothing => "Nothing is selected.".to_owned(),
-            Selection::Process(process) => format!("Selected: {}.", self.standing(&self.world(), process)),
+            Selection::Process(process) => format!("Selected: {}.", self.process_sentence(&self.world(), process)),
             Selection::Event(event) => format!("Selected: step {event}. {}", sentence::event(self.recording(), event)),
             Selection::Message(serial) => format!("Selected: {}", self.message_title(serial)),
             Selection::Link(from, to) => format!("Selected: {}", self.link_title(from, to)),
@@ -236,7 +239,7 @@ impl Shown {
     fn link_title(&self, from: ProcessId, to: ProcessId) -> String {
         let world = self.world();
         let state = match (world.is_cut(from, to), world.is_cut(to, from)) {
-            _ if self.lens.eyes.is_some() => "what it does is out of sight".to_owned(),
+            _ if self.lens.viewpoint().is_some() => "what it does is out of sight".to_owned(),
             (true, true) => "cut in both directions".to_owned(),
             (true, false) => format!("cut from {from} to {to}"),
             (false, true) => format!("cut from {to} to {from}"),
@@ -254,10 +257,10 @@ impl Shown {
     fn inspect_message(&self, serial: u32, view: &mut InspectorView) {
         let recording = self.recording();
         let Some(row) = recording.message(serial) else { return };
-        let look = self.scene_input(self.playback.event as f32, None, 1.0);
+        let input = self.scene_input(self.playback.event as f32, None, 1.0);
         view.title = self.message_title(serial);
         view.changes.clear();
-        let ended = if look.has_ended(row) { format!(", ended at step {}", row.ended) } else { String::new() };
+        let ended = if input.has_ended(row) { format!(", ended at step {}", row.ended) } else { String::new() };
         view.step = format!("sent at step {}{ended}", row.sent);
         view.fields = self.fields_of(serial);
         let can = row.sent <= self.playback.event && !(row.ended != NEVER && row.ended <= self.playback.event);
@@ -280,11 +283,11 @@ impl Shown {
             verb("Duplicate", "U", QuickAction::Double),
         ];
         let world = self.world();
-        view.verbs.push(fault_verb(&world, "Damage".to_owned(), "", Fault::Corrupt { message: row.id }));
-        if self.lens.eyes.is_none() && world.host(row.id.from).is_some_and(Host::is_byzantine) {
+        view.verbs.push(fault_button(&world, "Damage".to_owned(), "", Fault::Corrupt { message: row.id }));
+        if self.lens.viewpoint().is_none() && world.host(row.id.from).is_some_and(Host::is_byzantine) {
             let lies = world.algorithm().forgeries().iter().zip(0..);
             view.verbs.extend(lies.map(|(name, forgery)| {
-                fault_verb(&world, format!("Forge: {name}"), "", Fault::Forge { message: row.id, forgery })
+                fault_button(&world, format!("Forge: {name}"), "", Fault::Forge { message: row.id, forgery })
             }));
         }
     }
@@ -294,14 +297,15 @@ impl Shown {
     fn fields_of(&self, serial: u32) -> Vec<VariableView> {
         let recording = self.recording();
         let Some(row) = recording.message(serial) else { return Vec::new() };
-        let behaviour = recording.algorithm();
+        let algorithm = recording.algorithm();
         // It may have been forged on its way.
         let last = recording.world_at(row.ended.saturating_sub(1).max(row.sent));
         let now = self.world();
         let flying = now.message(row.id).or_else(|| last.message(row.id));
-        let given = (row.forged && self.lens.eyes.is_none() || flying.is_none()).then(|| forged::given(recording, row));
-        let given = given.flatten().map(|(message, _)| behaviour.fields(&*message));
-        let said = flying.map(|message| behaviour.fields(&*message.payload));
+        let given =
+            (row.forged && self.lens.viewpoint().is_none() || flying.is_none()).then(|| forged::given(recording, row));
+        let given = given.flatten().map(|(message, _)| algorithm.fields(&*message));
+        let said = flying.map(|message| algorithm.fields(&*message.payload));
         let was = |field: &(&'static str, Value)| {
             let before = given.iter().flatten().find(|before| before.0 == field.0 && before.1 != field.1);
             before.map(|before| shown(&before.1))
@@ -322,7 +326,7 @@ impl Shown {
         view.title = self.link_title(from, to);
         view.step = String::new();
         view.changes.clear();
-        let verb = |name: String, key, fault: Fault| fault_verb(&world, name, key, fault);
+        let verb = |name: String, key, fault: Fault| fault_button(&world, name, key, fault);
         view.verbs = vec![
             verb("Cut".into(), "X", Fault::Cut { from, to, both: true }),
             verb("Heal".into(), "R", Fault::Heal { from, to, both: true }),
@@ -330,7 +334,7 @@ impl Shown {
             verb(format!("Cut {to}→{from} only"), "", Fault::Cut { from: to, to: from, both: false }),
             verb(format!("Heal {from}→{to} only"), "", Fault::Heal { from, to, both: false }),
             verb(format!("Heal {to}→{from} only"), "", Fault::Heal { from: to, to: from, both: false }),
-            more(),
+            more_faults_button(),
         ];
     }
 
@@ -338,15 +342,7 @@ impl Shown {
         let world = self.world();
         let status = world.host(process).map_or(ProcessStatus::Up, |host| host.status());
         let slow = world.host(process).is_some_and(|host| host.percent != 100);
-        let verb = |name: &str, key, action: Action| {
-            let refused = world.refusal(&action).map(|refusal| refusal.to_string());
-            QuickActionView {
-                name: name.to_owned(),
-                key,
-                message: SessionMessage::Act(ActMessage::Action(action)),
-                refused,
-            }
-        };
+        let verb = |name: &str, key, action| action_button(&world, name.to_owned(), key, action);
         let fault = |name: &str, key, fault| verb(name, key, Action::Fault(fault));
         let mut verbs = Vec::new();
         match status {
@@ -377,7 +373,7 @@ impl Shown {
             let name = sentence::action(&**world.algorithm(), &action);
             verbs.push(verb(&name, if place == 0 { "W" } else { "" }, action));
         }
-        verbs.push(more());
+        verbs.push(more_faults_button());
         let mut group: Set<ProcessId> = self.selection.group.clone();
         group.insert(process);
         let colluders: Vec<ProcessId> = group.into_iter().collect();
@@ -394,7 +390,7 @@ impl Shown {
             strategies.push(("Byzantine: send anything".to_owned(), ByzantineStrategy::Arbitrary));
             strategies.push(("Byzantine: send nothing".to_owned(), ByzantineStrategy::Silent));
         }
-        if self.lens.eyes.is_none() && world.host(process).is_some_and(Host::is_byzantine) {
+        if self.lens.viewpoint().is_none() && world.host(process).is_some_and(Host::is_byzantine) {
             strategies.push(("Follow the algorithm again".to_owned(), ByzantineStrategy::Honest));
         }
         verbs.extend(strategies.into_iter().map(|(name, strategy)| fault(&name, "", byzantine(strategy))));
@@ -437,14 +433,17 @@ impl Shown {
     }
 }
 
-fn fault_verb(world: &World, name: String, key: &'static str, fault: Fault) -> QuickActionView {
-    let action = Action::Fault(fault);
+fn fault_button(world: &World, name: String, key: &'static str, fault: Fault) -> QuickActionView {
+    action_button(world, name, key, Action::Fault(fault))
+}
+
+fn action_button(world: &World, name: String, key: &'static str, action: Action) -> QuickActionView {
     let refused = world.refusal(&action).map(|refusal| refusal.to_string());
     QuickActionView { name, key, message: SessionMessage::Act(ActMessage::Action(action)), refused }
 }
 
-/// The door to what needs more than a key.
-fn more() -> QuickActionView {
+/// Button that opens the fault form.
+fn more_faults_button() -> QuickActionView {
     QuickActionView {
         name: "More faults".to_owned(),
         key: ".",

@@ -3,13 +3,14 @@
 use crate::document::Density;
 use crate::explore::{self, Story};
 use crate::model::{IndicationKind, RoleStyle, Set};
+use crate::session::lookup::first_interesting;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::sim::{EventKind, EventRow, flags};
 use crate::trace::Branch;
 
-/// More marks than these cannot be told apart.
-const MOST: usize = 7;
+/// Most marks of a story. More could not be told apart.
+const MOST_MARKS: usize = 7;
 /// Weight from which on an event decides something: who leads, what breaks.
 const DECIDES: u8 = 6;
 /// Weight from which on a process turns to something else.
@@ -20,7 +21,12 @@ const LONGEST_S: f32 = 5.0;
 impl Shown {
     /// Story of the shown run, as long as nobody has changed it.
     pub(in crate::session) fn story_told(&self) -> Option<Story> {
-        let shipped = self.run.shipped.as_ref().filter(|_| self.run.branch == 0)?;
+        self.story_of(self.run.branch)
+    }
+
+    /// Story of a branch. Only the first branch of a shipped scenario has one.
+    pub(super) fn story_of(&self, branch: usize) -> Option<Story> {
+        let shipped = self.run.shipped.as_ref().filter(|_| branch == 0)?;
         explore::story(self.run.entry.card.id, shipped.id)
     }
 
@@ -29,11 +35,10 @@ impl Shown {
         self.end_of_branch(self.run.branch)
     }
 
-    /// The same for another branch. That of a changed run is the last event that decides something.
+    /// Event at which the story of a branch ends. In a changed run it is the last one that decides something.
     pub(in crate::session) fn end_of_branch(&self, branch: usize) -> u32 {
         let Branch { recording, parent, .. } = self.run.branches.get(branch);
-        let shipped = self.run.shipped.as_ref().filter(|_| branch == 0);
-        if let Some(story) = shipped.and_then(|shipped| explore::story(self.run.entry.card.id, shipped.id)) {
+        if let Some(story) = self.story_of(branch) {
             return story.ends_at.min(recording.last());
         }
         let all = recording.interesting();
@@ -57,11 +62,12 @@ impl Shown {
         for event in events {
             let Some(row) = recording.row(event) else { continue };
             // Who leads already becomes no leader by another step.
-            let news = row.role != RoleStyle::Leader || leads.insert((row.process, row.badge));
-            ranked.push((weight(row, news), event));
+            let is_new_leader = row.role != RoleStyle::Leader || leads.insert((row.process, row.badge));
+            ranked.push((weight(row, is_new_leader), event));
         }
         ranked.sort_by_key(|(weight, event)| (std::cmp::Reverse(*weight), *event));
-        let strongest = ranked.into_iter().filter(|(weight, _)| *weight > 0).take(MOST - 1).map(|(_, event)| event);
+        let strongest =
+            ranked.into_iter().filter(|(weight, _)| *weight > 0).take(MOST_MARKS - 1).map(|(_, event)| event);
         let mut marks: Vec<u32> = strongest.chain([0, end]).collect();
         marks.sort_unstable();
         marks.dedup();
@@ -91,17 +97,13 @@ impl Session {
         if let Some(mark) = self.story_marks().into_iter().find(|mark| *mark > event) {
             return mark;
         }
-        let next = |recording: &crate::trace::Recording| {
-            let all = recording.interesting();
-            all.get(all.partition_point(|other| *other <= event)).copied()
-        };
-        let wanted = next(self.recording());
-        wanted.unwrap_or_else(|| event.saturating_add(crate::session::session::AHEAD))
+        let wanted = first_interesting(self.recording(), event + 1);
+        wanted.unwrap_or_else(|| event.saturating_add(crate::session::session::RECORDED_AHEAD))
     }
 }
 
 /// How much an event matters to who watches; 0 if it only goes by.
-fn weight(row: &EventRow, news: bool) -> u8 {
+fn weight(row: &EventRow, is_new_leader: bool) -> u8 {
     let mark = row.mark.unwrap_or(IndicationKind::Note);
     match row.kind {
         _ if row.has(flags::VIOLATION) => 9,
@@ -110,7 +112,7 @@ fn weight(row: &EventRow, news: bool) -> u8 {
         kind if kind.is_done() => 7,
         _ if mark == IndicationKind::Elected => 6,
         EventKind::Request => 5,
-        _ if row.has(flags::ROLE) && row.role == RoleStyle::Leader && news => 6,
+        _ if row.has(flags::ROLE) && row.role == RoleStyle::Leader && is_new_leader => 6,
         _ if mark > IndicationKind::Deliver => 4,
         _ if row.has(flags::ROLE) => 3,
         _ if mark == IndicationKind::Deliver => 2,

@@ -1,17 +1,16 @@
 //! What is to be remembered of an algorithm, after a few of its runs and questions.
 
 use crate::catalog;
-use crate::explore;
 use crate::lab::LabKind;
 use crate::question::Next;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::session::{Phase, QuestionMessage, SessionMessage};
 
-/// After so many runs of one algorithm its summary is offered.
-const ENOUGH: usize = 3;
+/// Number of runs of one algorithm after which its summary is offered.
+const ENOUGH_RUNS: usize = 3;
 /// Most sentences of a summary: the last ones that were seen.
-const MOST: usize = 6;
+const MOST_SENTENCES: usize = 6;
 
 /// Runs and questions that the person has seen to their end.
 #[derive(Clone, Debug, Default)]
@@ -87,7 +86,7 @@ impl Shown {
         Some(SummaryView {
             name: card.name.to_owned(),
             learnt: algorithm.learnt().to_owned(),
-            seen: seen[seen.len().saturating_sub(MOST)..].to_vec(),
+            seen: seen[seen.len().saturating_sub(MOST_SENTENCES)..].to_vec(),
             next,
             laboratory: LabKind::behind(card.id),
         })
@@ -95,7 +94,7 @@ impl Shown {
 
     /// Were enough runs of this algorithm seen to sum them up?
     pub(in crate::session) fn has_seen_enough(&self) -> bool {
-        self.view.seen.of(self.run.entry.card.id).filter(|thing| thing.question.is_none()).count() >= ENOUGH
+        self.view.seen.of(self.run.entry.card.id).filter(|thing| thing.question.is_none()).count() >= ENOUGH_RUNS
     }
 
     /// The run or the question that ends here, if one does.
@@ -107,8 +106,8 @@ impl Shown {
             let (sentence, was_wrong) = (judged.sentence.clone(), judged.is_right == Some(false));
             return Some(SeenThing { algorithm, scenario, question: Some(asked.index), sentence, was_wrong });
         }
-        let story = explore::story(self.run.entry.card.id, shipped.id)?;
-        let is_end = self.run.branch == 0 && self.playback.event == story.ends_at && self.playback.event > 0;
+        let story = self.story_told()?;
+        let is_end = self.playback.event == story.ends_at && self.playback.event > 0;
         let sentence = story.end.to_owned();
         is_end.then_some(SeenThing { algorithm, scenario, question: None, sentence, was_wrong: false })
     }
