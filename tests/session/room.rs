@@ -42,6 +42,17 @@ fn write_question(session: &mut Session, ask: &str) {
 }
 
 #[test]
+fn a_saved_picture_says_that_a_rule_is_left_out() {
+    let mut session = asked();
+    session.update(QuestionMessage::Leave);
+    let says_so =
+        |session: &Session| texts(&session.calm_figure(&ExportOptions::default())).contains("a rule left out");
+    assert!(!says_so(&session));
+    session.update(session.toggle_variant(session.run.entry.card.variants[0].id));
+    assert!(says_so(&session));
+}
+
+#[test]
 fn the_calm_view_is_saved_as_shown_and_tells_no_answer_early() {
     let (mut session, figure) = (asked(), ExportOptions::default());
     let open = texts(&session.chosen_figure(&figure));

@@ -9,7 +9,7 @@ use crate::scene::simple::{Layout, Options, Screen, simple};
 use crate::scene::words::telling;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
-use crate::session::{Density, ExportOptions};
+use crate::session::{Density, ExportOptions, QuestionView};
 
 /// Greatest width of an upright picture in which time runs down, px.
 const NARROW: u32 = 720;
@@ -35,7 +35,27 @@ fn type_size(figure: &ExportOptions) -> f32 {
     }
 }
 
+impl QuestionView {
+    /// Small line and large sentence of the heading: situation and question, and after the answer question and consequence.
+    pub fn heading(&self) -> (&str, &str) {
+        match &self.consequence {
+            Some(consequence) => (&self.ask, consequence),
+            None => (&self.situation, &self.ask),
+        }
+    }
+}
+
 impl Shown {
+    /// Name of the algorithm, with the number of its rules that this run leaves out.
+    pub fn topic(&self) -> String {
+        let name = self.card().name;
+        match self.run.entry.card.variants.iter().filter(|variant| self.has_variant(variant.id)).count() {
+            0 => name.to_owned(),
+            1 => format!("{name}, with a rule left out"),
+            rules => format!("{name}, with {rules} rules left out"),
+        }
+    }
+
     /// Whether pictures leave the page as the calm view shows them.
     pub fn exports_as_shown(&self) -> bool {
         self.view.density == Density::Simple && !self.view.exports_tools
@@ -62,7 +82,7 @@ impl Shown {
     }
 
     fn calm_title(&self) -> String {
-        format!("{}: {}", self.card().name, self.run.title)
+        format!("{}: {}", self.topic(), self.run.title)
     }
 
     fn calm_step(&self, event: u32) -> String {
@@ -106,17 +126,17 @@ impl Session {
         let shown = self.visible();
         let step = || shown.calm_step(shown.playback.event);
         if let Some(question) = shown.question_view() {
-            return match question.consequence.clone() {
-                _ if shown.is_beside(&question) => (shown.calm_title(), step()),
-                Some(consequence) => (format!("{}: {}", shown.card().name, question.ask), consequence),
-                None => (format!("{}: {}", shown.card().name, question.situation), question.ask),
-            };
+            if shown.is_beside(&question) {
+                return (shown.calm_title(), step());
+            }
+            let (line, sentence) = question.heading();
+            return (format!("{}: {line}", shown.topic()), sentence.to_owned());
         }
         let goal = self.challenge_view().map(|challenge| challenge.told.unwrap_or(challenge.ask));
         let task = || self.beat_view().filter(|beat| !beat.is_elsewhere).map(|beat| beat.told.unwrap_or(beat.ask));
         match (goal.or_else(task), self.watch_view()) {
-            (Some(sentence), _) => (shown.card().name.to_owned(), sentence),
-            (None, Some(watched)) => (format!("{}: {}", shown.card().name, watched.line), watched.sentence),
+            (Some(sentence), _) => (shown.topic(), sentence),
+            (None, Some(watched)) => (format!("{}: {}", shown.topic(), watched.line), watched.sentence),
             (None, None) => (shown.calm_title(), step()),
         }
     }

@@ -11,14 +11,11 @@ use crate::ui::learn;
 pub fn strip(whole: &Session, act: &Callback<SessionMessage>) -> Html {
     let is_elsewhere = whole.view.density == Density::Simple || whole.beat_view().is_some();
     let Some(question) = whole.visible().question_view().filter(|_| !is_elsewhere) else { return html! {} };
-    let (line, sentence) = match &question.consequence {
-        Some(consequence) => (&question.ask, consequence),
-        None => (&question.situation, &question.ask),
-    };
+    let (line, sentence) = question.heading();
     let turn = question.turn.as_ref().filter(|_| !question.turned);
     html! {
         <section class="lesson" aria-label="Question" inert={whole.view.panel != Panel::None}>
-            <div class="lesson-words" aria-live="polite"><p>{ line.clone() }</p><h2>{ sentence.clone() }</h2></div>
+            <div class="lesson-words" aria-live="polite"><p>{ line.to_owned() }</p><h2>{ sentence.to_owned() }</h2></div>
             { learn::answers(whole, act) }
             <div class="lesson-foot">
                 if let Some(label) = turn {
