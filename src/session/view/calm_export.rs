@@ -15,8 +15,8 @@ use crate::session::{Density, ExportOptions, QuestionView};
 const NARROW: u32 = 720;
 /// Least height of the run between the words, px.
 const LOWEST: f32 = 120.0;
-/// Part of a step of a film in which the message comes; in the rest the paper carries the event away.
-const COMES: f32 = 0.5;
+/// Fraction of a step in which its message travels.
+const TRAVEL_FRACTION: f32 = 0.4;
 
 fn screen(figure: &ExportOptions) -> Screen {
     match figure.colours() {
@@ -61,13 +61,21 @@ impl Shown {
         self.view.density == Density::Simple && !self.view.exports_tools
     }
 
+    /// Timing of the step after the event `from`, on the page and in films; `progress` goes from 0 to 1. First the message
+    /// travels while the paper rests, then the paper carries the event away.
+    ///
+    /// Returns the moment to draw, in events, and the fraction of its way that the paper has yet to move.
+    pub fn calm_timing(from: f32, progress: f32) -> (f32, f32) {
+        let ease = |part: f32| part * part * (3.0 - 2.0 * part);
+        match progress < TRAVEL_FRACTION {
+            true => (from + ease(progress / TRAVEL_FRACTION).min(0.999), 0.0),
+            false => (from + 1.0, 1.0 - ease((progress - TRAVEL_FRACTION) / (1.0 - TRAVEL_FRACTION))),
+        }
+    }
+
     /// A frame of a film of the calm view. `moment` counts events, and may lie between two.
     pub fn calm_frame(&self, figure: &ExportOptions, moment: f32) -> DisplayList {
-        let (from, part) = (moment.floor(), moment.fract());
-        let (moment, lag) = match part < COMES {
-            true => (from + part / COMES, 0.0),
-            false => (from + 1.0, (1.0 - part) / (1.0 - COMES)),
-        };
+        let (moment, lag) = Shown::calm_timing(moment.floor(), moment.fract());
         let event = moment as u32;
         let mut watched = Options::default();
         self.watch_options(&mut watched);

@@ -26,9 +26,6 @@ const LOW: &str = "(max-width: 720px) and (max-height: 460px)";
 /// The size of a handle's element, in pixels.
 const HANDLE: f32 = 32.0;
 
-/// Part of a step in which its message comes; in the rest the paper moves.
-const COMES: f32 = 0.4;
-
 /// The element that says the picture in words.
 pub const TOLD_ID: &str = "run-so-far";
 
@@ -91,7 +88,10 @@ impl Sheet {
         let session = whole.calm_run();
         let question = session.question_view();
         let watched = tools::loaded().filter(|_| whole.is_watched());
-        let (moment, lag) = self.moment(session);
+        let (moment, lag) = match self.motion.step() {
+            Some((to, progress)) => Shown::calm_timing(to as f32 - 1.0, progress),
+            None => (session.playback.event as f32, 0.0),
+        };
         let mut look = session.scene_input(moment, None, 1.0);
         if watched.is_none() || matches!(look.selection, Selection::Event(_)) {
             // What is to be looked at, the question or the sentence says.
@@ -120,17 +120,6 @@ impl Sheet {
         put(&self.handles());
         self.put_touched(session, (width, height));
         self.tell();
-    }
-
-    /// The moment to be drawn, and the part of its way that the paper has yet to move. First the message comes to its
-    /// process, and the paper rests; then the event is written there, and the paper carries it away.
-    fn moment(&self, session: &Shown) -> (f32, f32) {
-        let ease = |part: f32| part * part * (3.0 - 2.0 * part);
-        match self.motion.step() {
-            Some((to, part)) if part < COMES => ((to as f32 - 1.0 + ease(part / COMES)).min(to as f32 - 0.001), 0.0),
-            Some((to, part)) => (to as f32, 1.0 - ease((part - COMES) / (1.0 - COMES))),
-            None => (self.motion.moment(session), 0.0),
-        }
     }
 
     /// Puts the choices beside what was touched, where they have room.
