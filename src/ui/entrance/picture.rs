@@ -3,7 +3,7 @@
 use crate::question::{Given, Thing};
 use crate::scene::draw::display_list::HitTarget;
 use crate::scene::draw::path::Rect;
-use crate::scene::simple::{Layout, Line, Options, Way};
+use crate::scene::simple::{Layout, Line, Way};
 use crate::session::{Phase, QuestionMessage, QuestionView, Shown};
 
 /// The name of the act's element; those of the answers are in [`answer_id`].
@@ -40,8 +40,8 @@ pub fn answer_of(question: &QuestionView, hit: HitTarget) -> Option<QuestionMess
     Some(QuestionMessage::Answer(Given::Choice(number - 1)))
 }
 
-/// Finds the places of the buttons, and draws the ways that lead to them.
-pub fn ways(layout: &Layout, options: &mut Options, question: &QuestionView, looks_back: bool) -> Places {
+/// Finds the places of the buttons, and adds the lines that lead to them to `ways`.
+pub fn button_places(layout: &Layout, ways: &mut Vec<Way>, question: &QuestionView, looks_back: bool) -> Places {
     let lanes = layout.lanes();
     // Without a process in question the answers stand in the middle.
     let Some(lane) = question.about.or(lanes.get(lanes.len() / 2).map(|lane| lane.0)) else { return Vec::new() };
@@ -72,7 +72,7 @@ pub fn ways(layout: &Layout, options: &mut Options, question: &QuestionView, loo
             _ => None,
         };
         if let Some(from) = own.or(question.about) {
-            options.ways.push(Way { from, to: layout.way_to(button), line });
+            ways.push(Way { from, to: layout.way_to(button), line });
         }
     }
     let mut places: Places = Vec::new();
@@ -84,7 +84,7 @@ pub fn ways(layout: &Layout, options: &mut Options, question: &QuestionView, loo
             button.y += 12.0;
             button.h = 48.0;
         }
-        options.ways.push(Way { from: lane, to: layout.way_to(&button), line: Line::Act });
+        ways.push(Way { from: lane, to: layout.way_to(&button), line: Line::Act });
         places.push((TURN_ID.to_owned(), button));
     }
     if own_cut > 0

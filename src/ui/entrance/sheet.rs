@@ -10,7 +10,7 @@ use crate::scene::draw::hit::{Hit, HitShape, HitTarget, TARGET, TOUCH_TARGET};
 use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::theme::{Theme, Tone};
 use crate::scene::input::scene_input::Selection;
-use crate::scene::simple::{Layout, Options, Screen, simple};
+use crate::scene::simple::{Layout, Options, Screen, Way, simple};
 use crate::session::{Session, Shown};
 use crate::ui::browser::browser;
 use crate::ui::canvas::motion::Motion;
@@ -39,6 +39,10 @@ pub struct Sheet {
     told: String,
     /// Position of the playhead along time, as it was painted last, px.
     playhead: f32,
+    /// Event and canvas size for which the buttons were placed; `None` after a change of the session.
+    placed_for: Option<(u32, (f32, f32))>,
+    /// Lines from the lanes to those buttons.
+    ways: Vec<Way>,
 }
 
 impl Sheet {
@@ -50,6 +54,8 @@ impl Sheet {
             still: false,
             told: String::new(),
             playhead: 0.0,
+            placed_for: None,
+            ways: Vec::new(),
         })
     }
 
@@ -64,6 +70,7 @@ impl Sheet {
 
     /// Notices what the session did since the last time.
     pub fn follow(&mut self, whole: &Session) {
+        self.placed_for = None;
         self.motion.follow(whole.calm_run(), whole.pace(), self.still);
     }
 
@@ -86,7 +93,6 @@ impl Sheet {
             None => Screen::Laptop,
         };
         let session = whole.calm_run();
-        let question = session.question_view();
         let watched = tools::loaded().filter(|_| whole.is_watched());
         let (moment, lag) = match self.motion.step() {
             Some((to, progress)) => Shown::calm_timing(to as f32 - 1.0, progress),
@@ -101,25 +107,33 @@ impl Sheet {
         if let Some(tools) = watched {
             (tools.watched_picture)(session, &mut options);
         }
-        let layout = Layout::of(&look, &options, width, height);
-        self.playhead = layout.playhead();
-        if let Some(tools) = watched {
-            put(&(tools.watched_places)(session, &layout, (width, height)));
+        // The buttons rest while a step is animated, so most frames need no layout for them.
+        let now = (moment as u32, (width, height));
+        if self.placed_for.replace(now) != Some(now) {
+            self.place_buttons(whole, &Layout::of(&look, &options, width, height), (width, height));
         }
-        let places = question.map_or_else(Vec::new, |question| {
-            let looks_back = picture::looks_back(session, &question);
-            picture::ways(&layout, &mut options, &question, looks_back)
-        });
+        // A QR code stands in the place of the answers; in a low window they are above the picture.
         let has_code = whole.view.presenting.is_some_and(|presenting| presenting.code);
-        if has_code || (screen == Screen::Phone && browser::matches(LOW)) {
-            // The code stands in the place of the answers, or they are elsewhere.
-            options.ways.clear();
+        if !(has_code || (screen == Screen::Phone && browser::matches(LOW))) {
+            options.ways.clone_from(&self.ways);
         }
         self.surface.show(simple(&look, &options, width, height), &self.colours, Tone::Panel, browser::sharpness());
-        put(&places);
         put(&self.handles());
         self.put_touched(session, (width, height));
         self.tell();
+    }
+
+    /// Moves the buttons to their places in this layout, and notes the lines that lead to them.
+    fn place_buttons(&mut self, whole: &Session, layout: &Layout, size: (f32, f32)) {
+        let session = whole.calm_run();
+        self.playhead = layout.playhead();
+        self.ways.clear();
+        if let Some(tools) = tools::loaded().filter(|_| whole.is_watched()) {
+            put(&(tools.watched_places)(session, layout, size));
+        }
+        if let Some(question) = session.question_view() {
+            put(&picture::button_places(layout, &mut self.ways, &question, picture::looks_back(session, &question)));
+        }
     }
 
     /// Puts the choices beside what was touched, where they have room.
