@@ -3,11 +3,11 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use gloo_timers::callback::Timeout;
 use web_sys::{KeyboardEvent, PointerEvent, WheelEvent};
 use yew::prelude::*;
 
 use super::api::api;
+use super::browser::address::Address;
 use super::browser::focus::Focus;
 use super::browser::preferences::PreferenceChanges;
 use super::browser::{address, browser, crash_page, texts};
@@ -125,13 +125,7 @@ pub struct App {
     led: learn::Led,
     /// Whether the simple view was drawn last, and whether its run was still to come; `None` before the first picture.
     raised: Option<(bool, bool)>,
-    /// Number of opened runs when the browser's history was last written.
-    pub(super) opened: u32,
-    /// The browser itself is on its way to another address.
-    pub(super) visits: bool,
-    pub(super) address_timer: Option<Timeout>,
-    /// Digest of the run whose large file is stored beside the address.
-    pub(super) kept: Option<u64>,
+    address: Address,
     /// Time at which the elements last followed the session, in the browser's milliseconds.
     pub(super) rendered_at: f64,
     /// Another one each time that the words beside the pictures may have changed.
@@ -189,7 +183,7 @@ impl Component for App {
         } else if entrance::is_simple(&session) {
             session.update(entrance::first_question());
         }
-        let (opened, visits) = (session.run.opened, session.opening.is_some());
+        let address = Address::new(&session);
         (session.view.looks.code, session.view.looks.theme) = (browser::code_docked(), browser::theme());
         session.view.looks.touched = browser::matches("(pointer: coarse), (max-width: 500px)");
         session.view.keymap = Keymap::read(&browser::keymap());
@@ -238,10 +232,7 @@ impl Component for App {
             followed: Followed::default(),
             led: learn::Led::default(),
             raised: None,
-            opened,
-            visits,
-            address_timer: None,
-            kept: None,
+            address,
             rendered_at: 0.0,
             told: 0,
             waiting: Vec::new(),
@@ -312,9 +303,7 @@ impl Component for App {
             }
             AppMessage::Changed => {
                 self.hover(None, None);
-                self.follow_opened();
-                self.follow_address(ctx);
-                self.hands.sync(&self.session, ctx.link().callback(AppMessage::Do));
+                self.follow_session(ctx, true);
                 true
             }
             AppMessage::Key(event) => self.key(ctx, &event),
@@ -365,8 +354,7 @@ impl Component for App {
             AppMessage::Visit => {
                 let run = browser::run_here();
                 if !run.is_empty() {
-                    // What it opens is in the browser's history already.
-                    self.visits = true;
+                    self.address.is_navigating = true;
                     // A phone takes the code of the next question in the same tab.
                     self.session.borrow_mut().view.votes = browser::query("vote").as_deref() == Some("1");
                     self.perform(ctx, address::opened(run));
@@ -374,7 +362,7 @@ impl Component for App {
                 true
             }
             AppMessage::LeavePage => {
-                self.leave_page();
+                self.address.leave_page(&self.session.borrow());
                 false
             }
             AppMessage::Screen => {
@@ -391,12 +379,10 @@ impl Component for App {
                 true
             }
             AppMessage::Fragment => {
-                self.address_timer = None;
-                if self.session.borrow().opening.is_some() {
-                    // The address is that of what is being opened.
+                let Some(fragment) = self.address.write_scheduled(&self.session.borrow(), self.is_simple()) else {
                     return false;
-                }
-                crash_page::remember(&self.write_address(false));
+                };
+                crash_page::remember(&fragment);
                 // The link to the page in full holds it too.
                 self.embed.is_some()
             }
@@ -527,9 +513,17 @@ impl App {
             // What the pointer was on may have moved, or may not be known.
             self.hover(None, None);
         }
-        self.follow_opened();
+        self.follow_session(ctx, moves);
+    }
+
+    /// Brings the address and the background jobs in step with a session that has changed.
+    fn follow_session(&mut self, ctx: &Context<Self>, moves: bool) {
+        if self.address.follow_opened(&self.session.borrow(), self.is_simple()) {
+            // A film shows one run.
+            self.film = None;
+        }
         if moves {
-            self.follow_address(ctx);
+            self.address.schedule_write(&self.session.borrow(), ctx.link());
         }
         self.hands.sync(&self.session, ctx.link().callback(AppMessage::Do));
     }

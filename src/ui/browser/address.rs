@@ -1,7 +1,8 @@
 //! The address of the page: it names the run that is shown, or the question, and the browser's history leads back.
 
 use gloo_timers::callback::Timeout;
-use yew::prelude::*;
+use wasm_bindgen::JsValue;
+use yew::html::Scope;
 
 use super::browser;
 use crate::lab;
@@ -61,6 +62,8 @@ pub fn of_question(place: &Next) -> String {
 const LONG: usize = 2_000;
 /// Files of more bytes than this are not written at every step.
 const LARGE: usize = 512 << 10;
+/// Time from a change of the session until the address is written, ms.
+const WRITE_DELAY_MS: u32 = 350;
 
 /// Opens what an address names.
 pub fn opened(run: String) -> SessionMessage {
@@ -74,93 +77,133 @@ pub fn opened(run: String) -> SessionMessage {
     }
 }
 
-impl App {
-    /// Another run was opened: the browser's button leads back to the one before, where it was left.
-    pub(in crate::ui) fn follow_opened(&mut self) {
-        let (opened, left) = {
-            let session = self.session.borrow();
-            (session.run.opened, session.left.clone())
-        };
-        let before = std::mem::replace(&mut self.opened, opened);
-        if before != opened {
-            // A film shows one run, and the other one is read from its beginning.
-            self.film = None;
-            browser::to_top();
+/// Entry of the browser's history into which an address is written.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum HistoryEntry {
+    /// One more, so that Back leads to what was shown before.
+    New,
+    Same,
+}
+
+/// Keeps the page's address in step with the session.
+pub struct Address {
+    /// Number of opened runs when the browser's history was last written.
+    runs_opened: u32,
+    /// Whether the run that is being opened came from the address, so that the browser's history has it already.
+    pub is_navigating: bool,
+    /// Whether the page stands in a frame, whose history is that of the page around it.
+    is_embedded: bool,
+    write_timer: Option<Timeout>,
+    /// Digest of the run whose large file is stored beside the address.
+    stored_digest: Option<u64>,
+}
+
+impl Address {
+    pub fn new(session: &Session) -> Address {
+        Address {
+            runs_opened: session.run.opened,
+            is_navigating: session.opening.is_some(),
+            is_embedded: browser::is_embedded(),
+            write_timer: None,
+            stored_digest: None,
         }
-        // The history of a frame is that of the page around it.
-        if before != opened && !self.visits && self.embed.is_none() {
-            // That of a question, a lesson or a laboratory says nothing of its run.
-            let here = browser::fragment();
-            if !left.is_empty() && needs_view(&here) && !Attempt::is_link(&here) {
-                browser::set_fragment(&left);
-            }
-            self.write_address(true);
-        }
-        // It may take a while until that run is open.
-        self.visits &= self.session.borrow().opening.is_some();
     }
 
-    /// Writes the address of the run that is shown. `new`: as one more in the browser's history.
-    pub(in crate::ui) fn write_address(&mut self, new: bool) -> String {
-        let recorded = self.session.borrow().recording().plan().recorded.clone();
-        if new && self.embed.is_none() && recorded.is_some_and(|recorded| recorded.0.events.len() > LONG) {
-            // The picture of a long log comes first; its link or its file follows when the page rests.
-            self.kept = None;
-            browser::keep_run("", None, true);
-            return String::new();
+    /// Adds an entry to the browser's history if another run was opened, and returns whether one was.
+    pub fn follow_opened(&mut self, session: &Session, is_simple: bool) -> bool {
+        let is_another = std::mem::replace(&mut self.runs_opened, session.run.opened) != session.run.opened;
+        if is_another {
+            browser::to_top();
         }
-        let fragment = {
-            let session = self.session.borrow();
-            let asked = session.named_question().filter(|_| self.is_simple());
-            let asked = asked.as_ref().or(session.awaited_question());
-            let drawing = Some(&session.workspace.drawing).filter(|_| session.view.panel == Panel::Draw);
-            let begins = session.is_choosing_program().then(|| WRITE.to_owned());
-            let worksheet = drawing.and_then(DrawingPanel::worksheet_link);
-            let lab = session.lab_link().map(str::to_owned);
-            let named = lab.or(begins).or(worksheet).or_else(|| of_task(&session)).or_else(|| asked.map(of_question));
-            named.or_else(|| session.asked_fragment()).unwrap_or_else(|| session.fragment())
-        };
-        if fragment.is_empty() && self.embed.is_none() {
-            if new {
-                self.kept = None;
-                browser::keep_run(&fragment, None, true);
+        if is_another && !self.is_navigating && !self.is_embedded {
+            // Back leads to the step at which the last run was left. A question, a lesson or a laboratory keeps its name.
+            let here = browser::fragment();
+            if !session.left.is_empty() && needs_view(&here) && !Attempt::is_link(&here) {
+                write_entry(HistoryEntry::Same, &session.left, None);
             }
-            self.keep_file(false);
+            self.write(session, is_simple, HistoryEntry::New);
+        }
+        // It may take a while until that run is open.
+        self.is_navigating &= session.opening.is_some();
+        is_another
+    }
+
+    /// Asks for [`AppMessage::Fragment`] shortly after the last change, and at intervals while the run plays.
+    pub fn schedule_write(&mut self, session: &Session, link: &Scope<App>) {
+        if self.write_timer.is_none() || !session.playback.playing {
+            let link = link.clone();
+            self.write_timer = Some(Timeout::new(WRITE_DELAY_MS, move || link.send_message(AppMessage::Fragment)));
+        }
+    }
+
+    /// Does the scheduled write and returns the fragment. `None` while a run is being opened: the address names that one.
+    pub fn write_scheduled(&mut self, session: &Session, is_simple: bool) -> Option<String> {
+        self.write_timer = None;
+        session.opening.is_none().then(|| self.write(session, is_simple, HistoryEntry::Same))
+    }
+
+    /// Stores the changes that a large file was not written for, before the page is closed or loaded again.
+    pub fn leave_page(&mut self, session: &Session) {
+        if self.stored_digest.is_some() && session.fragment().is_empty() {
+            self.store_file(session);
+        }
+    }
+
+    /// Writes the address of what is shown. Returns its fragment, which is empty for a run that no link holds.
+    fn write(&mut self, session: &Session, is_simple: bool, entry: HistoryEntry) -> String {
+        // The picture of a long log comes first; its link or its file follows with the scheduled write.
+        let recorded = session.recording().plan().recorded.as_ref();
+        let is_deferred = entry == HistoryEntry::New && recorded.is_some_and(|recorded| recorded.0.events.len() > LONG);
+        let fragment = if is_deferred { String::new() } else { fragment_of(session, is_simple) };
+        if !fragment.is_empty() || self.is_embedded {
+            // After a reload the same thing is opened again, and Back must not lead to it.
+            let entry = if fragment == browser::fragment() { HistoryEntry::Same } else { entry };
+            // Whoever copies the address gives others the view that they see.
+            let is_watched = is_simple && (self.is_embedded || needs_view(&fragment));
+            write_entry(entry, &browser::with_view(&fragment, is_watched), None);
             return fragment;
         }
-        // After a reload the same thing is opened again, and Back must not lead to it.
-        let new = new && (fragment.is_empty() || fragment != browser::fragment());
-        // Whoever takes the address along gives others the view that they see.
-        let is_watched = self.is_simple() && (self.embed.is_some() || needs_view(&fragment));
-        browser::keep_run(&browser::with_view(&fragment, is_watched), None, new);
+        if entry == HistoryEntry::New {
+            self.stored_digest = None;
+            write_entry(entry, "", None);
+        }
+        // A large file takes longer than a frame to write, so a change of the view alone waits until the page is left.
+        if !is_deferred && self.stored_digest.is_none_or(|digest| digest != session.content_digest()) {
+            self.store_file(session);
+        }
         fragment
     }
 
-    /// Stores the file of a run that no link holds beside its address. To write that of a long log takes longer than a frame, so what is
-    /// new only in the view waits until the page is left.
-    fn keep_file(&mut self, is_left: bool) {
-        let session = self.session.borrow();
-        if !is_left && self.kept.is_some_and(|kept| kept == session.content_digest()) {
-            return;
-        }
+    /// Stores the file of a run that no link holds in the present entry of the browser's history.
+    fn store_file(&mut self, session: &Session) {
         let file = session.file().ok().map(|(_, text)| text);
         let is_large = file.as_ref().is_some_and(|file| file.len() > LARGE);
-        self.kept = is_large.then(|| session.content_digest());
-        browser::keep_run("", file, false);
+        self.stored_digest = is_large.then(|| session.content_digest());
+        write_entry(HistoryEntry::Same, "", file);
     }
+}
 
-    /// The page is closed, hidden or loaded again: what waited is stored now.
-    pub(in crate::ui) fn leave_page(&mut self) {
-        if self.kept.is_some() && self.session.borrow().fragment().is_empty() {
-            self.keep_file(true);
-        }
-    }
+/// Fragment for what is shown: its name if it has one, else the link of the run.
+fn fragment_of(session: &Session, is_simple: bool) -> String {
+    let asked = session.named_question().filter(|_| is_simple);
+    let asked = asked.as_ref().or(session.awaited_question());
+    let drawing = Some(&session.workspace.drawing).filter(|_| session.view.panel == Panel::Draw);
+    let begins = session.is_choosing_program().then(|| WRITE.to_owned());
+    let worksheet = drawing.and_then(DrawingPanel::worksheet_link);
+    let lab = session.lab_link().map(str::to_owned);
+    let named = lab.or(begins).or(worksheet).or_else(|| of_task(session)).or_else(|| asked.map(of_question));
+    named.or_else(|| session.asked_fragment()).unwrap_or_else(|| session.fragment())
+}
 
-    /// Writes the address a moment after the last change.
-    pub(in crate::ui) fn follow_address(&mut self, ctx: &Context<Self>) {
-        let link = ctx.link().clone();
-        if self.address_timer.is_none() || !self.session.borrow().playback.playing {
-            self.address_timer = Some(Timeout::new(350, move || link.send_message(AppMessage::Fragment)));
-        }
-    }
+/// Writes an entry of the browser's history: a relative address, and the file of a run that no link holds.
+fn write_entry(entry: HistoryEntry, address: &str, file: Option<String>) {
+    let Some(history) = web_sys::window().and_then(|window| window.history().ok()) else { return };
+    let file = file.map_or(JsValue::NULL, JsValue::from);
+    // An empty address would leave the last fragment where it is.
+    let address = if address.is_empty() { browser::address() } else { address.to_owned() };
+    // Some browsers refuse when it is called too often, or for a large file; the next call will do.
+    let _ = match entry {
+        HistoryEntry::New => history.push_state_with_url(&file, "", Some(&address)),
+        HistoryEntry::Same => history.replace_state_with_url(&file, "", Some(&address)),
+    };
 }

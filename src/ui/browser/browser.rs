@@ -255,24 +255,6 @@ pub fn with_view(fragment: &str, is_watched: bool) -> String {
     if all.is_empty() { format!("{path}{fragment}") } else { format!("{path}?{}{fragment}", all.join("&")) }
 }
 
-/// Writes the fragment without adding to the history.
-pub fn set_fragment(fragment: &str) {
-    keep_run(fragment, None, false);
-}
-
-/// Writes the fragment, and beside it the file of a run that no link holds. `new`: Back leads to what was there before.
-pub fn keep_run(fragment: &str, file: Option<String>, new: bool) {
-    let Some(history) = web_sys::window().and_then(|window| window.history().ok()) else { return };
-    let file = file.map_or(JsValue::NULL, JsValue::from);
-    // An empty address would leave the last fragment where it is.
-    let address = if fragment.is_empty() { address() } else { fragment.to_owned() };
-    // Some browsers refuse when it is called too often, or for a large file; the next call will do.
-    let _ = match new {
-        true => history.push_state_with_url(&file, "", Some(&address)),
-        false => history.replace_state_with_url(&file, "", Some(&address)),
-    };
-}
-
 /// Puts text on the clipboard; `done` hears whether that worked.
 pub fn copy(text: &str, done: impl FnOnce(bool) + 'static) {
     let Some(window) = web_sys::window() else { return done(false) };
