@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use web_sys::{KeyboardEvent, PointerEvent, WheelEvent};
+use web_sys::KeyboardEvent;
 use yew::prelude::*;
 
 use super::api::api;
@@ -12,9 +12,8 @@ use super::browser::focus::Focus;
 use super::browser::preferences::PreferenceChanges;
 use super::browser::{address, browser, crash_page, texts};
 use super::canvas::animation::AnimationLoop;
-use super::canvas::canvases::{CanvasId, Canvases};
+use super::canvas::canvases::Canvases;
 use super::canvas::colours::CanvasColours;
-use super::canvas::export::ExportCommand;
 use super::canvas::film::Film;
 use super::entrance::{self, Followed, Sheet};
 use super::input::drag_handle::HandleDrag;
@@ -25,6 +24,7 @@ use super::input::listeners::Listener;
 use super::input::pull::Pull;
 use super::layout::embed::Embed;
 use super::layout::header;
+pub use super::message::AppMessage;
 use super::widgets::{memo, tooltip};
 use super::workers::jobs::BackgroundJobs;
 use super::{learn, room, tools};
@@ -42,52 +42,6 @@ pub type SharedSession = Rc<RefCell<Session>>;
 
 /// Canvases of the workbench, while it is on the page.
 pub type SharedCanvases = Rc<RefCell<Option<Canvases>>>;
-
-/// Messages to the root component.
-pub enum AppMessage {
-    Do(SessionMessage),
-    /// A script has changed the session.
-    Changed,
-    Key(KeyboardEvent),
-    Pointer(CanvasId, PointerEvent),
-    Leave,
-    /// On the picture of the simple view.
-    Over(PointerEvent),
-    Choose(MouseEvent),
-    /// The pointer takes hold of the picture of the simple view.
-    Hold(PointerEvent),
-    /// The wheel over it.
-    Roll(WheelEvent),
-    Press(CanvasId, PointerEvent),
-    Release(PointerEvent),
-    DoubleClick(CanvasId, MouseEvent),
-    Wheel(WheelEvent),
-    Resize,
-    /// The memory of a canvas is new.
-    Restored,
-    /// The system has become dark or light.
-    Scheme,
-    /// A pixel of the page has another size on the screen.
-    Sharpness,
-    /// The browser went to another address: back, forward, or as somebody typed it.
-    Visit,
-    /// The browser closes the page, or loads it again.
-    LeavePage,
-    /// The page fills the screen, or does no longer.
-    Screen,
-    SingleKeys(bool),
-    /// The sheet of keys shows all commands.
-    AllKeys(bool),
-    Output(ExportCommand),
-    Copy(String),
-    File(Option<web_sys::File>),
-    /// Files of one recorded run.
-    Files(Vec<web_sys::File>),
-    Save,
-    Fragment,
-    /// The tools have arrived, or not.
-    Tools(Result<(), String>),
-}
 
 pub struct App {
     pub(super) session: SharedSession,
@@ -148,6 +102,15 @@ pub fn is_first_visit() -> bool {
     asks_first && browser::opens_simple(false) && !browser::is_embedded() && !browser::is_presenting()
 }
 
+/// Messages that bring back the lessons, programs and lectures which the browser has stored.
+fn stored_work() -> [SessionMessage; 3] {
+    [
+        LessonMessage::Recall(browser::lessons()).into(),
+        WriteMessage::Recall(browser::programs()).into(),
+        LectureMessage::Recall(browser::lectures()).into(),
+    ]
+}
+
 /// Puts the page into its element.
 pub fn render() {
     let root = web_sys::window().and_then(|window| window.document()).and_then(|page| page.get_element_by_id("page"));
@@ -167,9 +130,7 @@ impl Component for App {
     fn create(ctx: &Context<Self>) -> Self {
         let mut session = Session::landing();
         if tools::loaded().is_some() {
-            session.update(LessonMessage::Recall(browser::lessons()));
-            session.update(WriteMessage::Recall(browser::programs()));
-            session.update(LectureMessage::Recall(browser::lectures()));
+            stored_work().into_iter().for_each(|message| session.update(message));
         }
         session.view.votes = browser::query("vote").as_deref() == Some("1");
         let run = browser::run_here();
@@ -277,17 +238,7 @@ impl Component for App {
     }
 
     fn update(&mut self, ctx: &Context<Self>, act: AppMessage) -> bool {
-        // What these do, they do by messages.
-        let by_message = matches!(
-            act,
-            AppMessage::Do(_)
-                | AppMessage::Key(_)
-                | AppMessage::Wheel(_)
-                | AppMessage::Pointer(..)
-                | AppMessage::Over(_)
-                | AppMessage::Leave
-        );
-        if !by_message && !matches!(act, AppMessage::Output(ExportCommand::Frame)) {
+        if act.may_change_words() {
             self.told = self.told.wrapping_add(1);
         }
         match act {
@@ -352,13 +303,7 @@ impl Component for App {
                 true
             }
             AppMessage::Visit => {
-                let run = browser::run_here();
-                if !run.is_empty() {
-                    self.address.is_navigating = true;
-                    // A phone takes the code of the next question in the same tab.
-                    self.session.borrow_mut().view.votes = browser::query("vote").as_deref() == Some("1");
-                    self.perform(ctx, address::opened(run));
-                }
+                self.open_address(ctx);
                 true
             }
             AppMessage::LeavePage => {
@@ -366,16 +311,7 @@ impl Component for App {
                 false
             }
             AppMessage::Screen => {
-                // Escape ends the browser's full screen, and the page hears of nothing else.
-                let presenting = self.session.borrow().view.presenting;
-                if let Some(presenting) = presenting.filter(|_| !browser::is_full_screen()) {
-                    if presenting.is_covered() {
-                        self.perform(ctx, PanelMessage::Close.into());
-                    } else if !presenting.notes {
-                        // To open the window of the notes ends it too.
-                        self.perform(ctx, PresentMessage::Toggle.into());
-                    }
-                }
+                self.follow_full_screen(ctx);
                 true
             }
             AppMessage::Fragment => {
@@ -387,17 +323,7 @@ impl Component for App {
                 self.embed.is_some()
             }
             AppMessage::Tools(arrived) => {
-                let wanted = std::mem::take(&mut self.waiting);
-                match arrived {
-                    Ok(()) => {
-                        texts::keep_all_when_idle();
-                        self.perform(ctx, LessonMessage::Recall(browser::lessons()).into());
-                        self.perform(ctx, WriteMessage::Recall(browser::programs()).into());
-                        self.perform(ctx, LectureMessage::Recall(browser::lectures()).into());
-                        wanted.into_iter().for_each(|message| self.perform(ctx, message));
-                    }
-                    Err(why) => self.perform(ctx, PanelMessage::Say(why).into()),
-                }
+                self.receive_tools(ctx, arrived);
                 true
             }
             // Only the tools have what sends these.
@@ -526,6 +452,42 @@ impl App {
             self.address.schedule_write(&self.session.borrow(), ctx.link());
         }
         self.hands.sync(&self.session, ctx.link().callback(AppMessage::Do));
+    }
+
+    /// Opens what the address names, after the browser went there.
+    fn open_address(&mut self, ctx: &Context<Self>) {
+        let run = browser::run_here();
+        if !run.is_empty() {
+            self.address.is_navigating = true;
+            // A phone takes the code of the next question in the same tab.
+            self.session.borrow_mut().view.votes = browser::query("vote").as_deref() == Some("1");
+            self.perform(ctx, address::opened(run));
+        }
+    }
+
+    /// Treats the end of full screen as a press of Escape, which the browser keeps from the page.
+    fn follow_full_screen(&mut self, ctx: &Context<Self>) {
+        let presenting = self.session.borrow().view.presenting;
+        if let Some(presenting) = presenting.filter(|_| !browser::is_full_screen()) {
+            if presenting.is_covered() {
+                self.perform(ctx, PanelMessage::Close.into());
+            } else if !presenting.notes {
+                // To open the window of the notes ends it too.
+                self.perform(ctx, PresentMessage::Toggle.into());
+            }
+        }
+    }
+
+    /// Performs the messages that waited for the tools, or says why these have not arrived.
+    fn receive_tools(&mut self, ctx: &Context<Self>, arrived: Result<(), String>) {
+        let wanted = std::mem::take(&mut self.waiting);
+        match arrived {
+            Ok(()) => {
+                texts::keep_all_when_idle();
+                stored_work().into_iter().chain(wanted).for_each(|message| self.perform(ctx, message));
+            }
+            Err(why) => self.perform(ctx, PanelMessage::Say(why).into()),
+        }
     }
 
     /// Loads what a first visit does not need. What did not arrive is asked for again by whoever needs it next.

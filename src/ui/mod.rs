@@ -26,6 +26,7 @@ mod entrance;
 mod explore;
 mod lab;
 mod learn;
+mod message;
 mod room;
 mod tools;
 mod watch;
