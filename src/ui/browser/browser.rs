@@ -436,3 +436,10 @@ pub async fn text_of(file: &web_sys::File) -> Result<String, String> {
     let bytes = bytes.map_err(|_| "the browser could not read the file".to_owned())?;
     file_text(js_sys::Uint8Array::new(&bytes).to_vec()).map_err(|error| error.to_string())
 }
+
+/// Sends all further events of this pointer to a canvas. If the browser refuses, a drag ends at its edge.
+pub fn capture_pointer(canvas: &yew::NodeRef, event: &web_sys::PointerEvent) {
+    if let Some(canvas) = canvas.cast::<Element>() {
+        let _ = canvas.set_pointer_capture(event.pointer_id());
+    }
+}

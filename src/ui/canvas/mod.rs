@@ -6,4 +6,5 @@ pub mod colours;
 pub mod export;
 pub mod film;
 pub mod motion;
+pub mod scrolled;
 pub mod surface;

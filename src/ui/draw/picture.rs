@@ -4,20 +4,20 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlCanvasElement, HtmlElement, HtmlInputElement, KeyboardEvent, PointerEvent};
+use web_sys::{Element, HtmlInputElement, KeyboardEvent, PointerEvent};
 use yew::prelude::*;
 
 use crate::model::ProcessId;
-use crate::paint::canvas::CanvasPainter;
 use crate::paint::colours::Colours;
 use crate::recorded::Edit;
-use crate::scene::draw::display_list::{Dash, DisplayList, HitShape, HitTarget, Stroke, TARGET, TOUCH_TARGET};
-use crate::scene::draw::path::{Point, pt};
+use crate::scene::draw::display_list::{Dash, HitShape, HitTarget, Stroke};
+use crate::scene::draw::path::Point;
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::drawing::{Blanks, DrawingLayout};
 use crate::session::{DrawMessage, DrawingPanel};
 use crate::ui::app::SharedSession;
 use crate::ui::browser::browser;
+use crate::ui::canvas::scrolled::ScrolledCanvas;
 use crate::ui::input::listeners::Listener;
 
 /// Further than this, px, a press is a drag.
@@ -41,14 +41,8 @@ impl PartialEq for Props {
 }
 
 pub struct Picture {
-    room: NodeRef,
-    whole: NodeRef,
-    canvas: NodeRef,
-    painter: Option<CanvasPainter>,
-    list: DisplayList,
+    scrolled: ScrolledCanvas,
     layout: DrawingLayout,
-    /// Number of page pixels in a pixel of the picture.
-    scale: f32,
     /// Event from which a message is dragged, and where the pointer is.
     drag: Option<(u32, Point, Point)>,
     /// Whether the pointer draws a message: then a finger does not scroll.
@@ -59,7 +53,6 @@ pub struct Picture {
     /// Event and answer with which the field was filled last.
     written: Option<(u32, String)>,
     touched: Option<Listener>,
-    _resized: Option<Listener>,
 }
 
 pub enum Hand {
@@ -86,24 +79,15 @@ impl Component for Picture {
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let link = ctx.link().clone();
-        let window = web_sys::window();
-        let resized = window.map(|window| browser::listen(&window, "resize", move |_| link.send_message(Hand::Paint)));
         Picture {
-            room: NodeRef::default(),
-            whole: NodeRef::default(),
-            canvas: NodeRef::default(),
-            painter: None,
-            list: DisplayList::new(0.0, 0.0),
+            scrolled: ScrolledCanvas::new(ctx.link().callback(|()| Hand::Paint)),
             layout: DrawingLayout::default(),
-            scale: 1.0,
             drag: None,
             draws: Rc::default(),
             pressed: None,
             field: NodeRef::default(),
             written: None,
             touched: None,
-            _resized: resized,
         }
     }
 
@@ -112,9 +96,9 @@ impl Component for Picture {
         match hand {
             Hand::Paint => return true,
             Hand::Press(event) => {
-                let at = self.point(&event);
+                let at = self.scrolled.point(&event);
                 let session = ctx.props().session.borrow();
-                let place = self.place(&session.workspace.drawing, at, event.pointer_type() == "touch");
+                let place = self.place(&session.workspace.drawing, &event);
                 let fills = session.workspace.drawing.blanks != Blanks::None;
                 drop(session);
                 self.draws.set(false);
@@ -125,10 +109,7 @@ impl Component for Picture {
                     self.draws.set(true);
                     self.press(ctx, &Place::Event(from));
                     self.drag = Some((from, at, at));
-                    if let Some(canvas) = self.canvas.cast::<Element>() {
-                        // Without capture a drag merely ends at the edge of the canvas.
-                        let _ = canvas.set_pointer_capture(event.pointer_id());
-                    }
+                    browser::capture_pointer(&self.scrolled.canvas, &event);
                 }
             }
             Hand::Click => self.pressed.take().into_iter().for_each(|place| self.press(ctx, &place)),
@@ -138,7 +119,7 @@ impl Component for Picture {
                 }
             }
             Hand::Move(event) => {
-                let at = self.point(&event);
+                let at = self.scrolled.point(&event);
                 if let Some((_, _, here)) = &mut self.drag {
                     *here = at;
                     let _ = self.paint(ctx.props());
@@ -146,11 +127,11 @@ impl Component for Picture {
             }
             Hand::Release(event) => {
                 let Some((from, start, _)) = self.drag.take() else { return false };
-                let at = self.point(&event);
+                let at = self.scrolled.point(&event);
                 let session = ctx.props().session.borrow();
                 let panel = &session.workspace.drawing;
                 let is_drawn = panel.blanks == Blanks::None && start.distance(at) > SLACK;
-                let place = self.place(panel, at, event.pointer_type() == "touch").filter(|_| is_drawn);
+                let place = self.place(panel, &event).filter(|_| is_drawn);
                 let sender = panel.run.event(from).map(|event| event.process);
                 drop(session);
                 match place {
@@ -207,10 +188,10 @@ impl Component for Picture {
         let label = "The drawing. Arrow keys choose a place, Enter adds an event, M begins a message and Enter ends it, Delete removes the \
             event. The text below says the same.";
         html! {
-            <div class="draw-room" id="draw-room" ref={self.room.clone()} tabindex="0" role="group" aria-label={label}
+            <div class="draw-room" id="draw-room" ref={self.scrolled.viewport.clone()} tabindex="0" role="group" aria-label={label}
                 onkeydown={link.callback(Hand::Key)}>
-                <div class="draw-whole" ref={self.whole.clone()}>
-                    <canvas class="draw-canvas" ref={self.canvas.clone()} role="img" aria-label="Processes as lanes, with their events and messages"
+                <div class="draw-whole" ref={self.scrolled.content.clone()}>
+                    <canvas class="draw-canvas" ref={self.scrolled.canvas.clone()} role="img" aria-label="Processes as lanes, with their events and messages"
                         onpointerdown={link.callback(Hand::Press)} onpointermove={link.callback(Hand::Move)}
                         onpointerup={link.callback(Hand::Release)} onpointercancel={link.callback(|_| Hand::Cancel)}
                         onclick={link.callback(|_| Hand::Click)} />
@@ -225,7 +206,7 @@ impl Component for Picture {
         // Without a canvas there is still the text.
         let _ = self.paint(ctx.props());
         self.follow_blank(ctx.props());
-        if let (None, Some(canvas)) = (&self.touched, self.canvas.cast::<Element>()) {
+        if let (None, Some(canvas)) = (&self.touched, self.scrolled.canvas.cast::<Element>()) {
             let draws = self.draws.clone();
             self.touched = Some(browser::listen(&canvas, "touchmove", move |event| {
                 if draws.get() {
@@ -261,24 +242,19 @@ impl Picture {
     /// Lays the field on the box of an event, or on the event where its box has found no room.
     fn lay_on(&self, field: &HtmlInputElement, event: u32) {
         field.set_hidden(false);
-        let hits = self.list.hits.iter().filter(|hit| hit.id == HitTarget::Event(event));
+        let hits = self.scrolled.list.hits.iter().filter(|hit| hit.id == HitTarget::Event(event));
         let Some(hit) = hits.max_by_key(|hit| matches!(hit.shape, HitShape::Rect(_))) else { return };
         let area = hit.shape.bounds().inflate(1.0);
         let (width, height) = (area.right() - area.x, area.bottom() - area.y);
         for (name, value) in [("left", area.x), ("top", area.y), ("width", width), ("height", height)] {
             // Fails only for a property that cannot be set.
-            let _ = field.style().set_property(name, &format!("{}px", value * self.scale));
+            let _ = field.style().set_property(name, &format!("{}px", value * self.scrolled.scale));
         }
     }
 
-    fn point(&self, event: &PointerEvent) -> Point {
-        pt(event.offset_x() as f32 / self.scale, event.offset_y() as f32 / self.scale)
-    }
-
-    fn place(&self, panel: &DrawingPanel, at: Point, is_touch: bool) -> Option<Place> {
-        let target = if is_touch { TOUCH_TARGET } else { TARGET };
-        let hit = self.list.hit_at(at, target).map(|hit| hit.id);
-        match hit {
+    fn place(&self, panel: &DrawingPanel, event: &PointerEvent) -> Option<Place> {
+        let at = self.scrolled.point(event);
+        match self.scrolled.hit(event) {
             Some(HitTarget::Event(event)) => Some(Place::Event(event)),
             Some(HitTarget::Process(_)) => None,
             _ => {
@@ -331,27 +307,15 @@ impl Picture {
     fn paint(&mut self, props: &Props) -> Option<()> {
         let session = props.session.borrow();
         let panel = &session.workspace.drawing;
-        let (room, whole) = (self.room.cast::<Element>()?, self.whole.cast::<HtmlElement>()?);
-        let canvas = self.canvas.cast::<HtmlCanvasElement>()?;
-        let scale = session.view.looks.theme.enlargement();
-        let size = (room.client_width() as f32 / scale, room.client_height() as f32 / scale);
-        let (mut list, layout) = panel.picture(size);
+        self.scrolled.scale = session.view.looks.theme.enlargement();
+        let (mut list, layout) = panel.picture(self.scrolled.viewport_size()?);
+        self.layout = layout;
         if let Some((_, from, to)) = self.drag.filter(|(_, from, to)| from.distance(*to) > SLACK) {
             list.line(from, to, Stroke::new(Tone::Hue(Hue::Blue), 2.0).dash(Dash::Of(6.0, 4.0)));
         }
-        for element in [whole.unchecked_ref::<HtmlElement>(), canvas.unchecked_ref()] {
-            for (name, value) in [("width", list.width * scale), ("height", list.height * scale)] {
-                // Fails only for a property that cannot be set.
-                let _ = element.style().set_property(name, &format!("{value}px"));
-            }
-        }
-        (self.list, self.layout, self.scale) = (list, layout, scale);
-        let painter = match &mut self.painter {
-            Some(painter) => painter,
-            none => none.insert(CanvasPainter::new(canvas, true).ok()?),
-        };
-        let ratio = web_sys::window().map_or(1.0, |window| window.device_pixel_ratio());
-        painter.resize(self.list.width, self.list.height, ratio * f64::from(scale));
-        painter.paint(&self.list, &props.colours, Some(Tone::Canvas)).ok()
+        let size = (list.width, list.height);
+        self.scrolled.set_size(&self.scrolled.content, size)?;
+        self.scrolled.set_size(&self.scrolled.canvas, size)?;
+        self.scrolled.paint(list, size, &props.colours)
     }
 }

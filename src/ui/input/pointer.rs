@@ -1,6 +1,6 @@
 //! Pointer on the pictures: what it is over, and what pressing and dragging there mean.
 
-use web_sys::{HtmlCanvasElement, HtmlElement, PointerEvent};
+use web_sys::{HtmlElement, PointerEvent};
 use yew::prelude::*;
 
 use super::drag_handle::HandleDrag;
@@ -14,6 +14,7 @@ use crate::session::{
     CompareMessage, PlaybackMessage, QuestionMessage, SelectionMessage, SessionMessage, SplitMessage, ViewMessage,
 };
 use crate::ui::app::{App, AppMessage};
+use crate::ui::browser::browser;
 use crate::ui::canvas::canvases::CanvasId;
 use crate::ui::entrance;
 use crate::ui::layout::presentation;
@@ -154,13 +155,6 @@ impl App {
         tooltip::show(&tooltip, &text, event.map(AsRef::as_ref));
     }
 
-    /// Without capture a drag merely ends at the edge of the canvas.
-    pub(in crate::ui) fn capture(&self, event: &PointerEvent) {
-        if let Some(canvas) = self.diagram.cast::<HtmlCanvasElement>() {
-            let _ = canvas.set_pointer_capture(event.pointer_id());
-        }
-    }
-
     pub(in crate::ui) fn press(&mut self, ctx: &Context<Self>, pane: CanvasId, event: &PointerEvent) {
         let (x, y) = (f64::from(event.offset_x()), f64::from(event.offset_y()));
         let hit = self.hit(pane, x, y, event.pointer_type() == "touch").map(|(id, _)| id);
@@ -176,13 +170,13 @@ impl App {
             let on_ground = hit.is_none_or(|id| matches!(id, HitTarget::Lane(_)));
             let second = self.gesture.press(event.pointer_id(), pt(x as f32, y as f32), on_ground);
             if on_ground || second {
-                self.capture(event);
+                browser::capture_pointer(&self.diagram, event);
                 return;
             }
         }
         self.grab = HandleDrag::of(pane, hit, event.alt_key());
         if self.grab.is_some() {
-            self.capture(event);
+            browser::capture_pointer(&self.diagram, event);
         }
         let message = match hit {
             // The keys and the buttons go on with what is taken hold of.
@@ -213,7 +207,7 @@ impl App {
             Some(HitTarget::Fold(first)) => SessionMessage::View(ViewMessage::Unfold(first)),
             Some(HitTarget::Axis | HitTarget::Playhead) => {
                 self.dragging = true;
-                self.capture(event);
+                browser::capture_pointer(&self.diagram, event);
                 SessionMessage::Playback(PlaybackMessage::Seek(self.step_at(x, y).unwrap_or(0)))
             }
             _ => SessionMessage::Select(SelectionMessage::Select(Selection::Nothing)),

@@ -3,16 +3,14 @@
 
 use std::rc::Rc;
 
-use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlCanvasElement, HtmlElement, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
+use web_sys::{Element, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use crate::lab;
-use crate::paint::canvas::CanvasPainter;
 use crate::paint::colours::Colours;
 use crate::paint::svg::{SvgOptions, svg_in};
 use crate::scene::charts::operations::HistoryScale;
-use crate::scene::draw::display_list::{DisplayList, HitTarget, TARGET, TOUCH_TARGET};
+use crate::scene::draw::display_list::HitTarget;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::theme::{Hue, Tone};
@@ -22,7 +20,7 @@ use crate::session::{
 };
 use crate::ui::app::SharedSession;
 use crate::ui::browser::browser;
-use crate::ui::input::listeners::Listener;
+use crate::ui::canvas::scrolled::ScrolledCanvas;
 use crate::ui::layout::header::{emit, text_button};
 use crate::ui::widgets::icon::hued;
 
@@ -234,19 +232,12 @@ fn save(shared: &SharedSession, colours: &Rc<Colours>) -> Callback<MouseEvent> {
 
 /// The bars, on a canvas as large as its room, which shows the part that was scrolled to.
 struct Picture {
-    room: NodeRef,
-    whole: NodeRef,
-    canvas: NodeRef,
-    painter: Option<CanvasPainter>,
-    list: DisplayList,
+    scrolled: ScrolledCanvas,
     ruler: Option<HistoryScale>,
     times: f32,
-    /// Number of page pixels in a pixel of the picture.
-    scale: f32,
     drag: Option<Drag>,
     /// Place of the chosen operation when it was last scrolled into sight.
     shown: Option<(f32, u32)>,
-    _resized: Option<Listener>,
 }
 
 /// Drag under way: the operation, or `None` for the ground; its last position; and whether it has moved.
@@ -286,21 +277,12 @@ impl Component for Picture {
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let link = ctx.link().clone();
-        let window = web_sys::window();
-        let resized = window.map(|window| browser::listen(&window, "resize", move |_| link.send_message(Hand::Paint)));
         Picture {
-            room: NodeRef::default(),
-            whole: NodeRef::default(),
-            canvas: NodeRef::default(),
-            painter: None,
-            list: DisplayList::new(0.0, 0.0),
+            scrolled: ScrolledCanvas::new(ctx.link().callback(|()| Hand::Paint)),
             ruler: None,
             times: 1.0,
-            scale: 1.0,
             drag: None,
             shown: None,
-            _resized: resized,
         }
     }
 
@@ -310,23 +292,17 @@ impl Component for Picture {
             Hand::Paint => {}
             Hand::Zoom(times) => (self.times, self.shown) = (self.times * times, None),
             Hand::Press(event) => {
-                let target = if event.pointer_type() == "touch" { TOUCH_TARGET } else { TARGET };
-                let at = place(&event);
-                let hit = self.list.hit_at(pt(at.0 / self.scale, at.1 / self.scale), target).map(|hit| hit.id);
-                let operation = match hit {
+                let operation = match self.scrolled.hit(&event) {
                     Some(HitTarget::Handle(number)) => Some(number),
                     _ => None,
                 };
-                self.drag = Some(Drag { operation, last: at, moves: false });
-                if let Some(canvas) = self.canvas.cast::<Element>() {
-                    // Without capture a drag merely ends at the edge of the canvas.
-                    let _ = canvas.set_pointer_capture(event.pointer_id());
-                }
+                self.drag = Some(Drag { operation, last: place(&event), moves: false });
+                browser::capture_pointer(&self.scrolled.canvas, &event);
                 operation.into_iter().for_each(|number| tell(HistoryMessage::Choose(number)));
                 return false;
             }
             Hand::Move(event) => {
-                let (at, room) = (place(&event), self.room.cast::<Element>());
+                let (at, room) = (place(&event), self.scrolled.viewport.cast::<Element>());
                 let (Some(drag), Some(ruler), Some(room)) = (&mut self.drag, self.ruler, room) else { return false };
                 let by = (at.0 - drag.last.0, at.1 - drag.last.1);
                 drag.moves |= by.0.abs().max(by.1.abs()) > SLACK;
@@ -336,7 +312,7 @@ impl Component for Picture {
                 match drag.operation {
                     Some(number) => tell(HistoryMessage::Slide(
                         number,
-                        ruler.place((at.0 + room.scroll_left() as f32) / self.scale),
+                        ruler.place((at.0 + room.scroll_left() as f32) / self.scrolled.scale),
                     )),
                     None => {
                         room.set_scroll_left(room.scroll_left() - by.0 as i32);
@@ -386,10 +362,10 @@ impl Component for Picture {
         };
         html! {
             <>
-                <div class="history-room" id="history-room" ref={self.room.clone()} tabindex="0" role="group" aria-label={label}
+                <div class="history-room" id="history-room" ref={self.scrolled.viewport.clone()} tabindex="0" role="group" aria-label={label}
                     onscroll={link.callback(|_| Hand::Paint)} onkeydown={link.callback(Hand::Key)}>
-                    <div class="history-whole" ref={self.whole.clone()}>
-                        <canvas class="history-canvas" ref={self.canvas.clone()} role="img" aria-label="The operations as bars"
+                    <div class="history-whole" ref={self.scrolled.content.clone()}>
+                        <canvas class="history-canvas" ref={self.scrolled.canvas.clone()} role="img" aria-label="The operations as bars"
                             onpointerdown={link.callback(Hand::Press)} onpointermove={link.callback(Hand::Move)}
                             onpointerup={link.callback(|_| Hand::Release)} onpointercancel={link.callback(|_| Hand::Release)} />
                     </div>
@@ -417,22 +393,16 @@ impl Picture {
     fn paint(&mut self, props: &Props) -> Option<()> {
         let session = props.session.borrow();
         let trial = session.workspace.histories.trial.as_ref()?;
-        let (room, whole) = (self.room.cast::<Element>()?, self.whole.cast::<HtmlElement>()?);
-        let canvas = self.canvas.cast::<HtmlCanvasElement>()?;
+        let room = self.scrolled.viewport.cast::<Element>()?;
         let scale = session.view.looks.theme.enlargement();
-        let width = room.client_width() as f32 / scale;
+        self.scrolled.scale = scale;
+        let (width, _) = self.scrolled.viewport_size()?;
         let ruler = trial.ruler(width, self.times);
-        let size = |element: &HtmlElement, width: f32, height: f32| {
-            for (name, value) in [("width", width * scale), ("height", height * scale)] {
-                // Fails only for a property that cannot be set.
-                let _ = element.style().set_property(name, &format!("{value}px"));
-            }
-        };
-        size(&whole, ruler.width.max(width), ruler.height);
-        // The room has made place for the whole by now.
-        let height = (room.client_height() as f32 / scale).min(ruler.height);
-        size(canvas.unchecked_ref(), width, height);
-        (self.ruler, self.scale) = (Some(ruler), scale);
+        self.scrolled.set_size(&self.scrolled.content, (ruler.width.max(width), ruler.height))?;
+        // The viewport has grown with its content by now.
+        let height = self.scrolled.viewport_size()?.1.min(ruler.height);
+        self.scrolled.set_size(&self.scrolled.canvas, (width, height))?;
+        self.ruler = Some(ruler);
         let place = trial.chosen_place();
         if self.drag.is_none() && place != self.shown {
             self.shown = place;
@@ -442,14 +412,7 @@ impl Picture {
             }
         }
         let seen = Rect::new(room.scroll_left() as f32 / scale, room.scroll_top() as f32 / scale, width, height);
-        self.list = trial.picture(ruler, seen);
-        let painter = match &mut self.painter {
-            Some(painter) => painter,
-            none => none.insert(CanvasPainter::new(canvas, true).ok()?),
-        };
-        let ratio = web_sys::window().map_or(1.0, |window| window.device_pixel_ratio());
-        painter.resize(width, height, ratio * f64::from(scale));
-        painter.paint(&self.list, &props.colours, Some(Tone::Canvas)).ok()
+        self.scrolled.paint(trial.picture(ruler, seen), (width, height), &props.colours)
     }
 }
 

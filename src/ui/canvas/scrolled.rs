@@ -1,0 +1,78 @@
+//! Canvas of a panel whose picture may be larger than its place, and is scrolled then.
+
+use std::rc::Rc;
+
+use web_sys::{HtmlElement, PointerEvent};
+use yew::{Callback, NodeRef};
+
+use crate::paint::canvas::CanvasPainter;
+use crate::paint::colours::Colours;
+use crate::scene::draw::display_list::{DisplayList, HitTarget, TARGET, TOUCH_TARGET};
+use crate::scene::draw::path::{Point, pt};
+use crate::scene::draw::theme::Tone;
+use crate::ui::browser::browser;
+use crate::ui::input::listeners::Listener;
+
+/// Three nested elements and the picture on the innermost. Sizes and points are in pixels of the picture.
+pub struct ScrolledCanvas {
+    /// Element that scrolls.
+    pub viewport: NodeRef,
+    /// Element of the size of the whole picture.
+    pub content: NodeRef,
+    pub canvas: NodeRef,
+    /// Picture that was painted last.
+    pub list: DisplayList,
+    /// Number of page pixels in a pixel of the picture.
+    pub scale: f32,
+    painter: Option<CanvasPainter>,
+    _resize_listener: Option<Listener>,
+}
+
+impl ScrolledCanvas {
+    /// `repaint` is called when the window has another size.
+    pub fn new(repaint: Callback<()>) -> ScrolledCanvas {
+        ScrolledCanvas {
+            viewport: NodeRef::default(),
+            content: NodeRef::default(),
+            canvas: NodeRef::default(),
+            list: DisplayList::new(0.0, 0.0),
+            scale: 1.0,
+            painter: None,
+            _resize_listener: web_sys::window()
+                .map(|window| browser::listen(&window, "resize", move |_| repaint.emit(()))),
+        }
+    }
+
+    pub fn viewport_size(&self) -> Option<(f32, f32)> {
+        let viewport = self.viewport.cast::<HtmlElement>()?;
+        Some((viewport.client_width() as f32 / self.scale, viewport.client_height() as f32 / self.scale))
+    }
+
+    /// Sets the size of the content or of the canvas.
+    pub fn set_size(&self, element: &NodeRef, (width, height): (f32, f32)) -> Option<()> {
+        let style = element.cast::<HtmlElement>()?.style();
+        style.set_property("width", &format!("{}px", width * self.scale)).ok()?;
+        style.set_property("height", &format!("{}px", height * self.scale)).ok()
+    }
+
+    pub fn paint(&mut self, list: DisplayList, (width, height): (f32, f32), colours: &Rc<Colours>) -> Option<()> {
+        self.list = list;
+        let painter = match &mut self.painter {
+            Some(painter) => painter,
+            none => none.insert(CanvasPainter::new(self.canvas.cast()?, true).ok()?),
+        };
+        painter.resize(width, height, browser::sharpness() * f64::from(self.scale));
+        painter.paint(&self.list, colours, Some(Tone::Canvas)).ok()
+    }
+
+    /// Position of the pointer on the canvas.
+    pub fn point(&self, event: &PointerEvent) -> Point {
+        pt(event.offset_x() as f32 / self.scale, event.offset_y() as f32 / self.scale)
+    }
+
+    /// Mark under the pointer. A finger reaches farther.
+    pub fn hit(&self, event: &PointerEvent) -> Option<HitTarget> {
+        let reach = if event.pointer_type() == "touch" { TOUCH_TARGET } else { TARGET };
+        self.list.hit_at(self.point(event), reach).map(|hit| hit.id)
+    }
+}
