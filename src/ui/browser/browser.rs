@@ -443,3 +443,14 @@ pub fn capture_pointer(canvas: &yew::NodeRef, event: &web_sys::PointerEvent) {
         let _ = canvas.set_pointer_capture(event.pointer_id());
     }
 }
+
+/// Value of the input, text area or selection in which this event happened.
+pub fn field_text(event: &web_sys::Event) -> String {
+    let value = event.target().and_then(|field| js_sys::Reflect::get(&field, &"value".into()).ok());
+    value.and_then(|value| value.as_string()).unwrap_or_default()
+}
+
+/// [`field_text`] as a number, if it is one.
+pub fn field_number<Number: std::str::FromStr>(event: &web_sys::Event) -> Option<Number> {
+    field_text(event).parse().ok()
+}

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use web_sys::{HtmlInputElement, HtmlSelectElement};
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::paper;
@@ -11,6 +11,7 @@ use crate::recorded::{CountingRule, Edit, LogicalClock};
 use crate::scene::drawing::Blanks;
 use crate::session::{DrawMessage, DrawingForm, DrawingPanel, SessionMessage};
 use crate::ui::app::SharedSession;
+use crate::ui::browser::browser;
 use crate::ui::layout::header::text_button;
 
 const CLOCKS: [(Option<LogicalClock>, &str); 5] = [
@@ -84,7 +85,7 @@ fn choice(
 ) -> Html {
     let (act, count) = (act.clone(), names.len());
     let onchange = Callback::from(move |event: Event| {
-        let place = event.target_dyn_into::<HtmlSelectElement>().and_then(|select| select.value().parse().ok());
+        let place = browser::field_number(&event);
         place.filter(|place| *place < count).into_iter().for_each(|place| act.emit(message(place).into()));
     });
     html! {
@@ -120,7 +121,7 @@ fn chosen(panel: &DrawingPanel, act: &Callback<SessionMessage>) -> Html {
         };
     }
     let onchange = Callback::from(move |change: Event| {
-        let words = change.target_dyn_into::<HtmlInputElement>().map(|input| input.value()).unwrap_or_default();
+        let words = browser::field_text(&change);
         act.emit(DrawMessage::Do(Edit::Describe { event, words }).into());
     });
     html! {

@@ -1,6 +1,5 @@
 //! The answers, each at the end of a way in which the run could go on, and the act that turns the outcome.
 
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::picture::{CUT_ID, TURN_ID, answer_id, handle_id};
@@ -8,6 +7,7 @@ use crate::model::ProcessId;
 use crate::question::Given;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{AnswerView, DrawnCut, Phase, QuestionMessage, QuestionView, SessionMessage};
+use crate::ui::browser::browser;
 use crate::ui::layout::header::emit;
 use crate::ui::widgets::icon::{icon, sized};
 
@@ -68,7 +68,7 @@ fn own_cut(cut: &DrawnCut, question: &QuestionView, act: &Callback<SessionMessag
         let process = ProcessId(place as u16);
         let act = act.clone();
         let moved = Callback::from(move |event: InputEvent| {
-            let events = event.target_dyn_into::<HtmlInputElement>().and_then(|handle| handle.value().parse().ok());
+            let events = browser::field_number(&event);
             if let Some(events) = events {
                 act.emit(QuestionMessage::MoveCut(process, events).into());
             }

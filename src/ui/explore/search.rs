@@ -1,7 +1,6 @@
 //! Search of Explore: its field and its results.
 
 use wasm_bindgen::JsCast;
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::keys;
@@ -19,13 +18,10 @@ pub fn field(session: &Session, shared: &SharedSession, act: &Callback<SessionMe
     let query = session.workspace.explore.query.clone();
     let is_searching = !query.trim().is_empty();
     let groups = if is_searching { session.found_groups() } else { Vec::new() };
-    let typed = act.reform(|event: InputEvent| {
-        let field = event.target_dyn_into::<HtmlInputElement>();
-        ExploreMessage::Search(field.map(|field| field.value()).unwrap_or_default()).into()
-    });
+    let typed = act.reform(|event: InputEvent| ExploreMessage::Search(browser::field_text(&event)).into());
     let (keyed, state) = (act.clone(), shared.clone());
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
-        let typed = event.target_dyn_into::<HtmlInputElement>().map(|field| field.value()).unwrap_or_default();
+        let typed = browser::field_text(&event);
         let is_searching = !typed.trim().is_empty();
         match event.key().as_str() {
             "ArrowDown" if is_searching => keyed.emit(ExploreMessage::Choose(1).into()),

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use web_sys::{Element, HtmlInputElement};
+use web_sys::Element;
 use yew::prelude::*;
 
 use super::figure::{Drag, figure};
@@ -125,7 +125,7 @@ fn buttons(buttons: &[Button], act: &Callback<SessionMessage>) -> Html {
 fn slider(slider: &Slider, act: &Callback<SessionMessage>) -> Html {
     let at = slider.at;
     let oninput = act.reform(move |event: InputEvent| {
-        let number = event.target_dyn_into::<HtmlInputElement>().and_then(|input| input.value().parse().ok());
+        let number = browser::field_number(&event);
         LabMessage::Play(at.verb.with(number.unwrap_or(at.number))).into()
     });
     html! { <label>{ slider.label.clone() }<input type="range" max={slider.max.to_string()} step="5" value={at.number.to_string()} {oninput} /></label> }

@@ -1,12 +1,12 @@
 //! Texts beside two forks that are compared: which forks, how their moments correspond, what differs, who could tell.
 
-use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use super::header::{button, emit, text_button};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{CompareMessage, CompareView, SessionMessage, Shown};
 use crate::trace::Alignment;
+use crate::ui::browser::browser;
 use crate::ui::widgets::icon::icon;
 
 const ALIGNS: [(Alignment, &str); 3] =
@@ -81,8 +81,7 @@ pub fn diagram_label(session: &Shown) -> String {
 fn choose(session: &Shown, view: &CompareView, act: &Callback<SessionMessage>) -> Html {
     let act = act.clone();
     let onchange = Callback::from(move |event: Event| {
-        let select = event.target_dyn_into::<HtmlSelectElement>();
-        if let Some(other) = select.and_then(|select| select.value().parse().ok()) {
+        if let Some(other) = browser::field_number(&event) {
             act.emit(SessionMessage::Compare(CompareMessage::With(other)));
         }
     });

@@ -9,14 +9,14 @@ use crate::scene::overview::scrubber::span;
 use crate::session::{
     DiagramMessage, Panel, PanelMessage, PlaybackMessage, SPEEDS, SessionMessage, Shown, ViewMessage, Zoom,
 };
+use crate::ui::browser::browser;
 use crate::ui::widgets::icon::{icon, sized};
 
 /// The playhead as an ordinary slider over the strip's line.
 pub fn scrubber(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     let act = act.clone();
     let oninput = Callback::from(move |event: InputEvent| {
-        let input = event.target_dyn_into::<web_sys::HtmlInputElement>();
-        if let Some(event) = input.and_then(|input| input.value().parse().ok()) {
+        if let Some(event) = browser::field_number(&event) {
             act.emit(SessionMessage::Playback(PlaybackMessage::Seek(event)));
         }
     });
@@ -32,8 +32,7 @@ pub fn minimap(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     let ((from, to), last, span) = (session.window(), session.recording().last(), span(session.strip_tracks()));
     let centre = act.clone();
     let oninput = Callback::from(move |event: InputEvent| {
-        let input = event.target_dyn_into::<web_sys::HtmlInputElement>();
-        if let Some(event) = input.and_then(|input| input.value().parse().ok()) {
+        if let Some(event) = browser::field_number(&event) {
             centre.emit(SessionMessage::Diagram(DiagramMessage::Centre(event)));
         }
     });
@@ -63,8 +62,7 @@ pub fn transport(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     let play = if session.playback.playing { (GlyphKind::IconPause, "Pause") } else { (GlyphKind::IconPlay, "Play") };
     let choose = act.clone();
     let onchange = Callback::from(move |event: Event| {
-        let select = event.target_dyn_into::<web_sys::HtmlSelectElement>();
-        if let Some(speed) = select.and_then(|select| select.value().parse().ok()) {
+        if let Some(speed) = browser::field_number(&event) {
             choose.emit(SessionMessage::Playback(PlaybackMessage::SetSpeed(speed)));
         }
     });

@@ -12,6 +12,7 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{
     FaultTrackView, NewEntryForm, PanelMessage, ScriptEntryView, ScriptMessage, SessionMessage, Shown, ViewMessage,
 };
+use crate::ui::browser::browser;
 use crate::ui::panels::fault_picker::FaultPicker;
 use crate::ui::widgets::icon::icon;
 
@@ -90,8 +91,7 @@ fn slider(act: &Callback<SessionMessage>, entry: &ScriptEntryView, last: u32) ->
     let (Some(_), Some(event)) = (entry.at, entry.event) else { return html! {} };
     let (act, cue) = (act.clone(), entry.cue);
     let onchange = Callback::from(move |event: Event| {
-        let input = event.target_dyn_into::<HtmlInputElement>();
-        if let Some(event) = input.and_then(|input| input.value().parse().ok()) {
+        if let Some(event) = browser::field_number(&event) {
             act.emit(SessionMessage::Script(ScriptMessage::Move { cue, event }));
         }
     });

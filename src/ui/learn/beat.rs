@@ -1,6 +1,5 @@
 //! The open beat above the pictures: one sentence, and what to do.
 
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::question::Given;
@@ -167,7 +166,7 @@ fn fill(blanks: &[BlankView], is_open: bool, act: &Callback<SessionMessage>) -> 
     let blank = |(place, blank): (u16, &BlankView)| {
         let write = act.clone();
         let oninput = Callback::from(move |event: InputEvent| {
-            let text = event.target_dyn_into::<HtmlInputElement>().map(|input| input.value()).unwrap_or_default();
+            let text = browser::field_text(&event);
             write.emit(LessonMessage::Fill(place, text).into());
         });
         let enter = act.clone();

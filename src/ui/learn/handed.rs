@@ -1,6 +1,6 @@
 //! Submitted solutions, marked anew: one with its answers, or a whole class as a table.
 
-use web_sys::{HtmlInputElement, HtmlTextAreaElement};
+use web_sys::HtmlTextAreaElement;
 use yew::html::Scope;
 use yew::prelude::*;
 
@@ -65,7 +65,7 @@ pub fn end(session: &Session, view: &EndView, link: &Scope<App>, act: &Callback<
     let address = session.handed_link(&view.lesson).map(|fragment| format!("{}{fragment}", share::plain_address()));
     let write = act.clone();
     let sign = Callback::from(move |event: InputEvent| {
-        let name = event.target_dyn_into::<HtmlInputElement>().map(|input| input.value()).unwrap_or_default();
+        let name = browser::field_text(&event);
         write.emit(LessonMessage::Sign(name).into());
     });
     let wrong = (0..).zip(&view.report.beats).filter(|(_, beat)| beat.mark != Mark::Right);

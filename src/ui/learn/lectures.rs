@@ -1,6 +1,5 @@
 //! Lectures in the panel *Learn*: the list, and the steps of the one that is looked at.
 
-use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::html::Scope;
 use yew::prelude::*;
 
@@ -125,7 +124,7 @@ fn step(view: &LectureView, place: u16, step: &LectureStep, is_own: bool, act: &
     let write = |field: LectureField| {
         let act = act.clone();
         Callback::from(move |event: Event| {
-            let text = event.target_dyn_into::<HtmlTextAreaElement>().map(|area| area.value()).unwrap_or_default();
+            let text = browser::field_text(&event);
             act.emit(LectureMessage::Write(field, text).into());
         })
     };
@@ -159,7 +158,7 @@ fn counted(number: usize, thing: &str) -> String {
 fn written(act: &Callback<SessionMessage>, field: LectureField) -> Callback<Event> {
     let act = act.clone();
     Callback::from(move |event: Event| {
-        let text = event.target_dyn_into::<HtmlInputElement>().map(|input| input.value()).unwrap_or_default();
+        let text = browser::field_text(&event);
         act.emit(LectureMessage::Write(field, text).into());
     })
 }

@@ -1,6 +1,5 @@
 //! The panel of the checker: what is asked, how far the search has come, and what was found.
 
-use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 use crate::check::SchedulingMode;
@@ -10,13 +9,14 @@ use crate::session::{
     CheckJob, CheckMessage, CheckProgress, CoverageReply, MAY_WAIT, PropertyReply, Session, SessionMessage, Shown,
     budget_words,
 };
+use crate::ui::browser::browser;
 use crate::ui::layout::header::text_button;
 use crate::ui::widgets::icon::hued;
 
 fn typed(act: &Callback<SessionMessage>, message: fn(String) -> CheckMessage) -> Callback<Event> {
     let act = act.clone();
     Callback::from(move |event: Event| {
-        let text = event.target_dyn_into::<HtmlInputElement>().map(|input| input.value()).unwrap_or_default();
+        let text = browser::field_text(&event);
         act.emit(SessionMessage::Check(message(text)));
     })
 }
@@ -24,7 +24,7 @@ fn typed(act: &Callback<SessionMessage>, message: fn(String) -> CheckMessage) ->
 fn chosen(act: &Callback<SessionMessage>, message: impl Fn(&str) -> CheckMessage + 'static) -> Callback<Event> {
     let act = act.clone();
     Callback::from(move |event: Event| {
-        let value = event.target_dyn_into::<HtmlSelectElement>().map(|select| select.value()).unwrap_or_default();
+        let value = browser::field_text(&event);
         act.emit(SessionMessage::Check(message(&value)));
     })
 }

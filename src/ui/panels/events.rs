@@ -1,10 +1,10 @@
 //! List of events, with a search and filters.
 
-use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 use crate::model::ProcessId;
 use crate::session::{EventFilter, EventFilterMessage, PlaybackMessage, Session, SessionMessage, Shown};
+use crate::ui::browser::browser;
 use crate::ui::layout::header::{button, emit, text_button};
 
 /// Events shown in the list at a time.
@@ -57,7 +57,7 @@ pub fn panel(session: &Session, act: &Callback<SessionMessage>) -> Html {
 
 fn search(filter: &EventFilter, act: &Callback<SessionMessage>) -> Html {
     let typed = act.reform(|event: InputEvent| {
-        let text = event.target_dyn_into::<HtmlInputElement>().map(|field| field.value()).unwrap_or_default();
+        let text = browser::field_text(&event);
         EventFilterMessage::Text(text).into()
     });
     let keyed = act.clone();
@@ -77,7 +77,7 @@ fn search(filter: &EventFilter, act: &Callback<SessionMessage>) -> Html {
 
 fn process(session: &Shown, filter: &EventFilter, act: &Callback<SessionMessage>) -> Html {
     let onchange = act.reform(|event: Event| {
-        let chosen = event.target_dyn_into::<HtmlSelectElement>().and_then(|select| select.value().parse().ok());
+        let chosen = browser::field_number(&event);
         EventFilterMessage::Process(chosen.map(ProcessId)).into()
     });
     let now = filter.process.map_or(String::new(), |process| process.0.to_string());
@@ -95,7 +95,7 @@ fn process(session: &Shown, filter: &EventFilter, act: &Callback<SessionMessage>
 
 fn kind(filter: &EventFilter, act: &Callback<SessionMessage>) -> Html {
     let onchange = act.reform(|event: Event| {
-        let chosen = event.target_dyn_into::<HtmlSelectElement>().and_then(|select| select.value().parse().ok());
+        let chosen = browser::field_number(&event);
         EventFilterMessage::Kind(chosen.unwrap_or(0)).into()
     });
     let now = EventFilter::KINDS.iter().position(|(kind, _)| *kind == filter.kind).unwrap_or(0);

@@ -1,6 +1,6 @@
 //! The form in which a person prepares a run for others: a title, words beside steps, and questions that the run marks.
 
-use web_sys::{HtmlInputElement, HtmlSelectElement};
+use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use crate::document::Density;
@@ -8,6 +8,7 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{
     AnswerDraftView, Claim, DraftField, DraftView, ExerciseMessage, MOST_DRAFTED, SessionMessage, Shown,
 };
+use crate::ui::browser::browser;
 use crate::ui::layout::header::{emit, text_button};
 use crate::ui::widgets::icon::icon;
 
@@ -106,7 +107,7 @@ fn answer_form(
     let chosen = {
         let act = act.clone();
         Callback::from(move |event: Event| {
-            let value = event.target_dyn_into::<HtmlSelectElement>().map(|select| select.value()).unwrap_or_default();
+            let value = browser::field_text(&event);
             act.emit(ExerciseMessage::Write(DraftField::Claim(place), value).into());
         })
     };
@@ -148,7 +149,7 @@ fn line(label: &str, value: &str, onchange: Callback<Event>, words: Option<&[Str
 fn typed(act: &Callback<SessionMessage>, message: impl Fn(String) -> ExerciseMessage + 'static) -> Callback<Event> {
     let act = act.clone();
     Callback::from(move |event: Event| {
-        let text = event.target_dyn_into::<HtmlInputElement>().map(|input| input.value()).unwrap_or_default();
+        let text = browser::field_text(&event);
         act.emit(message(text).into());
     })
 }

@@ -1,7 +1,8 @@
 //! Choice of an action for the fault script: grouped, and found by typing.
 
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
+
+use crate::ui::browser::browser;
 
 /// A component, because what is typed here concerns nobody else.
 pub struct FaultPicker {
@@ -31,9 +32,7 @@ impl Component for FaultPicker {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let Props { id, groups } = ctx.props();
-        let oninput = ctx.link().callback(|event: InputEvent| {
-            event.target_dyn_into::<HtmlInputElement>().map(|input| input.value()).unwrap_or_default()
-        });
+        let oninput = ctx.link().callback(|event: InputEvent| browser::field_text(&event));
         let query = self.query.to_lowercase();
         let words: Vec<&str> = query.split_whitespace().collect();
         // Its place among all of them is its value.

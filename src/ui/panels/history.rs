@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use web_sys::{Element, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
+use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 use crate::lab;
@@ -67,7 +67,7 @@ fn choice(
 ) -> Html {
     let act = act.clone();
     let onchange = Callback::from(move |event: Event| {
-        let place = event.target_dyn_into::<HtmlSelectElement>().and_then(|select| select.value().parse().ok());
+        let place = browser::field_number(&event);
         place.into_iter().for_each(|place| act.emit(SessionMessage::History(message(place))));
     });
     html! {
@@ -83,7 +83,7 @@ fn choice(
 fn initial(now: Option<String>, act: &Callback<SessionMessage>) -> Html {
     let act = act.clone();
     let onchange = Callback::from(move |event: Event| {
-        let text = event.target_dyn_into::<HtmlInputElement>().map(|field| field.value()).unwrap_or_default();
+        let text = browser::field_text(&event);
         act.emit(SessionMessage::History(HistoryMessage::Initial(text)));
     });
     html! {
@@ -121,7 +121,7 @@ pub fn panel(
     let pasted = {
         let act = act.clone();
         Callback::from(move |event: Event| {
-            let text = event.target_dyn_into::<HtmlTextAreaElement>().map(|area| area.value()).unwrap_or_default();
+            let text = browser::field_text(&event);
             if !text.trim().is_empty() {
                 act.emit(SessionMessage::History(HistoryMessage::Read { name: "What was pasted".to_owned(), text }));
             }

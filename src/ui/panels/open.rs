@@ -1,12 +1,13 @@
 //! Opening a run from files: what was understood of them, and the names of their fields.
 
-use web_sys::{HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
+use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::html::Scope;
 use yew::prelude::*;
 
 use crate::recorded::FieldNames;
 use crate::session::{PASTED, ReadMessage, Session, SessionMessage};
 use crate::ui::app::{App, AppMessage};
+use crate::ui::browser::browser;
 use crate::ui::layout::header::text_button;
 
 pub fn panel(session: &Session, link: &Scope<App>, act: &Callback<SessionMessage>) -> Html {
@@ -18,7 +19,7 @@ pub fn panel(session: &Session, link: &Scope<App>, act: &Callback<SessionMessage
     });
     let paste = act.clone();
     let pasted = Callback::from(move |event: Event| {
-        let text = event.target_dyn_into::<HtmlTextAreaElement>().map(|area| area.value()).unwrap_or_default();
+        let text = browser::field_text(&event);
         paste.emit(ReadMessage::Files(vec![(PASTED.to_owned(), text)]).into());
     });
     html! {

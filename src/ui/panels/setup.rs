@@ -1,6 +1,5 @@
 //! Setup of a run: processes, links, seed, parameters, rules.
 
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::model::ProcessId;
@@ -8,6 +7,7 @@ use crate::scene::input::scene_input::Selection;
 use crate::session::{
     LinkCellView, Panel, PanelMessage, RunMessage, SelectionMessage, SessionMessage, SetupMessage, Shown,
 };
+use crate::ui::browser::browser;
 use crate::ui::layout::header::{emit, text_button};
 use crate::ui::widgets::fields;
 
@@ -107,7 +107,7 @@ fn number(
 ) -> Html {
     let (act, named) = (act.clone(), name.to_owned());
     let onchange = Callback::from(move |event: Event| {
-        let typed = event.target_dyn_into::<HtmlInputElement>().map(|input| input.value()).unwrap_or_default();
+        let typed = browser::field_text(&event);
         match typed.trim().parse().ok().and_then(&setting) {
             Some(setting) => act.emit(SessionMessage::Run(RunMessage::Configure(setting))),
             None => act.emit(SessionMessage::Panel(PanelMessage::Say(format!("{named} needs a whole number.")))),

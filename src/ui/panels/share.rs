@@ -1,6 +1,6 @@
 //! Giving the run to others: a link, a QR code for a room, code for another page, a file; and taking one from them.
 
-use web_sys::{HtmlInputElement, HtmlTextAreaElement};
+use web_sys::HtmlInputElement;
 use yew::html::Scope;
 use yew::prelude::*;
 
@@ -188,7 +188,7 @@ fn open(link: &Scope<App>) -> Html {
         AppMessage::File(file)
     });
     let pasted = link.callback(|event: Event| {
-        let text = event.target_dyn_into::<HtmlTextAreaElement>().map(|area| area.value()).unwrap_or_default();
+        let text = browser::field_text(&event);
         AppMessage::Do(RunMessage::Open(text).into())
     });
     html! {

@@ -1,6 +1,5 @@
 //! The panel of a sweep: how many seeds, how far it has come, how the runs ended, what they took, and a table of them.
 
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::model::Time;
@@ -8,6 +7,7 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::Hue;
 use crate::session::{MOST_SEEDS, Session, SessionMessage, SweepJob, SweepMessage, SweepSorting};
 use crate::sweep::{Distribution, FinalStatus, RunOutcome};
+use crate::ui::browser::browser;
 use crate::ui::layout::header::{emit, text_button};
 use crate::ui::widgets::icon::hued;
 
@@ -20,7 +20,7 @@ pub fn sweep(session: &Session, act: &Callback<SessionMessage>) -> Html {
     let seeds = {
         let act = act.clone();
         Callback::from(move |event: Event| {
-            let typed = event.target_dyn_into::<HtmlInputElement>().map(|input| input.value()).unwrap_or_default();
+            let typed = browser::field_text(&event);
             // What is no number is refused as none.
             act.emit(SessionMessage::Sweep(SweepMessage::Seeds(typed.trim().parse().unwrap_or(0))));
         })

@@ -60,7 +60,7 @@ impl Component for Late {
         };
         let (now, (first, last)) = (view.now, view.span);
         let oninput = act.reform(move |event: InputEvent| {
-            let step = event.target_dyn_into::<HtmlInputElement>().and_then(|input| input.value().parse().ok());
+            let step = browser::field_number(&event);
             PlaybackMessage::Seek(step.unwrap_or(now)).into()
         });
         let choice = |(place, (name, message)): (usize, &(String, SessionMessage))| {

@@ -1,9 +1,10 @@
 //! Groups of fields, drawn from what the session says of them.
 
-use web_sys::{HtmlInputElement, HtmlSelectElement};
+use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use crate::session::{FieldControl, FieldId, FieldView, GroupView, SelectionMessage, SessionMessage};
+use crate::ui::browser::browser;
 use crate::ui::layout::header::emit;
 use crate::ui::layout::side::verb_button;
 
@@ -38,8 +39,7 @@ pub fn field(view: &FieldView, act: &Callback<SessionMessage>) -> Html {
     let control = match &view.control {
         FieldControl::Number { value, fraction } => {
             let onchange = Callback::from(move |event: Event| {
-                let input = event.target_dyn_into::<HtmlInputElement>();
-                act_on.emit(SessionMessage::Field(knob, input.map(|input| input.value()).unwrap_or_default()));
+                act_on.emit(SessionMessage::Field(knob, browser::field_text(&event)));
             });
             let step = if *fraction { "any" } else { "1" };
             html! { <input class="field" type="number" {step} value={value.clone()} {onchange} /> }
