@@ -113,8 +113,7 @@ fn stored_work() -> [SessionMessage; 3] {
 
 /// Puts the page into its element.
 pub fn render() {
-    let root = web_sys::window().and_then(|window| window.document()).and_then(|page| page.get_element_by_id("page"));
-    if let Some(root) = root {
+    if let Some(root) = browser::element("page") {
         // The placeholder's layout must not stay with the page.
         root.set_class_name("");
         // The page has a main part of its own. Fails for no element that has an id.

@@ -25,8 +25,12 @@ const WATCH: &str = "watch";
 const VIEW_WATCH: &str = "view=watch";
 const TOOLS: &str = "tools";
 
-pub fn document_root() -> Option<Element> {
-    web_sys::window()?.document()?.document_element()
+pub fn document() -> Option<web_sys::Document> {
+    web_sys::window()?.document()
+}
+
+fn document_root() -> Option<Element> {
+    document()?.document_element()
 }
 
 /// The browser's answer to a media query, to ask and to listen to.
@@ -113,13 +117,11 @@ pub fn keep_lectures(text: &str) {
 
 /// Is the run presented? This outlives a reload of the page and no more.
 pub fn is_presenting() -> bool {
-    let storage = web_sys::window().and_then(|window| window.session_storage().ok().flatten());
-    storage.is_some_and(|storage| matches!(storage.get_item(PRESENT_KEY), Ok(Some(_))))
+    tab_storage().is_some_and(|storage| matches!(storage.get_item(PRESENT_KEY), Ok(Some(_))))
 }
 
 pub fn keep_presenting(on: bool) {
-    let storage = web_sys::window().and_then(|window| window.session_storage().ok().flatten());
-    if let Some(storage) = storage.filter(|_| !is_embedded()) {
+    if let Some(storage) = tab_storage().filter(|_| !is_embedded()) {
         // Without it a reload merely ends the presentation.
         let _ = if on { storage.set_item(PRESENT_KEY, "on") } else { storage.remove_item(PRESENT_KEY) };
     }
@@ -135,8 +137,7 @@ pub fn opens_simple(has_run: bool) -> bool {
         Some(TOOLS) => return false,
         _ => {}
     }
-    let tab = web_sys::window().and_then(|window| window.session_storage().ok().flatten());
-    let here = tab.and_then(|storage| storage.get_item(VIEW_KEY).ok().flatten());
+    let here = tab_storage().and_then(|storage| storage.get_item(VIEW_KEY).ok().flatten());
     let kept = if has_run { here } else { Some(recall(VIEW_KEY).unwrap_or_else(|| SIMPLE.to_owned())) };
     !is_embedded() && kept.as_deref() == Some(SIMPLE)
 }
@@ -145,8 +146,7 @@ pub fn opens_simple(has_run: bool) -> bool {
 pub fn keep_view(simple: bool) {
     let name = if simple { SIMPLE } else { TOOLS };
     remember(VIEW_KEY, name);
-    let tab = web_sys::window().and_then(|window| window.session_storage().ok().flatten());
-    if let Some(storage) = tab.filter(|_| !is_embedded()) {
+    if let Some(storage) = tab_storage().filter(|_| !is_embedded()) {
         // Without it a reload merely opens all tools.
         let _ = storage.set_item(VIEW_KEY, name);
     }
@@ -154,7 +154,7 @@ pub fn keep_view(simple: bool) {
 
 /// Does the page fill the whole screen?
 pub fn is_full_screen() -> bool {
-    let document = web_sys::window().and_then(|window| window.document());
+    let document = document();
     document.is_some_and(|document| document.fullscreen_element().is_some())
 }
 
@@ -184,16 +184,24 @@ pub fn set_code_docked(docked: bool) {
 
 /// Brings the first lit line of the docked pseudocode into sight, and moves nothing else.
 pub fn reveal_code() {
-    let room =
-        web_sys::window().and_then(|window| window.document()).and_then(|page| page.get_element_by_id("code-room"));
-    let Some(room) = room else { return };
-    let lit = room.query_selector(".is-lit").ok().flatten();
-    if let Some(lit) = lit {
+    if let Some(room) = element("code-room") {
+        reveal_lit_line(&room, 1.0 / 3.0);
+    }
+}
+
+/// Scrolls the first lit line of a listing into sight if it is not, to this fraction of the height.
+pub fn reveal_lit_line(room: &Element, fraction: f64) {
+    if let Ok(Some(lit)) = room.query_selector(".is-lit") {
         let (line, view) = (lit.get_bounding_client_rect(), room.get_bounding_client_rect());
         if line.top() < view.top() || line.bottom() > view.bottom() {
-            room.set_scroll_top(room.scroll_top() + (line.top() - view.top() - view.height() / 3.0) as i32);
+            room.set_scroll_top(room.scroll_top() + (line.top() - view.top() - fraction * view.height()) as i32);
         }
     }
+}
+
+/// Storage of this tab: it outlives a reload and no more.
+fn tab_storage() -> Option<web_sys::Storage> {
+    web_sys::window()?.session_storage().ok().flatten()
 }
 
 fn storage() -> Option<web_sys::Storage> {
@@ -233,8 +241,7 @@ pub fn fragment() -> String {
 
 /// Is the page longer than its window?
 pub fn can_scroll() -> bool {
-    let root = web_sys::window().and_then(|window| window.document()).and_then(|page| page.document_element());
-    root.is_some_and(|root| root.scroll_height() > root.client_height() + 1)
+    document_root().is_some_and(|root| root.scroll_height() > root.client_height() + 1)
 }
 
 /// The address of the page without its fragment.
@@ -279,7 +286,7 @@ pub fn download(name: &str, kind: &str, text: &str) -> Option<()> {
 /// Saves bytes as a file on the person's machine.
 pub fn download_blob(name: &str, blob: &web_sys::Blob) -> Option<()> {
     let url = web_sys::Url::create_object_url_with_blob(blob).ok()?;
-    let document = web_sys::window()?.document()?;
+    let document = document()?;
     let anchor: HtmlAnchorElement = document.create_element("a").ok()?.dyn_into().ok()?;
     anchor.set_href(&url);
     anchor.set_download(name);
@@ -309,13 +316,13 @@ pub fn takes_keys(element: Option<Element>, key: &str) -> bool {
 
 /// The title of the page: what it is about, if that has words of its own.
 pub fn set_title(about: Option<&str>) {
-    if let Some(document) = web_sys::window().and_then(|window| window.document()) {
+    if let Some(document) = document() {
         document.set_title(&about.map_or("Orrery".to_owned(), |about| format!("{about} · Orrery")));
     }
 }
 
-fn element(id: &str) -> Option<Element> {
-    web_sys::window()?.document()?.get_element_by_id(id)
+pub fn element(id: &str) -> Option<Element> {
+    document()?.get_element_by_id(id)
 }
 
 /// Writes the text of the element with this id, if there is one. Only for elements that are drawn without any.
@@ -333,10 +340,14 @@ pub fn set_style(id: &str, properties: &[(&str, String)]) {
     }
 }
 
+/// Element that has the keyboard focus.
+pub fn focused() -> Option<Element> {
+    document()?.active_element()
+}
+
 /// Did the element that had the keyboard focus go, or has none had it yet?
 pub fn has_lost_focus() -> bool {
-    let active = web_sys::window().and_then(|window| window.document()).and_then(|page| page.active_element());
-    active.is_none_or(|element| element.tag_name() == "BODY")
+    focused().is_none_or(|element| element.tag_name() == "BODY")
 }
 
 /// Moves the keyboard focus to the element with this id, if there is one.
@@ -349,7 +360,7 @@ pub fn focus(id: &str) -> bool {
 /// Sets every choice that names its value to it. A browser stops listening to `selected` on an option that somebody once
 /// chose, so what was refused would go on showing.
 pub fn settle_choices() {
-    let page = web_sys::window().and_then(|window| window.document());
+    let page = document();
     let Some(found) = page.and_then(|page| page.query_selector_all("select[data-now]").ok()) else { return };
     for index in 0..found.length() {
         let select = found.item(index).and_then(|node| node.dyn_into::<web_sys::HtmlSelectElement>().ok());
@@ -365,7 +376,7 @@ pub fn cores() -> u32 {
 
 /// The address of the program's own script, which a worker loads too.
 pub fn program() -> Option<String> {
-    let page = web_sys::window()?.document()?;
+    let page = document()?;
     let named = page.query_selector("meta[name=\"orrery:program\"]").ok()??.get_attribute("content")?;
     let base = page.base_uri().ok()??;
     Some(web_sys::Url::new_with_base(&named, &base).ok()?.href())

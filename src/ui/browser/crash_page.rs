@@ -3,6 +3,8 @@
 
 use wasm_bindgen::prelude::*;
 
+use super::browser;
+
 /// The script's object; a worker has none.
 fn rescue() -> Option<JsValue> {
     js_sys::Reflect::get(&js_sys::global(), &"orreryRescue".into()).ok().filter(JsValue::is_object)
@@ -22,8 +24,7 @@ pub fn install() {
         let report = JsValue::from(format!("Orrery {} stopped: {info}", env!("CARGO_PKG_VERSION")));
         web_sys::console::error_1(&report);
         let Some(rescue) = rescue() else { return };
-        let show = js_sys::Reflect::get(&rescue, &"show".into()).and_then(|show| show.dyn_into::<js_sys::Function>());
         // If even this fails there is nothing left to try.
-        let _ = show.and_then(|show| show.call1(&rescue, &report));
+        let _ = browser::call(&rescue, "show", &[&report]);
     }));
 }

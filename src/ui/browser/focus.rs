@@ -28,7 +28,7 @@ pub struct Focus {
 impl Focus {
     /// Before an act of the person.
     pub fn note(&mut self) {
-        self.last = active().and_then(|element| element.dyn_into().ok());
+        self.last = browser::focused().and_then(|element| element.dyn_into().ok());
     }
 
     /// After the page was drawn anew.
@@ -48,17 +48,12 @@ impl Focus {
                 _ => {}
             }
             // What was closed by a key of its own has taken the focus with it; elsewhere it stays.
-            let lost = || active().is_none_or(|element| element.tag_name() == "BODY");
-            if let Some(before) = self.before[place].take_if(|_| !open[place]).filter(|_| lost()) {
+            if let Some(before) = self.before[place].take_if(|_| !open[place]).filter(|_| browser::has_lost_focus()) {
                 // It may be gone; then the focus stays where the browser puts it.
                 let _ = before.focus();
             }
         }
     }
-}
-
-fn active() -> Option<Element> {
-    web_sys::window()?.document()?.active_element()
 }
 
 /// Answer to Escape in the part that has the focus. A list that hangs from its name closes at once; a part of the page

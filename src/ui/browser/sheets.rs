@@ -26,7 +26,7 @@ pub fn adopt(styles: &'static str) {
 
 /// The security policy allows no style elements, but sheets that a script of the page makes.
 fn sheet(styles: &str) -> Result<(), JsValue> {
-    let page = web_sys::window().and_then(|window| window.document()).ok_or(JsValue::NULL)?;
+    let page = browser::document().ok_or(JsValue::NULL)?;
     let make: js_sys::Function = Reflect::get(&js_sys::global(), &"CSSStyleSheet".into())?.dyn_into()?;
     let sheet = Reflect::construct(&make, &Array::new())?;
     browser::call(&sheet, "replaceSync", &[&styles.into()])?;

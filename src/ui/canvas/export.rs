@@ -88,7 +88,7 @@ fn calmly<T>(session: &mut Session, draw: impl FnOnce(&Session) -> T) -> T {
 
 /// A canvas of its own, outside the page, and what paints on it.
 pub fn easel(figure: &ExportOptions) -> Option<(HtmlCanvasElement, CanvasPainter)> {
-    let document = web_sys::window()?.document()?;
+    let document = browser::document()?;
     let canvas: HtmlCanvasElement = document.create_element("canvas").ok()?.dyn_into().ok()?;
     let mut painter = CanvasPainter::new(canvas.clone(), !figure.clear).ok()?;
     painter.resize(figure.width as f32, figure.height as f32, f64::from(figure.sharpness));
@@ -129,12 +129,12 @@ pub fn blob_of(canvas: &HtmlCanvasElement) -> Promise {
 pub fn node(list: &DisplayList, colours: &Colours, options: &SvgOptions<'_>) -> Option<web_sys::Node> {
     let text = element(list, colours, options);
     let parsed = web_sys::DomParser::new().ok()?.parse_from_string(&text, web_sys::SupportedType::ImageSvgXml).ok()?;
-    web_sys::window()?.document()?.import_node_with_deep(parsed.document_element()?.unchecked_ref(), true).ok()
+    browser::document()?.import_node_with_deep(parsed.document_element()?.unchecked_ref(), true).ok()
 }
 
 /// Puts the picture with its words on the sheet that only a printer sees. Text from outside is set as text.
 pub fn fill_paper(whole: &Session) -> Option<()> {
-    let document = web_sys::window()?.document()?;
+    let document = browser::document()?;
     clear_paper();
     if whole.view.panel == Panel::Draw {
         // The session that is shown while a question is open has no drawing.
@@ -174,7 +174,7 @@ pub fn fill_paper(whole: &Session) -> Option<()> {
 
 /// Takes the sheet away again.
 pub fn clear_paper() {
-    let page = web_sys::window().and_then(|window| window.document());
+    let page = browser::document();
     if let Some(paper) = page.and_then(|page| page.query_selector(".paper").ok().flatten()) {
         paper.remove();
     }

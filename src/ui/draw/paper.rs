@@ -46,7 +46,7 @@ pub fn save(shared: &SharedSession, colours: &Rc<Colours>, form: DrawingForm) ->
 }
 
 fn png(list: &DisplayList, colours: &Rc<Colours>) -> Option<()> {
-    let page = web_sys::window()?.document()?;
+    let page = browser::document()?;
     let canvas: HtmlCanvasElement = page.create_element("canvas").ok()?.dyn_into().ok()?;
     let mut painter = CanvasPainter::new(canvas.clone(), true).ok()?;
     painter.resize(list.width, list.height, SHARPNESS);
@@ -90,7 +90,7 @@ pub fn print() {
 
 /// Puts the drawing on the sheets that only a printer sees: a worksheet, and its solution behind it.
 pub fn fill_paper(panel: &DrawingPanel) -> Option<()> {
-    let page = web_sys::window()?.document()?;
+    let page = browser::document()?;
     let paper = page.create_element("div").ok()?;
     paper.set_class_name("paper is-drawing");
     let sheets: &[bool] = if panel.blanks == Blanks::None { &[false] } else { &[true, false] };

@@ -3,26 +3,23 @@
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlInputElement, KeyboardEvent};
 
+use crate::ui::browser::browser;
+
 /// The search, by its class.
 const FIELD: &str = ".explore .find input";
 /// Selector of the elements that the arrow keys reach.
 const STOPS: &str = ".shelves .stop";
 
-fn page() -> Option<web_sys::Document> {
-    web_sys::window()?.document()
-}
-
 /// Does something within this element have the focus, or the search?
 pub fn has_focus(room: &HtmlElement) -> bool {
-    let active = page().and_then(|page| page.active_element());
-    active.is_some_and(|active| {
+    browser::focused().is_some_and(|active| {
         active.tag_name() != "BODY"
             && (room.contains(Some(&active)) || active.closest(".explore").is_ok_and(|found| found.is_some()))
     })
 }
 
 fn field() -> Option<HtmlInputElement> {
-    page()?.query_selector(FIELD).ok()??.dyn_into().ok()
+    browser::document()?.query_selector(FIELD).ok()??.dyn_into().ok()
 }
 
 /// Puts the focus into the search, behind what is written there. Returns whether there is one.
@@ -41,7 +38,9 @@ pub fn to_field() {
 
 /// Elements that the arrow keys reach, each with its place on the page.
 fn stops() -> Vec<(HtmlElement, web_sys::DomRect)> {
-    let Some(found) = page().and_then(|page| page.query_selector_all(STOPS).ok()) else { return Vec::new() };
+    let Some(found) = browser::document().and_then(|page| page.query_selector_all(STOPS).ok()) else {
+        return Vec::new();
+    };
     let stop = |place| found.item(place)?.dyn_into::<HtmlElement>().ok();
     (0..found.length()).filter_map(stop).map(|stop| (stop.clone(), stop.get_bounding_client_rect())).collect()
 }

@@ -99,8 +99,7 @@ pub fn open(shared: &SharedSession, act: &Callback<SessionMessage>, thing: Thing
 
 /// Scrolls the list so that the chosen answer is in sight.
 pub fn reveal_chosen() {
-    let page = web_sys::window().and_then(|window| window.document());
-    if let Some(chosen) = page.and_then(|page| page.get_element_by_id(CHOSEN)) {
+    if let Some(chosen) = browser::element(CHOSEN) {
         let nearest = browser::object(&[("block", "nearest".into())]);
         // Without it the list can still be scrolled.
         let _ = browser::call(chosen.unchecked_ref(), "scrollIntoView", &[&nearest]);

@@ -24,7 +24,7 @@ pub type Listener = EventListener;
 /// Listeners on the document, the window and the system's wishes. They are dropped with the component, never before.
 pub fn add_listeners(link: &Scope<App>, session: &SharedSession) -> Vec<Listener> {
     let mut listeners = Vec::new();
-    if let Some(document) = web_sys::window().and_then(|window| window.document()) {
+    if let Some(document) = browser::document() {
         let keys = link.clone();
         listeners.push(listen(&document, "keydown", move |event| {
             keys.send_message(AppMessage::Key(event.unchecked_into()));
@@ -110,7 +110,7 @@ impl App {
         }));
         // Text is measured for the page's own fonts; paint once more when they have arrived.
         let link = ctx.link().clone();
-        let fonts = web_sys::window().and_then(|window| window.document()).map(|page| page.fonts());
+        let fonts = browser::document().map(|page| page.fonts());
         if let Some(Ok(ready)) = fonts.map(|fonts| fonts.ready()) {
             wasm_bindgen_futures::spawn_local(async move {
                 // Without its fonts the page is still usable, so nothing is said.

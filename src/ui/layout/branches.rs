@@ -12,6 +12,7 @@ use crate::session::{
     BranchMessage, BranchTrackView, BranchView, CompareMessage, Panel, PanelMessage, Session, SessionMessage, Shown,
 };
 use crate::trace::Recording;
+use crate::ui::browser::browser;
 use crate::ui::widgets::icon::{hued, icon};
 
 /// The size of the picture of a whole run in the list.
@@ -77,7 +78,7 @@ fn hold(event: PointerEvent) {
 fn dropped(act: &Callback<SessionMessage>, fork: usize) -> Callback<PointerEvent> {
     let act = act.clone();
     Callback::from(move |event: PointerEvent| {
-        let page = web_sys::window().and_then(|window| window.document());
+        let page = browser::document();
         let (x, y) = (event.client_x() as f32, event.client_y() as f32);
         let under = page.and_then(|page| page.element_from_point(x, y));
         let name = under.and_then(|under| under.closest("[data-fork]").ok().flatten());

@@ -98,16 +98,14 @@ pub fn follow_pointer(pointer: &NodeRef, event: &PointerEvent) {
 
 /// Asks for the whole screen, or gives it back. A browser may refuse; then the page fills its window.
 pub fn fill_screen(on: bool) {
-    let Some(document) = web_sys::window().and_then(|window| window.document()) else { return };
+    let Some(document) = browser::document() else { return };
     let target: Option<(wasm_bindgen::JsValue, &str)> = if on {
         document.document_element().map(|root| (root.into(), "requestFullscreen"))
     } else {
         browser::is_full_screen().then(|| (document.into(), "exitFullscreen"))
     };
     let Some((owner, name)) = target else { return };
-    let Ok(method) = js_sys::Reflect::get(&owner, &name.into()) else { return };
-    let Some(method) = method.dyn_ref::<js_sys::Function>() else { return };
-    if let Ok(promise) = method.call0(&owner) {
+    if let Ok(promise) = browser::call(&owner, name, &[]) {
         // A refusal would otherwise be reported as an error that nobody handled.
         let promise = js_sys::Promise::resolve(&promise);
         wasm_bindgen_futures::spawn_local(async move {

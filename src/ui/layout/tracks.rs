@@ -117,8 +117,7 @@ const LATER: &str = "script-later";
 
 /// Value of a field of the form.
 fn field(id: &str) -> String {
-    let element = web_sys::window().and_then(|window| window.document()).and_then(|page| page.get_element_by_id(id));
-    let Some(element) = element else { return String::new() };
+    let Some(element) = browser::element(id) else { return String::new() };
     match element.dyn_into::<HtmlSelectElement>() {
         Ok(select) => select.value(),
         Err(element) => element.dyn_into::<HtmlInputElement>().map(|input| input.value()).unwrap_or_default(),

@@ -97,12 +97,7 @@ impl Component for Editor {
             return;
         };
         self.shown = first;
-        if let Some(lit) = room.query_selector(".is-lit").ok().flatten() {
-            let (line, view) = (lit.get_bounding_client_rect(), room.get_bounding_client_rect());
-            if line.top() < view.top() || line.bottom() > view.bottom() {
-                room.set_scroll_top(room.scroll_top() + (line.top() - view.top() - view.height() / 2.0) as i32);
-            }
-        }
+        browser::reveal_lit_line(&room, 0.5);
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
@@ -173,8 +168,7 @@ impl Editor {
     }
 
     fn has_caret(&self) -> bool {
-        let page = web_sys::window().and_then(|window| window.document());
-        page.and_then(|page| page.active_element()).is_some_and(|element| element.id() == PROGRAM_ID)
+        browser::focused().is_some_and(|element| element.id() == PROGRAM_ID)
     }
 
     fn key(&mut self, ctx: &Context<Self>, event: &KeyboardEvent) {
