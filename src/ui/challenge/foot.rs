@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use crate::scene::draw::glyph::GlyphKind;
+use crate::scene::words::sentence::capital;
 use crate::session::{
     ActGroup, ActMessage, BranchMessage, ChallengeMessage, ChallengeView, PanelMessage, Phase, Session, SessionMessage,
     WatchView,
@@ -79,11 +80,6 @@ fn acts(view: &ChallengeView, act: &Callback<SessionMessage>) -> Html {
             </ul>
         </details>
     }
-}
-
-fn capital(text: &str) -> String {
-    let mut letters = text.chars();
-    letters.next().map_or(String::new(), |first| first.to_uppercase().chain(letters).collect())
 }
 
 /// Copies a link that holds what was done.

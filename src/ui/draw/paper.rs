@@ -8,14 +8,14 @@ use yew::prelude::*;
 
 use crate::paint::canvas::CanvasPainter;
 use crate::paint::colours::Colours;
-use crate::paint::svg::{self, SvgOptions, svg_in};
+use crate::paint::svg::{SvgOptions, svg_in};
 use crate::scene::draw::display_list::DisplayList;
 use crate::scene::draw::theme::{Theme, Tone};
 use crate::scene::drawing::Blanks;
 use crate::session::{DrawingForm, DrawingPanel, PanelMessage, SessionMessage};
 use crate::ui::app::SharedSession;
 use crate::ui::browser::browser;
-use crate::ui::canvas::export::blob_of;
+use crate::ui::canvas::export::{blob_of, node};
 use crate::ui::panels::share;
 
 /// Device pixels to one of the picture's in a PNG.
@@ -101,12 +101,10 @@ pub fn fill_paper(panel: &DrawingPanel) -> Option<()> {
     page.body()?.append_child(&paper).ok().map(drop)
 }
 
-/// One sheet. The SVG that is parsed here is what our own painter wrote; text from outside is set as text.
+/// One printed sheet.
 fn picture(page: &Document, panel: &DrawingPanel, is_worksheet: bool) -> Option<Element> {
-    let text =
-        svg::element(&panel.sheet(!is_worksheet).picture(&panel.run), &Colours::of(Theme::Light), &options(panel));
-    let parsed = web_sys::DomParser::new().ok()?.parse_from_string(&text, web_sys::SupportedType::ImageSvgXml).ok()?;
-    let picture = page.import_node_with_deep(parsed.document_element()?.unchecked_ref(), true).ok()?;
+    let list = panel.sheet(!is_worksheet).picture(&panel.run);
+    let picture = node(&list, &Colours::of(Theme::Light), &options(panel))?;
     let sheet = page.create_element("section").ok()?;
     sheet.append_child(&picture).ok()?;
     Some(sheet)

@@ -36,23 +36,33 @@ pub fn foot(session: &Shown, question: Option<&QuestionView>, act: &Callback<Ses
     }
 }
 
+/// Button of the transport, with an icon in place of its label.
+pub fn playback_button(
+    act: &Callback<SessionMessage>,
+    message: PlaybackMessage,
+    class: &'static str,
+    label: &'static str,
+    disabled: bool,
+    glyph: GlyphKind,
+) -> Html {
+    html! {
+        <button type="button" {class} {disabled} aria-label={label} title={label} onclick={emit(act, message)}>{ sized(glyph, 18, "") }</button>
+    }
+}
+
 fn transport(session: &Shown, question: Option<&QuestionView>, act: &Callback<SessionMessage>) -> Html {
     let playing = session.playback.playing;
     // An open question is not passed by waiting.
     let waits =
         question.is_some_and(|question| question.phase == Phase::Open && session.playback.event >= question.stop);
-    let go = |message: PlaybackMessage, class: &'static str, label: &'static str, disabled: bool, inside: Html| {
-        html! {
-            <button type="button" {class} {disabled} aria-label={label} title={label} onclick={emit(act, message)}>{ inside }</button>
-        }
-    };
+    let go = |message, class, label, disabled, glyph| playback_button(act, message, class, label, disabled, glyph);
     let play = if playing { (GlyphKind::IconPause, "Pause") } else { (GlyphKind::IconPlay, "Play") };
     html! {
         <>
-            { go(PlaybackMessage::Start, "go only-wide", "To the start", session.playback.event == 0, sized(GlyphKind::IconStart, 18, "")) }
-            { go(PlaybackMessage::Step(-1), "go", "Back one event", session.playback.event == 0, sized(GlyphKind::IconPrev, 18, "")) }
-            { go(PlaybackMessage::TogglePlay, "go boxed", play.1, waits, sized(play.0, 18, "")) }
-            { go(PlaybackMessage::Step(1), "go", "Forward one event", waits, sized(GlyphKind::IconNext, 18, "")) }
+            { go(PlaybackMessage::Start, "go only-wide", "To the start", session.playback.event == 0, GlyphKind::IconStart) }
+            { go(PlaybackMessage::Step(-1), "go", "Back one event", session.playback.event == 0, GlyphKind::IconPrev) }
+            { go(PlaybackMessage::TogglePlay, "go boxed", play.1, waits, play.0) }
+            { go(PlaybackMessage::Step(1), "go", "Forward one event", waits, GlyphKind::IconNext) }
         </>
     }
 }

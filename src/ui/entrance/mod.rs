@@ -8,6 +8,7 @@ mod sheet;
 mod top;
 mod vote;
 
+pub use foot::playback_button;
 pub use picture::Places;
 pub use sheet::Sheet;
 pub use top::top;

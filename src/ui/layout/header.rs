@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use super::lens;
+use super::property::status_icon;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::{Hue, Theme};
 use crate::session::{
@@ -19,15 +20,13 @@ pub fn button(
     label: &str,
     inside: Html,
 ) -> Html {
-    let act = act.clone();
-    let onclick = Callback::from(move |_: MouseEvent| act.emit(message.clone()));
+    let onclick = emit(act, message);
     html! { <button type="button" {class} {onclick} aria-label={label.to_owned()} title={label.to_owned()}>{ inside }</button> }
 }
 
 /// A button whose text is its name.
 pub fn text_button(act: &Callback<SessionMessage>, message: SessionMessage, class: &'static str, inside: Html) -> Html {
-    let act = act.clone();
-    let onclick = Callback::from(move |_: MouseEvent| act.emit(message.clone()));
+    let onclick = emit(act, message);
     html! { <button type="button" {class} {onclick}>{ inside }</button> }
 }
 
@@ -121,12 +120,12 @@ pub fn emit(act: &Callback<SessionMessage>, message: impl Into<SessionMessage>) 
 }
 
 fn lamp(session: &Shown, place: u8, view: &PropertyView, act: &Callback<SessionMessage>) -> Html {
-    let (glyph, family, word) = match view.state {
-        StatusTone::Holds => (GlyphKind::LampOk, Hue::Green, "holds"),
-        StatusTone::Reached => (GlyphKind::LampOk, Hue::Green, "reached"),
-        StatusTone::Open => (GlyphKind::LampUnknown, Hue::Slate, "open"),
-        StatusTone::Blocked => (GlyphKind::Pause, Hue::Amber, "blocked"),
-        StatusTone::Broken => (GlyphKind::Violation, Hue::Red, "violated"),
+    let word = match view.state {
+        StatusTone::Holds => "holds",
+        StatusTone::Reached => "reached",
+        StatusTone::Open => "open",
+        StatusTone::Blocked => "blocked",
+        StatusTone::Broken => "violated",
     };
     let mut name = view.name.to_owned();
     if let Some(first) = name.get_mut(..1) {
@@ -134,7 +133,7 @@ fn lamp(session: &Shown, place: u8, view: &PropertyView, act: &Callback<SessionM
     }
     let title = format!("{} {}", view.promise, view.sentence);
     let class = classes!("lamp", format!("is-{word}"));
-    let inside = html! { <>{ hued(glyph, family) }<span>{ name }</span><span class="unseen">{ format!(": {word}. {}", view.sentence) }</span></> };
+    let inside = html! { <>{ status_icon(view.state) }<span>{ name }</span><span class="unseen">{ format!(": {word}. {}", view.sentence) }</span></> };
     let open = session.causality.explained == Some(place);
     html! {
         <li {class}><button type="button" {title} aria-expanded={open.to_string()} onclick={emit(act, CausalityMessage::Explain(place))}>{ inside }</button></li>

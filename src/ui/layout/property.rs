@@ -11,18 +11,12 @@ use crate::ui::widgets::icon::{hued, icon};
 pub fn explanation(view: &ExplanationView, act: &Callback<SessionMessage>) -> Html {
     let property = &view.property;
     let broken = property.state == StatusTone::Broken;
-    let (glyph, family) = match property.state {
-        StatusTone::Holds | StatusTone::Reached => (GlyphKind::LampOk, Hue::Green),
-        StatusTone::Open => (GlyphKind::LampUnknown, Hue::Slate),
-        StatusTone::Blocked => (GlyphKind::Pause, Hue::Amber),
-        StatusTone::Broken => (GlyphKind::Violation, Hue::Red),
-    };
     let count = view.events.len();
     let steps = property.event.unwrap_or_default();
     html! {
         <section class="say explained" id="explained" aria-label="Property">
             <div class="sub">
-                <h2>{ hued(glyph, family) }{ " " }{ property.promise.clone() }</h2>
+                <h2>{ status_icon(property.state) }{ " " }{ property.promise.clone() }</h2>
                 { button(act, SessionMessage::Panel(PanelMessage::Close), "", "Close the property (Escape)", icon(GlyphKind::IconClose)) }
             </div>
             <p class={classes!(broken.then_some("is-violated"))}>{ property.sentence.clone() }</p>
@@ -48,4 +42,15 @@ pub fn explanation(view: &ExplanationView, act: &Callback<SessionMessage>) -> Ht
             }
         </section>
     }
+}
+
+/// Icon for the status of a property.
+pub fn status_icon(status: StatusTone) -> Html {
+    let (glyph, family) = match status {
+        StatusTone::Holds | StatusTone::Reached => (GlyphKind::LampOk, Hue::Green),
+        StatusTone::Open => (GlyphKind::LampUnknown, Hue::Slate),
+        StatusTone::Blocked => (GlyphKind::Pause, Hue::Amber),
+        StatusTone::Broken => (GlyphKind::Violation, Hue::Red),
+    };
+    hued(glyph, family)
 }

@@ -121,8 +121,8 @@ pub fn check(session: &Session, act: &Callback<SessionMessage>) -> Html {
     }
 }
 
-/// With a comma between thousands.
-fn grouped(number: u64) -> String {
+/// A number with commas between its thousands: “41,000”.
+pub fn thousands(number: u64) -> String {
     let digits = number.to_string();
     let comma = |place: usize| place > 0 && (digits.len() - place).is_multiple_of(3);
     digits.char_indices().fold(String::new(), |mut text, (place, digit)| {
@@ -147,7 +147,7 @@ fn results(session: &Shown, check: &CheckJob, act: &Callback<SessionMessage>) ->
         _ => "Stopped; what was found is kept.",
     };
     let rate =
-        if *millis < 100 { String::new() } else { format!(", {} states a second", grouped(states * 1000 / millis)) };
+        if *millis < 100 { String::new() } else { format!(", {} states a second", thousands(states * 1000 / millis)) };
     let within =
         if budget.is_empty() { "with nothing beyond the plan".to_owned() } else { format!("with at most {budget}") };
     let order = if *free { "in any order" } else { "by the clock" };
@@ -158,9 +158,9 @@ fn results(session: &Shown, check: &CheckJob, act: &Callback<SessionMessage>) ->
             <p class="hint" role="status">{ state }</p>
             if check.news.rounds > 0 {
                 <p class="hint">
-                    { format!("{} states, {} transitions", grouped(*states), grouped(*transitions)) }
+                    { format!("{} states, {} transitions", thousands(*states), thousands(*transitions)) }
                     if check.running {
-                        { format!(", depth {depth}, {} waiting{rate}, {} MB. Round {round} of {rounds}: {order}, {within}.", grouped(*waiting as u64), bytes >> 20) }
+                        { format!(", depth {depth}, {} waiting{rate}, {} MB. Round {round} of {rounds}: {order}, {within}.", thousands(*waiting as u64), bytes >> 20) }
                     } else {
                         { format!(" in {round} of {rounds} rounds{rate}, {} MB.", bytes >> 20) }
                     }
@@ -220,7 +220,7 @@ fn answer(
                 order(*free),
                 at_most(budget),
                 where_silent(silent),
-                grouped(u64::from(*states))
+                thousands(u64::from(*states))
             ),
         ),
         PropertyReply::Unknown(_) if check.running => {
@@ -232,7 +232,7 @@ fn answer(
             let seen = extent.as_ref().map_or("not searched".to_owned(), |extent| {
                 let order = order(extent.free);
                 let at_most = at_most(&extent.budget) + &where_silent(&extent.silent);
-                let (states, depth) = (grouped(u64::from(extent.states)), extent.depth);
+                let (states, depth) = (thousands(u64::from(extent.states)), extent.depth);
                 if extent.whole {
                     format!("no violation {order}{at_most}: all {states} states were seen; what goes beyond them was not searched")
                 } else {

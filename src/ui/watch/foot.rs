@@ -7,6 +7,7 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{
     BranchMessage, MarkView, PlaybackMessage, SessionMessage, Shown, TouchChoice, ViewMessage, WatchView,
 };
+use crate::ui::entrance::playback_button;
 use crate::ui::layout::header::emit;
 use crate::ui::widgets::icon::{icon, sized};
 use crate::ui::widgets::menu;
@@ -33,11 +34,7 @@ pub fn foot(session: &Shown, view: &WatchView, act: &Callback<SessionMessage>) -
 }
 
 pub fn transport(session: &Shown, act: &Callback<SessionMessage>) -> Html {
-    let go = |message: PlaybackMessage, class: &'static str, label: &'static str, disabled: bool, sign: GlyphKind| {
-        html! {
-            <button type="button" {class} {disabled} aria-label={label} title={label} onclick={emit(act, message)}>{ sized(sign, 18, "") }</button>
-        }
-    };
+    let go = |message, class, label, disabled, glyph| playback_button(act, message, class, label, disabled, glyph);
     let at_start = session.playback.event == 0;
     let (sign, label) = match session.playback.playing {
         true => (GlyphKind::IconPause, "Pause"),

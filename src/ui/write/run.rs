@@ -4,9 +4,7 @@ use yew::prelude::*;
 
 use super::start;
 use crate::scene::draw::display_list::HitTarget;
-use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::path::Rect;
-use crate::scene::draw::theme::Hue;
 use crate::scene::simple::{Layout, Options, Screen};
 use crate::session::{
     BugSearch, CheckMessage, Panel, PanelMessage, Session, SessionMessage, Shown, StatusTone, WriteHeading,
@@ -15,8 +13,9 @@ use crate::session::{
 use crate::ui::browser::browser;
 use crate::ui::entrance::Watched;
 use crate::ui::layout::header::emit;
+use crate::ui::layout::property::status_icon;
+use crate::ui::panels::check::thousands;
 use crate::ui::watch;
-use crate::ui::widgets::icon::hued;
 
 /// Size of the button that asks something of a process, and its distance from the lane, px.
 const WIDTH: f32 = 184.0;
@@ -65,14 +64,14 @@ fn heading(session: &Shown, own: &WriteHeading, told: &str, act: &Callback<Sessi
 /// What the program promises, and the search for a run that breaks it.
 fn promises(session: &Session, view: &WriteView, act: &Callback<SessionMessage>) -> Html {
     let promise = |(place, view): (u8, crate::session::PropertyView)| {
-        let (glyph, hue, word) = match view.state {
-            StatusTone::Holds | StatusTone::Reached => (GlyphKind::LampOk, Hue::Green, "holds"),
-            StatusTone::Open => (GlyphKind::LampUnknown, Hue::Slate, "not yet"),
-            StatusTone::Blocked => (GlyphKind::Pause, Hue::Amber, "waits"),
-            StatusTone::Broken => (GlyphKind::Violation, Hue::Red, "violated"),
+        let word = match view.state {
+            StatusTone::Holds | StatusTone::Reached => "holds",
+            StatusTone::Open => "not yet",
+            StatusTone::Blocked => "waits",
+            StatusTone::Broken => "violated",
         };
         let is_broken = view.state == StatusTone::Broken;
-        let inside = html! { <>{ hued(glyph, hue) }<span>{ view.name.clone() }</span><span class="unseen">{ format!(": {word}") }</span></> };
+        let inside = html! { <>{ status_icon(view.state) }<span>{ view.name.clone() }</span><span class="unseen">{ format!(": {word}") }</span></> };
         html! {
             <li key={place} class={is_broken.then_some("is-broken")} title={format!("{} {}", view.promise, view.sentence)}>
                 if is_broken {
@@ -121,16 +120,6 @@ fn search(view: &WriteView, keeps_order: bool, act: &Callback<SessionMessage>) -
             }
         </div>
     }
-}
-
-/// A number with its thousands apart: “41,000”.
-fn thousands(number: u64) -> String {
-    let digits = number.to_string();
-    let apart = |(place, digit): (usize, char)| {
-        let comma = place > 0 && (digits.len() - place).is_multiple_of(3);
-        comma.then_some(',').into_iter().chain([digit])
-    };
-    digits.chars().enumerate().flat_map(apart).collect()
 }
 
 /// Makes the picture one that is watched. Events of a line, or those that explain a violation, have numbers.
