@@ -4,26 +4,20 @@
 
 let ready;
 
-async function prepare(address, module, document, events) {
+/** Loads the program and hands the job to its function `name`. Gives the program, or false if it cannot read the job. */
+async function prepare(name, address, module, ...job) {
   const program = await import(address);
   await program.default({ module_or_path: module });
   await program.loadTools();
-  return program.sweepPrepare(document, events) && program;
-}
-
-async function begin(address, module, task) {
-  const program = await import(address);
-  await program.default({ module_or_path: module });
-  await program.loadTools();
-  return program.checkPrepare(task) && program;
+  return program[name](...job) && program;
 }
 
 onmessage = async ({ data }) => {
   try {
     if (data.length === 4) {
-      ready = prepare(...data);
+      ready = prepare("sweepPrepare", ...data);
     } else if (data.length === 3) {
-      ready = begin(...data);
+      ready = prepare("checkPrepare", ...data);
     } else if (data.length === 1) {
       postMessage([(await ready).checkWork(...data)]);
     } else {
