@@ -15,7 +15,7 @@ use super::canvas::animation::AnimationLoop;
 use super::canvas::canvases::Canvases;
 use super::canvas::colours::CanvasColours;
 use super::canvas::film::Film;
-use super::entrance::{self, Followed, Sheet};
+use super::entrance::{self, QuestionFocus, Sheet};
 use super::input::drag_handle::HandleDrag;
 use super::input::drag_process::ProcessDrag;
 use super::input::gesture::Gesture;
@@ -45,58 +45,58 @@ pub type SharedCanvases = Rc<RefCell<Option<Canvases>>>;
 
 pub struct App {
     pub(super) session: SharedSession,
-    pub(super) stage: SharedCanvases,
+    pub(super) canvases: SharedCanvases,
     /// The picture of the simple view, and its canvas.
     pub(super) sheet: Rc<RefCell<Option<Sheet>>>,
-    pub(super) canvas: NodeRef,
-    pub(super) frames: Option<AnimationLoop>,
+    pub(super) sheet_canvas: NodeRef,
+    pub(super) animation: Option<AnimationLoop>,
     pub(super) arena: NodeRef,
     pub(super) diagram: NodeRef,
     pub(super) strip: NodeRef,
     pub(super) tooltip: NodeRef,
     /// Dragging along the time axis.
-    pub(super) dragging: bool,
+    pub(super) is_scrubbing: bool,
     /// The process that was pressed in the arena.
-    pub(super) carried: Option<ProcessDrag>,
+    pub(super) process_drag: Option<ProcessDrag>,
     /// Start of a line through the arena.
-    pub(super) line: Option<Point>,
+    pub(super) split_start: Option<Point>,
     /// Drag along a lane that is under way.
-    pub(super) grab: Option<HandleDrag>,
+    pub(super) handle_drag: Option<HandleDrag>,
     pub(super) gesture: Gesture,
     /// Pull at the paper of a watched run.
     pub(super) pull: Option<Pull>,
     /// Way of the wheel over it that is not a whole step yet.
-    pub(super) turned: f64,
+    pub(super) wheel_remainder: f64,
     pub(super) single_keys: bool,
     pub(super) all_keys: bool,
     /// The colours of the canvases.
-    pub(super) shade: CanvasColours,
-    pub(super) ring: NodeRef,
+    pub(super) palette: CanvasColours,
+    pub(super) pointer_marks: NodeRef,
     pub(super) embed: Option<Embed>,
     pub(super) film: Option<Film>,
     focus: Focus,
-    followed: Followed,
-    led: learn::Led,
+    question_focus: QuestionFocus,
+    lesson_focus: learn::LessonFocus,
     /// Whether the simple view was drawn last, and whether its run was still to come; `None` before the first picture.
-    raised: Option<(bool, bool)>,
+    attached_for: Option<(bool, bool)>,
     address: Address,
     /// Time at which the elements last followed the session, in the browser's milliseconds.
     pub(super) rendered_at: f64,
     /// Another one each time that the words beside the pictures may have changed.
-    pub(super) told: u32,
+    pub(super) words_version: u32,
     /// What waits until the tools have loaded: the last message, and what was typed after it.
-    pub(super) waiting: Vec<SessionMessage>,
-    hands: BackgroundJobs,
+    pub(super) waiting_for_tools: Vec<SessionMessage>,
+    jobs: BackgroundJobs,
     /// Listeners on the document; dropped with the component, never before.
     _listeners: Vec<Listener>,
-    sharpness: f64,
-    _sharpness: Option<Listener>,
-    pub(super) _observer: Option<listeners::SizeObserver>,
+    pixel_ratio: f64,
+    _pixel_ratio_listener: Option<Listener>,
+    pub(super) size_observer: Option<listeners::SizeObserver>,
 }
 
 /// Whether the address asks for no more than the first question, for which the tools are not needed.
 pub fn is_first_visit() -> bool {
-    let run = browser::run_here();
+    let run = browser::addressed_run();
     let is_there = |place: Next| place.algorithm.is_none_or(|algorithm| has_algorithm(&algorithm));
     let asks_first = run.is_empty() || address::question(&run).is_some_and(is_there);
     asks_first && browser::opens_simple(false) && !browser::is_embedded() && !browser::is_presenting()
@@ -132,7 +132,7 @@ impl Component for App {
             stored_work().into_iter().for_each(|message| session.update(message));
         }
         session.view.votes = browser::query("vote").as_deref() == Some("1");
-        let run = browser::run_here();
+        let run = browser::addressed_run();
         let is_question = address::question(&run).is_some();
         if is_question || browser::opens_simple(!run.is_empty() && address::needs_view(&run)) {
             session.update(QuestionMessage::SetDensity(Density::Simple));
@@ -163,62 +163,62 @@ impl Component for App {
         let session: SharedSession = Rc::new(RefCell::new(session));
         let link = ctx.link().clone();
         let listeners = listeners::add_listeners(&link, &session);
-        let stage = SharedCanvases::default();
-        api::expose(session.clone(), stage.clone(), link.callback(|()| AppMessage::Changed));
+        let canvases = SharedCanvases::default();
+        api::expose(session.clone(), canvases.clone(), link.callback(|()| AppMessage::ChangedByScript));
         App {
             session,
-            stage,
+            canvases,
             sheet: Rc::default(),
-            canvas: NodeRef::default(),
-            frames: None,
+            sheet_canvas: NodeRef::default(),
+            animation: None,
             arena: NodeRef::default(),
             diagram: NodeRef::default(),
             strip: NodeRef::default(),
             tooltip: NodeRef::default(),
-            dragging: false,
-            carried: None,
-            line: None,
-            grab: None,
+            is_scrubbing: false,
+            process_drag: None,
+            split_start: None,
+            handle_drag: None,
             gesture: Gesture::default(),
             pull: None,
-            turned: 0.0,
+            wheel_remainder: 0.0,
             single_keys: browser::single_keys(),
             all_keys: false,
-            shade: CanvasColours::new(browser::theme()),
-            ring: NodeRef::default(),
+            palette: CanvasColours::new(browser::theme()),
+            pointer_marks: NodeRef::default(),
             embed,
             film: None,
             focus: Focus::default(),
-            followed: Followed::default(),
-            led: learn::Led::default(),
-            raised: None,
+            question_focus: QuestionFocus::default(),
+            lesson_focus: learn::LessonFocus::default(),
+            attached_for: None,
             address,
             rendered_at: 0.0,
-            told: 0,
-            waiting: Vec::new(),
-            hands: BackgroundJobs::default(),
+            words_version: 0,
+            waiting_for_tools: Vec::new(),
+            jobs: BackgroundJobs::default(),
             _listeners: listeners,
-            sharpness: browser::sharpness(),
-            _sharpness: listeners::sharpness(ctx.link()),
-            _observer: None,
+            pixel_ratio: browser::pixel_ratio(),
+            _pixel_ratio_listener: listeners::on_pixel_ratio_change(ctx.link()),
+            size_observer: None,
         }
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
         self.rendered_at = browser::now();
         let drawn = (self.is_simple(), self.session.borrow().is_coming());
-        if self.raised.replace(drawn) != Some(drawn) {
-            self.raise_pictures(ctx);
+        if self.attached_for.replace(drawn) != Some(drawn) {
+            self.attach_canvases(ctx);
         }
         if first {
             self.load_tools(ctx);
-            self.run_frames(ctx);
+            self.start_animation(ctx);
             crash_page::remember(&self.session.borrow().fragment());
-            self.hands.sync(&self.session, ctx.link().callback(AppMessage::Do));
+            self.jobs.sync(&self.session, ctx.link().callback(AppMessage::Do));
         }
         let panel = self.session.borrow().view.panel;
         if panel != Panel::None {
-            browser::settle_choices();
+            browser::sync_selects();
         }
         self.focus.follow(&self.session.borrow());
         browser::reveal_code();
@@ -229,79 +229,79 @@ impl Component for App {
             sheet.paint(&session);
             // On the wall a focus would point at an answer, and Space would give it.
             let question = session.visible().question_view().filter(|_| session.view.presenting.is_none());
-            self.followed.follow(question.as_ref());
+            self.question_focus.follow(question.as_ref());
         } else {
-            self.followed.follow(None);
+            self.question_focus.follow(None);
         }
-        self.led.follow(&self.session.borrow());
+        self.lesson_focus.follow(&self.session.borrow());
     }
 
-    fn update(&mut self, ctx: &Context<Self>, act: AppMessage) -> bool {
-        if act.may_change_words() {
-            self.told = self.told.wrapping_add(1);
+    fn update(&mut self, ctx: &Context<Self>, message: AppMessage) -> bool {
+        if message.may_change_words() {
+            self.words_version = self.words_version.wrapping_add(1);
         }
-        match act {
+        match message {
             AppMessage::Do(message) => {
                 let tick = matches!(message, SessionMessage::Playback(PlaybackMessage::Tick(_)));
                 self.perform(ctx, message);
-                if tick && memo::is_rushing(&self.session.borrow(), browser::now() - self.rendered_at) {
+                if tick && memo::is_too_fast_to_read(&self.session.borrow(), browser::now() - self.rendered_at) {
                     // The pictures go on; nobody could read the words.
                     self.refresh();
                     return false;
                 }
                 true
             }
-            AppMessage::Changed => {
+            AppMessage::ChangedByScript => {
                 self.hover(None, None);
                 self.follow_session(ctx, true);
                 true
             }
             AppMessage::Key(event) => self.key(ctx, &event),
-            AppMessage::Leave => {
+            AppMessage::PointerLeave => {
                 self.hover(None, None);
                 false
             }
-            AppMessage::Over(event) => {
-                if !self.pulls(ctx, &event) {
-                    self.over(&event);
+            AppMessage::SheetMove(event) => {
+                if !self.continue_pull(ctx, &event) {
+                    self.hover_sheet(&event);
                 }
                 false
             }
-            AppMessage::Hold(event) => {
-                self.take_hold(&event);
+            AppMessage::SheetPress(event) => {
+                self.start_pull(&event);
                 false
             }
-            AppMessage::Roll(event) => {
+            AppMessage::SheetWheel(event) => {
                 self.wheel_over_time(ctx, &event);
                 false
             }
-            AppMessage::Choose(event) => {
-                self.choose(ctx, &event);
+            AppMessage::SheetClick(event) => {
+                self.click_sheet(ctx, &event);
                 true
             }
             AppMessage::Resize => {
                 self.refresh();
                 // What panels paint follows when the page is drawn anew.
-                std::mem::replace(&mut self.sharpness, browser::sharpness()) != browser::sharpness()
+                std::mem::replace(&mut self.pixel_ratio, browser::pixel_ratio()) != browser::pixel_ratio()
             }
-            AppMessage::Restored => {
-                self.stage.borrow_mut().iter_mut().for_each(Canvases::restore);
+            AppMessage::RepaintAll => {
+                self.canvases.borrow_mut().iter_mut().for_each(Canvases::restore);
                 self.sheet.borrow_mut().iter_mut().for_each(Sheet::restore);
                 self.refresh();
                 false
             }
-            AppMessage::Scheme => {
+            AppMessage::ColourScheme => {
                 if !browser::has_theme() {
                     let dark = browser::matches("(prefers-color-scheme: dark)");
                     self.session.borrow_mut().view.looks.theme = if dark { Theme::Dark } else { Theme::Light };
                 }
                 true
             }
-            AppMessage::Sharpness => {
-                self._sharpness = listeners::sharpness(ctx.link());
+            AppMessage::PixelRatio => {
+                self._pixel_ratio_listener = listeners::on_pixel_ratio_change(ctx.link());
                 true
             }
-            AppMessage::Visit => {
+            AppMessage::Navigated => {
                 self.open_address(ctx);
                 true
             }
@@ -309,11 +309,11 @@ impl Component for App {
                 self.address.leave_page(&self.session.borrow());
                 false
             }
-            AppMessage::Screen => {
+            AppMessage::FullScreen => {
                 self.follow_full_screen(ctx);
                 true
             }
-            AppMessage::Fragment => {
+            AppMessage::WriteAddress => {
                 let Some(fragment) = self.address.write_scheduled(&self.session.borrow(), self.is_simple()) else {
                     return false;
                 };
@@ -321,21 +321,21 @@ impl Component for App {
                 // The link to the page in full holds it too.
                 self.embed.is_some()
             }
-            AppMessage::Tools(arrived) => {
+            AppMessage::ToolsLoaded(arrived) => {
                 self.receive_tools(ctx, arrived);
                 true
             }
             // Only the tools have what sends these.
-            act => tools::loaded().is_some_and(|tools| (tools.update)(self, ctx, act)),
+            other => tools::loaded().is_some_and(|tools| (tools.update)(self, ctx, other)),
         }
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let whole = self.session.borrow();
         let session = whole.visible();
-        let meaning = self.session.clone();
+        let shared = self.session.clone();
         // What is chosen in what is shown has another number in the whole run.
-        let act = ctx.link().callback(move |message| AppMessage::Do(meaning.borrow().to_whole_run(message)));
+        let act = ctx.link().callback(move |message| AppMessage::Do(shared.borrow().to_whole_run(message)));
         let link = ctx.link();
         let presenting = session.view.presenting.is_some();
         let is_coming = whole.is_coming();
@@ -362,7 +362,7 @@ impl Component for App {
             <>
             if let Some(tools) = tools {
                 { (tools.above)(self, &act) }
-            } else if !self.waiting.is_empty() {
+            } else if !self.waiting_for_tools.is_empty() {
                 // Something was pressed that needs them.
                 <p class="arriving" role="status">{ "Loading …" }</p>
             }
@@ -371,7 +371,7 @@ impl Component for App {
                 <div key={if is_coming { "coming" } else if simple { "simple" } else { "tools" }} class="under" inert={session.view.panel != Panel::None}>
                     if simple {
                         { program }
-                        { entrance::page(session, (&self.canvas, &self.tooltip), link, &act, watched.as_ref()) }
+                        { entrance::page(session, (&self.sheet_canvas, &self.tooltip), link, &act, watched.as_ref()) }
                     } else if let Some(tools) = tools {
                         { (tools.workbench)(self, ctx, &act) }
                     }
@@ -399,19 +399,19 @@ impl App {
         }
         if message.needs_tools() && tools::loaded().is_none() {
             if !matches!(message, SessionMessage::Explore(ExploreMessage::Type(_))) {
-                self.waiting.clear();
+                self.waiting_for_tools.clear();
             }
-            self.waiting.push(message);
+            self.waiting_for_tools.push(message);
             return self.load_tools(ctx);
         }
-        self.told = self.told.wrapping_add(u32::from(!memo::is_diagram_only(&message)));
+        self.words_version = self.words_version.wrapping_add(u32::from(!memo::is_diagram_only(&message)));
         let message = match message {
             SessionMessage::Run(RunMessage::Open(text)) => {
                 SessionMessage::Run(RunMessage::Opening(OpenMessage::Begin(text)))
             }
             other => other,
         };
-        let kept = PreferenceChanges::before(&message, &self.session.borrow());
+        let preferences = PreferenceChanges::before(&message, &self.session.borrow());
         // Beside a question there is no place for the pseudocode.
         let wants_code = matches!(message, SessionMessage::View(ViewMessage::ToggleCode));
         let needs_tools = entrance::needs_tools(&message) || wants_code && !self.session.borrow().is_watched();
@@ -419,43 +419,43 @@ impl App {
             self.session.borrow_mut().update(QuestionMessage::SetDensity(Density::Tools));
         }
         // What a sweep brings, many times a second, is not in the address, and neither are the questions that have come.
-        let moves = !matches!(
+        let changes_address = !matches!(
             message,
             SessionMessage::Sweep(SweepMessage::Came { .. })
                 | SessionMessage::Check(CheckMessage::News(..))
                 | SessionMessage::Question(QuestionMessage::Loaded(..))
                 | SessionMessage::Explore(ExploreMessage::Learn(_))
         );
-        let stays = tooltip::outlives(&message);
+        let keeps_tooltip = tooltip::outlives(&message);
         let code = self.session.borrow().view.looks.code;
         self.focus.note();
         self.session.borrow_mut().update(message);
-        kept.after(&self.session.borrow());
+        preferences.after(&self.session.borrow());
         if self.session.borrow().view.looks.code != code {
             browser::set_code_docked(!code);
         }
-        if !stays {
+        if !keeps_tooltip {
             // What the pointer was on may have moved, or may not be known.
             self.hover(None, None);
         }
-        self.follow_session(ctx, moves);
+        self.follow_session(ctx, changes_address);
     }
 
     /// Brings the address and the background jobs in step with a session that has changed.
-    fn follow_session(&mut self, ctx: &Context<Self>, moves: bool) {
+    fn follow_session(&mut self, ctx: &Context<Self>, changes_address: bool) {
         if self.address.follow_opened(&self.session.borrow(), self.is_simple()) {
             // A film shows one run.
             self.film = None;
         }
-        if moves {
+        if changes_address {
             self.address.schedule_write(&self.session.borrow(), ctx.link());
         }
-        self.hands.sync(&self.session, ctx.link().callback(AppMessage::Do));
+        self.jobs.sync(&self.session, ctx.link().callback(AppMessage::Do));
     }
 
     /// Opens what the address names, after the browser went there.
     fn open_address(&mut self, ctx: &Context<Self>) {
-        let run = browser::run_here();
+        let run = browser::addressed_run();
         if !run.is_empty() {
             self.address.is_navigating = true;
             // A phone takes the code of the next question in the same tab.
@@ -479,11 +479,11 @@ impl App {
 
     /// Performs the messages that waited for the tools, or says why these have not arrived.
     fn receive_tools(&mut self, ctx: &Context<Self>, arrived: Result<(), String>) {
-        let wanted = std::mem::take(&mut self.waiting);
+        let waiting = std::mem::take(&mut self.waiting_for_tools);
         match arrived {
             Ok(()) => {
                 texts::keep_all_when_idle();
-                stored_work().into_iter().chain(wanted).for_each(|message| self.perform(ctx, message));
+                stored_work().into_iter().chain(waiting).for_each(|message| self.perform(ctx, message));
             }
             Err(why) => self.perform(ctx, PanelMessage::Say(why).into()),
         }
@@ -494,7 +494,7 @@ impl App {
         if tools::loaded().is_none() {
             let link = ctx.link().clone();
             wasm_bindgen_futures::spawn_local(async move {
-                link.send_message(AppMessage::Tools(tools::load().await));
+                link.send_message(AppMessage::ToolsLoaded(tools::load().await));
             });
         }
     }
@@ -505,22 +505,22 @@ impl App {
         if theme != browser::theme() {
             browser::set_theme(theme);
         }
-        self.shade.set_theme(theme);
-        if let Some(stage) = self.stage.borrow_mut().as_mut() {
-            stage.set_colours(self.shade.colours.clone(), theme.enlargement(), browser::is_still());
-            stage.follow(&self.session.borrow());
+        self.palette.set_theme(theme);
+        if let Some(canvases) = self.canvases.borrow_mut().as_mut() {
+            canvases.set_colours(self.palette.colours.clone(), theme.enlargement(), browser::prefers_reduced_motion());
+            canvases.follow(&self.session.borrow());
         }
         if let Some(sheet) = self.sheet.borrow_mut().as_mut() {
-            sheet.set_colours(self.shade.colours.clone(), browser::is_still());
+            sheet.set_colours(self.palette.colours.clone(), browser::prefers_reduced_motion());
             sheet.follow(&self.session.borrow());
         }
-        if let Some(frames) = &self.frames {
-            frames.kick();
+        if let Some(animation) = &self.animation {
+            animation.request_frame();
         }
     }
 
     fn key(&mut self, ctx: &Context<Self>, event: &KeyboardEvent) -> bool {
-        let Some(message) = self.meaning(event) else { return false };
+        let Some(message) = self.key_message(event) else { return false };
         event.prevent_default();
         self.perform(ctx, message);
         true

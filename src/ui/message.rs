@@ -10,46 +10,46 @@ use crate::session::SessionMessage;
 pub enum AppMessage {
     Do(SessionMessage),
     /// A script has changed the session.
-    Changed,
+    ChangedByScript,
     Key(KeyboardEvent),
-    Pointer(CanvasId, PointerEvent),
-    Leave,
+    PointerMove(CanvasId, PointerEvent),
+    PointerLeave,
     /// On the picture of the simple view.
-    Over(PointerEvent),
-    Choose(MouseEvent),
+    SheetMove(PointerEvent),
+    SheetClick(MouseEvent),
     /// The pointer takes hold of the picture of the simple view.
-    Hold(PointerEvent),
+    SheetPress(PointerEvent),
     /// The wheel over it.
-    Roll(WheelEvent),
+    SheetWheel(WheelEvent),
     Press(CanvasId, PointerEvent),
     Release(PointerEvent),
     DoubleClick(CanvasId, MouseEvent),
     Wheel(WheelEvent),
     Resize,
     /// The memory of a canvas is new.
-    Restored,
+    RepaintAll,
     /// The system has become dark or light.
-    Scheme,
+    ColourScheme,
     /// A pixel of the page has another size on the screen.
-    Sharpness,
+    PixelRatio,
     /// The browser went to another address: back, forward, or as somebody typed it.
-    Visit,
+    Navigated,
     /// The browser closes the page, or loads it again.
     LeavePage,
     /// The page fills the screen, or does no longer.
-    Screen,
+    FullScreen,
     SingleKeys(bool),
     /// The sheet of keys shows all commands.
     AllKeys(bool),
-    Output(ExportCommand),
+    Export(ExportCommand),
     Copy(String),
     File(Option<web_sys::File>),
     /// Files of one recorded run.
     Files(Vec<web_sys::File>),
     Save,
-    Fragment,
+    WriteAddress,
     /// The tools have arrived, or not.
-    Tools(Result<(), String>),
+    ToolsLoaded(Result<(), String>),
 }
 
 impl AppMessage {
@@ -60,10 +60,10 @@ impl AppMessage {
             AppMessage::Do(_)
                 | AppMessage::Key(_)
                 | AppMessage::Wheel(_)
-                | AppMessage::Pointer(..)
-                | AppMessage::Over(_)
-                | AppMessage::Leave
-                | AppMessage::Output(ExportCommand::Frame)
+                | AppMessage::PointerMove(..)
+                | AppMessage::SheetMove(_)
+                | AppMessage::PointerLeave
+                | AppMessage::Export(ExportCommand::Frame)
         )
     }
 }

@@ -39,7 +39,7 @@ pub fn page(app: &App, ctx: &Context<App>, act: &Callback<SessionMessage>) -> Ht
     }
     let (session, link) = (whole.visible(), ctx.link());
     let pane = |pane: CanvasId, canvas: &NodeRef, class: &'static str, label: String| {
-        let moved = link.callback(move |event| AppMessage::Pointer(pane, event));
+        let moved = link.callback(move |event| AppMessage::PointerMove(pane, event));
         let pressed = link.callback(move |event| AppMessage::Press(pane, event));
         let twice = link.callback(move |event| AppMessage::DoubleClick(pane, event));
         html! {
@@ -48,11 +48,11 @@ pub fn page(app: &App, ctx: &Context<App>, act: &Callback<SessionMessage>) -> Ht
                 onpointermove={moved} onpointerdown={pressed} ondblclick={twice}
                 onpointerup={link.callback(AppMessage::Release)}
                 onpointercancel={link.callback(AppMessage::Release)}
-                onpointerleave={link.callback(|_| AppMessage::Leave)}
+                onpointerleave={link.callback(|_| AppMessage::PointerLeave)}
             />
         }
     };
-    let part = |draw| memo::memo(&app.session, act, app.told, draw);
+    let part = |draw| memo::memo(&app.session, act, app.words_version, draw);
     let diagram_label = compare::diagram_label(session);
     let presenting = session.view.presenting.is_some();
     // How far a talk has come tells nothing of what comes next.
@@ -63,7 +63,7 @@ pub fn page(app: &App, ctx: &Context<App>, act: &Callback<SessionMessage>) -> Ht
         <>
             if !alone {
                 { part(header::header) }
-                { part(header::lamps) }
+                { part(header::properties) }
             }
             <main class={compare::stage_class(session)} onwheel={link.callback(AppMessage::Wheel)}>
                 <h1 class="unseen">{ format!("{}: {}", session.card().name, session.run.title) }</h1>
@@ -114,7 +114,7 @@ pub fn room(app: &App, act: &Callback<SessionMessage>) -> Html {
         <>
             if app.is_simple() { { room::over(&whole, act) } } else { { room::over_tools(&whole) } }
             { presentation::curtain(session, act) }
-            { presentation::pointer(session, &app.ring) }
+            { presentation::pointer(session, &app.pointer_marks) }
         </>
     }
 }
@@ -122,7 +122,7 @@ pub fn room(app: &App, act: &Callback<SessionMessage>) -> Html {
 /// Overlays of the page: panels, and the run that is being opened.
 pub fn over(app: &App, ctx: &Context<App>, act: &Callback<SessionMessage>) -> Html {
     let whole = app.session.borrow();
-    let (keys, painted) = ((app.single_keys, app.all_keys), (&app.session, &app.shade.colours));
+    let (keys, painted) = ((app.single_keys, app.all_keys), (&app.session, &app.palette.colours));
     html! {
         <>
             { opening(&whole, act) }
@@ -132,10 +132,10 @@ pub fn over(app: &App, ctx: &Context<App>, act: &Callback<SessionMessage>) -> Ht
 }
 
 /// Does what only the workbench and its panels send. Returns whether the page is to be drawn anew.
-pub fn update(app: &mut App, ctx: &Context<App>, act: AppMessage) -> bool {
-    match act {
-        AppMessage::Pointer(pane, event) => {
-            app.pointer(ctx, pane, &event);
+pub fn update(app: &mut App, ctx: &Context<App>, message: AppMessage) -> bool {
+    match message {
+        AppMessage::PointerMove(pane, event) => {
+            app.move_pointer(ctx, pane, &event);
             false
         }
         AppMessage::Press(pane, event) => {
@@ -143,7 +143,7 @@ pub fn update(app: &mut App, ctx: &Context<App>, act: AppMessage) -> bool {
             true
         }
         AppMessage::Release(event) => {
-            (app.dragging, app.grab, app.carried, app.line) = (false, None, None, None);
+            (app.is_scrubbing, app.handle_drag, app.process_drag, app.split_start) = (false, None, None, None);
             let click = app.gesture.release(event.pointer_id());
             if click {
                 app.perform(ctx, SessionMessage::Select(SelectionMessage::Select(Selection::Nothing)));
@@ -159,7 +159,7 @@ pub fn update(app: &mut App, ctx: &Context<App>, act: AppMessage) -> bool {
         }
         AppMessage::Wheel(event) => {
             event.prevent_default();
-            let place = |at| app.stage.borrow().as_ref().map(|stage| stage.along(at).1);
+            let place = |at| app.canvases.borrow().as_ref().map(|canvases| canvases.along(at).1);
             let message = gesture::wheel(&event, app.diagram.cast::<web_sys::Element>().as_ref(), place);
             app.perform(ctx, message);
             true
@@ -168,7 +168,7 @@ pub fn update(app: &mut App, ctx: &Context<App>, act: AppMessage) -> bool {
             app.all_keys = on;
             true
         }
-        AppMessage::Output(output) => {
+        AppMessage::Export(output) => {
             // The bar that says how far a film is need not follow each picture.
             let shown = !matches!(output, ExportCommand::Frame) || browser::now() - app.rendered_at > PROGRESS_MS;
             let said = export::perform(output, &app.session, &mut app.film, ctx.link());
@@ -193,12 +193,12 @@ pub fn update(app: &mut App, ctx: &Context<App>, act: AppMessage) -> bool {
         }
         AppMessage::File(file) => {
             if let Some(file) = file {
-                app.read(ctx, file);
+                app.open_file(ctx, file);
             }
             true
         }
         AppMessage::Files(files) => {
-            app.read_all(ctx, files);
+            app.open_files(ctx, files);
             false
         }
         AppMessage::Save => {

@@ -56,9 +56,9 @@ fn free_calls(object: &JsValue) {
     }
 }
 
-fn page<T>(look: impl FnOnce(&SharedSession, &Callback<()>) -> Result<T, String>) -> Result<T, JsValue> {
+fn page<T>(call: impl FnOnce(&SharedSession, &Callback<()>) -> Result<T, String>) -> Result<T, JsValue> {
     let page = PAGE.with_borrow(Clone::clone).ok_or_else(|| error("the page is not ready"))?;
-    look(&page.0, &page.2).map_err(|text| error(&text))
+    call(&page.0, &page.2).map_err(|text| error(&text))
 }
 
 pub(in crate::ui) fn error(text: &str) -> JsValue {

@@ -11,22 +11,22 @@ use crate::session::{CheckJob, Session};
 use crate::ui::app::SharedSession;
 
 /// A promise that a search will keep.
-struct Waiting {
+struct PendingPromise {
     number: u32,
-    keep: Function,
-    refuse: Function,
+    resolve: Function,
+    reject: Function,
 }
 
 #[derive(Default)]
-struct Asking {
-    waiting: Vec<Waiting>,
-    ears: Vec<Function>,
+struct Subscribers {
+    waiting: Vec<PendingPromise>,
+    listeners: Vec<Function>,
     /// Progress that the listeners were last told: the number of the search, its milliseconds, whether it is over.
-    heard: (u32, u64, bool),
+    last_progress: (u32, u64, bool),
 }
 
 thread_local! {
-    static ASKING: RefCell<Asking> = RefCell::default();
+    static SUBSCRIBERS: RefCell<Subscribers> = RefCell::default();
 }
 
 #[wasm_bindgen]
@@ -36,24 +36,24 @@ impl Orrery {
     pub fn check(&self, options: JsValue) -> Promise {
         let text = if options.is_undefined() { Ok("{}".to_owned()) } else { arguments::json("check", &options) };
         let number = text.and_then(|text| change(|session| session.start_check_for_script(&text)));
-        Promise::new(&mut |keep, refuse| match &number {
-            Ok(number) => {
-                ASKING.with_borrow_mut(|asking| asking.waiting.push(Waiting { number: *number, keep, refuse }))
-            }
-            Err(error) => call(&refuse, error),
+        Promise::new(&mut |resolve, reject| match &number {
+            Ok(number) => SUBSCRIBERS.with_borrow_mut(|subscribers| {
+                subscribers.waiting.push(PendingPromise { number: *number, resolve, reject })
+            }),
+            Err(error) => call(&reject, error),
         })
     }
 
     /// Calls `listener` with `{states, transitions, depth, …}` while a search goes on.
     pub fn on(&self, event: JsValue, listener: JsValue) -> Result<(), JsValue> {
         let listener = known("on", &event, listener)?;
-        ASKING.with_borrow_mut(|asking| asking.ears.push(listener));
+        SUBSCRIBERS.with_borrow_mut(|subscribers| subscribers.listeners.push(listener));
         Ok(())
     }
 
     pub fn off(&self, event: JsValue, listener: JsValue) -> Result<(), JsValue> {
         let listener = known("off", &event, listener)?;
-        ASKING.with_borrow_mut(|asking| asking.ears.retain(|ear| *ear != listener));
+        SUBSCRIBERS.with_borrow_mut(|subscribers| subscribers.listeners.retain(|other| *other != listener));
         Ok(())
     }
 }
@@ -73,37 +73,40 @@ fn call(function: &Function, given: &JsValue) {
 }
 
 /// Tells those who wait what has become of the last search. They may call the page in turn, so it is left alone meanwhile.
-pub fn tell(session: &SharedSession) {
-    let told = heard(&session.borrow());
-    told.iter().for_each(|(function, given)| call(function, given));
+pub fn notify(session: &SharedSession) {
+    let calls = due_calls(&session.borrow());
+    calls.iter().for_each(|(function, given)| call(function, given));
 }
 
-fn heard(session: &Session) -> Vec<(Function, JsValue)> {
-    let mut told = Vec::new();
-    let Some(check) = &session.workspace.checks.last else { return told };
-    let over = |waiting: &mut Waiting| waiting.number < check.number || !check.running;
+fn due_calls(session: &Session) -> Vec<(Function, JsValue)> {
+    let mut calls = Vec::new();
+    let Some(check) = &session.workspace.checks.last else { return calls };
+    let over = |waiting: &mut PendingPromise| waiting.number < check.number || !check.running;
     let news = (check.number, check.news.millis, check.news.over);
-    let (ears, kept) = ASKING.with_borrow_mut(|asking| {
-        let is_new = std::mem::replace(&mut asking.heard, news) != news && check.news.rounds > 0;
-        (if is_new { asking.ears.clone() } else { Vec::new() }, asking.waiting.extract_if(.., over).collect::<Vec<_>>())
+    let (listeners, settled) = SUBSCRIBERS.with_borrow_mut(|subscribers| {
+        let is_new = std::mem::replace(&mut subscribers.last_progress, news) != news && check.news.rounds > 0;
+        (
+            if is_new { subscribers.listeners.clone() } else { Vec::new() },
+            subscribers.waiting.extract_if(.., over).collect::<Vec<_>>(),
+        )
     });
-    if let (false, Ok(progress)) = (ears.is_empty(), value(&check.progress())) {
-        told.extend(ears.into_iter().map(|ear| (ear, progress.clone())));
+    if let (false, Ok(progress)) = (listeners.is_empty(), value(&check.progress())) {
+        calls.extend(listeners.into_iter().map(|listener| (listener, progress.clone())));
     }
-    for Waiting { number, keep, refuse } in kept {
-        let came = if number < check.number {
+    for PendingPromise { number, resolve, reject } in settled {
+        let result = if number < check.number {
             Err("another search was started".to_owned())
         } else if check.failed {
             Err("it could not be searched here".to_owned())
         } else {
             report(check)
         };
-        told.push(match came {
-            Ok(report) => (keep, report),
-            Err(text) => (refuse, error(&text)),
+        calls.push(match result {
+            Ok(report) => (resolve, report),
+            Err(text) => (reject, error(&text)),
         });
     }
-    told
+    calls
 }
 
 /// With the run that was searched, and what was found as a fork of it.

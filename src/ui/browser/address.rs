@@ -128,11 +128,11 @@ impl Address {
         is_another
     }
 
-    /// Asks for [`AppMessage::Fragment`] shortly after the last change, and at intervals while the run plays.
+    /// Asks for [`AppMessage::WriteAddress`] shortly after the last change, and at intervals while the run plays.
     pub fn schedule_write(&mut self, session: &Session, link: &Scope<App>) {
         if self.write_timer.is_none() || !session.playback.playing {
             let link = link.clone();
-            self.write_timer = Some(Timeout::new(WRITE_DELAY_MS, move || link.send_message(AppMessage::Fragment)));
+            self.write_timer = Some(Timeout::new(WRITE_DELAY_MS, move || link.send_message(AppMessage::WriteAddress)));
         }
     }
 

@@ -43,7 +43,7 @@ pub fn matches(query: &str) -> bool {
 }
 
 /// Does the person want no motion?
-pub fn is_still() -> bool {
+pub fn prefers_reduced_motion() -> bool {
     matches("(prefers-reduced-motion: reduce)")
 }
 
@@ -184,17 +184,18 @@ pub fn set_code_docked(docked: bool) {
 
 /// Brings the first lit line of the docked pseudocode into sight, and moves nothing else.
 pub fn reveal_code() {
-    if let Some(room) = element("code-room") {
-        reveal_lit_line(&room, 1.0 / 3.0);
+    if let Some(viewport) = element("code-room") {
+        reveal_lit_line(&viewport, 1.0 / 3.0);
     }
 }
 
 /// Scrolls the first lit line of a listing into sight if it is not, to this fraction of the height.
-pub fn reveal_lit_line(room: &Element, fraction: f64) {
-    if let Ok(Some(lit)) = room.query_selector(".is-lit") {
-        let (line, view) = (lit.get_bounding_client_rect(), room.get_bounding_client_rect());
+pub fn reveal_lit_line(viewport: &Element, fraction: f64) {
+    if let Ok(Some(lit)) = viewport.query_selector(".is-lit") {
+        let (line, view) = (lit.get_bounding_client_rect(), viewport.get_bounding_client_rect());
         if line.top() < view.top() || line.bottom() > view.bottom() {
-            room.set_scroll_top(room.scroll_top() + (line.top() - view.top() - fraction * view.height()) as i32);
+            viewport
+                .set_scroll_top(viewport.scroll_top() + (line.top() - view.top() - fraction * view.height()) as i32);
         }
     }
 }
@@ -225,7 +226,7 @@ fn recall(key: &str) -> Option<String> {
 }
 
 /// The run that the address names: its fragment, or the file that is kept beside an address for a run that no link holds.
-pub fn run_here() -> String {
+pub fn addressed_run() -> String {
     let fragment = fragment();
     if fragment.len() > 1 {
         return fragment;
@@ -359,7 +360,7 @@ pub fn focus(id: &str) -> bool {
 
 /// Sets every choice that names its value to it. A browser stops listening to `selected` on an option that somebody once
 /// chose, so what was refused would go on showing.
-pub fn settle_choices() {
+pub fn sync_selects() {
     let page = document();
     let Some(found) = page.and_then(|page| page.query_selector_all("select[data-now]").ok()) else { return };
     for index in 0..found.length() {
@@ -431,7 +432,7 @@ pub fn object(fields: &[(&str, JsValue)]) -> js_sys::Object {
 }
 
 /// Number of screen pixels in a pixel of the page.
-pub fn sharpness() -> f64 {
+pub fn pixel_ratio() -> f64 {
     web_sys::window().map_or(1.0, |window| window.device_pixel_ratio())
 }
 

@@ -7,48 +7,52 @@ use crate::ui::layout::presentation;
 
 /// Preferences before a message, to find out afterwards which of them it changed.
 pub struct PreferenceChanges {
-    theme: bool,
-    keys: bool,
-    presented: bool,
+    sets_theme: bool,
+    sets_keys: bool,
+    was_presenting: bool,
     /// The presenter goes on.
     goes_on: bool,
     /// Number of changes to the progress in lessons.
-    noted: u32,
-    simple: bool,
+    lesson_changes: u32,
+    was_simple: bool,
 }
 
 impl PreferenceChanges {
     pub fn before(message: &SessionMessage, session: &Session) -> PreferenceChanges {
         PreferenceChanges {
-            theme: matches!(
+            sets_theme: matches!(
                 message,
                 SessionMessage::View(ViewMessage::SetTheme(_)) | SessionMessage::View(ViewMessage::NextTheme)
             ),
-            keys: matches!(message, SessionMessage::Keymap(_)),
-            presented: session.view.presenting.is_some(),
+            sets_keys: matches!(message, SessionMessage::Keymap(_)),
+            was_presenting: session.view.presenting.is_some(),
             goes_on: matches!(message, SessionMessage::Present(PresentMessage::On)),
-            noted: session.workspace.learning.noted,
-            simple: entrance::is_simple(session),
+            lesson_changes: session.workspace.learning.noted,
+            was_simple: entrance::is_simple(session),
         }
     }
 
     pub fn after(self, session: &Session) {
         let presenting = session.view.presenting.is_some();
         // The theme of the hall is none of the desk's.
-        if self.theme && !presenting {
+        if self.sets_theme && !presenting {
             browser::keep_theme(session.view.looks.theme);
         }
-        if self.keys {
+        if self.sets_keys {
             browser::keep_keymap(&session.view.keymap.write());
         }
-        if session.workspace.learning.noted != self.noted {
+        if session.workspace.learning.noted != self.lesson_changes {
             browser::keep_lessons(&session.workspace.learning.progress.write());
         }
         // So is how much of the page a room sees.
-        if entrance::is_simple(session) != self.simple && !presenting && !self.presented && !session.is_writing() {
-            browser::keep_view(!self.simple);
+        if entrance::is_simple(session) != self.was_simple
+            && !presenting
+            && !self.was_presenting
+            && !session.is_writing()
+        {
+            browser::keep_view(!self.was_simple);
         }
-        if presenting != self.presented {
+        if presenting != self.was_presenting {
             presentation::fill_screen(presenting);
             browser::keep_presenting(presenting);
         } else if presenting && self.goes_on && !browser::is_full_screen() {

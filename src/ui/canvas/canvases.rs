@@ -27,7 +27,7 @@ use crate::session::{Session, Shown};
 use crate::ui::browser::browser;
 
 /// While a run is presented it grows with the screen, from this width on.
-const HALL: f32 = 960.0;
+const ROOM_WIDTH: f32 = 960.0;
 
 /// Canvas that the pointer can act on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -44,12 +44,12 @@ pub struct Canvases {
     colours: Rc<Colours>,
     /// Enlargement of the pictures; 1 on a laptop.
     scale: f32,
-    still: bool,
+    reduces_motion: bool,
     motion: Motion,
     pub hover: Option<HitTarget>,
-    frame: Option<DiagramGeometry>,
+    geometry: Option<DiagramGeometry>,
     /// Whether time ran down in the last picture, and its size.
-    stood: Option<(bool, (f32, f32))>,
+    last_orientation: Option<(bool, (f32, f32))>,
     /// For how long the diagram has been turning.
     turning: Option<f32>,
 }
@@ -62,18 +62,18 @@ impl Canvases {
             strip: Surface::new(strip)?,
             colours: Rc::new(Colours::of(Theme::Light)),
             scale: 1.0,
-            still: false,
+            reduces_motion: false,
             motion: Motion::default(),
             hover: None,
-            frame: None,
-            stood: None,
+            geometry: None,
+            last_orientation: None,
             turning: None,
         })
     }
 
     /// The colours, how large everything is drawn, and whether motion is unwelcome.
-    pub fn set_colours(&mut self, colours: Rc<Colours>, scale: f32, still: bool) {
-        (self.colours, self.scale, self.still) = (colours, scale, still);
+    pub fn set_colours(&mut self, colours: Rc<Colours>, scale: f32, reduces_motion: bool) {
+        (self.colours, self.scale, self.reduces_motion) = (colours, scale, reduces_motion);
     }
 
     /// The browser has taken the memory of a canvas and given new: what was prepared in the old one is gone.
@@ -83,22 +83,22 @@ impl Canvases {
 
     /// Notices what the session did since the last time.
     pub fn follow(&mut self, whole: &Session) {
-        self.motion.follow(whole.visible(), whole.pace(), self.still);
+        self.motion.follow(whole.visible(), whole.pace(), self.reduces_motion);
     }
 
     /// Draws a frame. Returns how many events playback wants to go on, and whether another frame is needed.
     pub fn tick(&mut self, whole: &Session, elapsed: f64) -> (u32, bool) {
         let (session, elapsed) = (whole.visible(), elapsed as f32);
-        let events = self.motion.pass(session, whole.pace(), elapsed);
+        let events = self.motion.advance(session, whole.pace(), elapsed);
         self.turning = self.turning.map(|lasted| lasted + elapsed).filter(|lasted| *lasted < turn::LASTS);
         self.paint(session);
-        (events, session.playback.playing || self.motion.is_flying() || self.turning.is_some())
+        (events, session.playback.playing || self.motion.is_animating() || self.turning.is_some())
     }
 
     /// The diagram turns when time runs in another direction than before in a picture of the same size.
     fn note_turn(&mut self, vertical: bool, size: (f32, f32)) {
-        let before = self.stood.replace((vertical, size));
-        if self.still {
+        let before = self.last_orientation.replace((vertical, size));
+        if self.reduces_motion {
             self.turning = None;
         } else if before == Some((!vertical, size)) {
             self.turning = Some(self.turning.map_or(0.0, |elapsed| turn::LASTS - elapsed));
@@ -107,55 +107,56 @@ impl Canvases {
 
     /// Paints everything as it is now.
     pub fn paint(&mut self, session: &Shown) {
-        let ratio = browser::sharpness();
-        let hall = session.view.presenting.map(|_| (self.diagram.size().0 / HALL).clamp(ROOM, 1.5 * ROOM));
-        let (moment, scale) = (self.motion.moment(session), hall.unwrap_or(self.scale));
-        let look = session.scene_input(moment, self.hover, scale);
+        let ratio = browser::pixel_ratio();
+        let room_scale = session.view.presenting.map(|_| (self.diagram.size().0 / ROOM_WIDTH).clamp(ROOM, 1.5 * ROOM));
+        let (moment, scale) = (self.motion.moment(session), room_scale.unwrap_or(self.scale));
+        let input = session.scene_input(moment, self.hover, scale);
         let (width, height) = self.diagram.size();
-        let seen = width > 0.0 && height > 0.0;
-        let both = seen.then(|| session.comparison_picture((moment, self.hover, scale), (width, height))).flatten();
-        if let Some((list, frame, shown)) = both {
+        let is_visible = width > 0.0 && height > 0.0;
+        let comparison =
+            is_visible.then(|| session.comparison_picture((moment, self.hover, scale), (width, height))).flatten();
+        if let Some((list, geometry, shown)) = comparison {
             session.note_shown(shown);
-            self.frame = Some(frame);
+            self.geometry = Some(geometry);
             self.diagram.show(list, &self.colours, Tone::Canvas, ratio);
-        } else if seen {
-            let shown = session.geometry(&look, width, height);
+        } else if is_visible {
+            let shown = session.geometry(&input, width, height);
             session.note_shown(shown);
             let view = shown.view;
-            let size = session.diagram_size(&look, view, (width, height));
-            let frame = DiagramGeometry::of(&look, view, size.0, size.1);
+            let size = session.diagram_size(&input, view, (width, height));
+            let geometry = DiagramGeometry::of(&input, view, size.0, size.1);
             self.note_turn(view.vertical, (width, height));
-            let mut list = session.diagram(&look, view, width, height);
+            let mut list = session.diagram(&input, view, width, height);
             if let Some(elapsed) = self.turning {
-                let before = session.framed_as(!view.vertical, &look, width, height).view;
-                let other = session.diagram(&look, before, width, height);
-                let size = session.diagram_size(&look, before, (width, height));
-                let from = DiagramGeometry::of(&look, before, size.0, size.1);
+                let before = session.framed_as(!view.vertical, &input, width, height).view;
+                let other = session.diagram(&input, before, width, height);
+                let size = session.diagram_size(&input, before, (width, height));
+                let from = DiagramGeometry::of(&input, before, size.0, size.1);
                 let part = elapsed / turn::LASTS;
                 list = match view.vertical {
-                    true => turn::turning((&other, &from), (&list, &frame), part),
-                    false => turn::turning((&list, &frame), (&other, &from), 1.0 - part),
+                    true => turn::turning((&other, &from), (&list, &geometry), part),
+                    false => turn::turning((&list, &geometry), (&other, &from), 1.0 - part),
                 };
             }
-            self.frame = Some(frame);
+            self.geometry = Some(geometry);
             self.diagram.show(list, &self.colours, Tone::Canvas, ratio);
         }
         let (width, height) = self.arena.size();
         if width > 0.0 && height > 0.0 {
-            let mut list = arena(&look, width, height);
+            let mut list = arena(&input, width, height);
             if session.selection.split.open {
                 let group: Vec<ProcessId> = session.selection.group.iter().copied().collect();
-                split::draw(&mut list, &look, &group, session.selection.split.line);
+                split::draw(&mut list, &input, &group, session.selection.split.line);
             }
             self.arena.show(list, &self.colours, Tone::Canvas, ratio);
         }
         let (width, height) = self.strip.size();
         if width > 0.0 && height > 0.0 {
             let tracks = session.strip_tracks();
-            let mut list = strip(&look, &tracks, width, height - HEIGHT);
+            let mut list = strip(&input, &tracks, width, height - HEIGHT);
             list.height = height;
             let span = span(tracks.iter().copied());
-            minimap(&mut list, &look, session.window(), span, margin_after(tracks.len(), width));
+            minimap(&mut list, &input, session.window(), span, margin_after(tracks.len(), width));
             self.strip.show(list, &self.colours, Tone::Panel, ratio);
         }
     }
@@ -184,33 +185,33 @@ impl Canvases {
 
     /// The processes on one side of a line through the arena.
     pub fn side(&self, session: &Shown, line: [Point; 2]) -> Vec<ProcessId> {
-        let look = session.scene_input(session.playback.event as f32, None, self.scale);
+        let input = session.scene_input(session.playback.event as f32, None, self.scale);
         let (width, height) = self.arena.size();
-        split::side(&look, line, width, height)
+        split::side(&input, line, width, height)
     }
 
     /// Offset of this point of the arena from the unmoved place of a process.
     pub fn shift_to(&self, session: &Shown, process: ProcessId, x: f32, y: f32) -> Option<ArenaOffset> {
-        let look = session.scene_input(session.playback.event as f32, None, self.scale);
+        let input = session.scene_input(session.playback.event as f32, None, self.scale);
         let (width, height) = self.arena.size();
-        arena::shift_to(&look, process, pt(x, y), width, height)
+        arena::shift_to(&input, process, pt(x, y), width, height)
     }
 
     /// Position of a point of the diagram along its time axis, in pixels and in places.
     pub fn along(&self, point: Point) -> (f32, f32) {
-        self.frame
-            .as_ref()
-            .map_or((0.0, 0.0), |frame| (if frame.view.vertical { point.y } else { point.x }, frame.step_at(point)))
+        self.geometry.as_ref().map_or((0.0, 0.0), |geometry| {
+            (if geometry.view.vertical { point.y } else { point.x }, geometry.step_at(point))
+        })
     }
 
     /// The place among the lanes that is nearest to a point.
     pub fn lane_at(&self, point: Point) -> u16 {
-        self.frame.as_ref().map_or(0, |frame| frame.lane_at(point))
+        self.geometry.as_ref().map_or(0, |geometry| geometry.lane_at(point))
     }
 
     /// The step at this point of the diagram.
     pub fn step_at(&self, session: &Shown, x: f32, y: f32) -> u32 {
-        let ruler = session.ruler();
-        self.frame.as_ref().map_or(0, |frame| ruler.nearest(frame, frame.step_at(pt(x, y))))
+        let time_scale = session.ruler();
+        self.geometry.as_ref().map_or(0, |geometry| time_scale.nearest(geometry, geometry.step_at(pt(x, y))))
     }
 }

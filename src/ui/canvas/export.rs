@@ -87,7 +87,7 @@ fn calmly<T>(session: &mut Session, draw: impl FnOnce(&Session) -> T) -> T {
 }
 
 /// A canvas of its own, outside the page, and what paints on it.
-pub fn easel(figure: &ExportOptions) -> Option<(HtmlCanvasElement, CanvasPainter)> {
+pub fn offscreen_canvas(figure: &ExportOptions) -> Option<(HtmlCanvasElement, CanvasPainter)> {
     let document = browser::document()?;
     let canvas: HtmlCanvasElement = document.create_element("canvas").ok()?.dyn_into().ok()?;
     let mut painter = CanvasPainter::new(canvas.clone(), !figure.clear).ok()?;
@@ -103,7 +103,7 @@ pub fn png(session: &Shown, figure: &ExportOptions) -> Result<Promise, String> {
 /// A promise of any picture as a PNG.
 pub fn png_of(list: &DisplayList, figure: &ExportOptions) -> Result<Promise, String> {
     let refused = || "The browser gave no canvas of this size; choose a smaller one.".to_owned();
-    let (canvas, mut painter) = easel(figure).ok_or_else(refused)?;
+    let (canvas, mut painter) = offscreen_canvas(figure).ok_or_else(refused)?;
     painter.paint(list, &Rc::new(colours(figure)), ground(figure)).map_err(|error| format!("Not painted: {error}."))?;
     Ok(blob_of(&canvas))
 }
@@ -167,8 +167,8 @@ pub fn fill_paper(whole: &Session) -> Option<()> {
     }
     paper.append_child(&picture).ok()?;
     let address = if words { share::address(whole) } else { format!("{}{}", browser::address(), session.fragment()) };
-    let told = if address.len() <= LONGEST_ADDRESS { address } else { browser::address() };
-    line("p", &told)?;
+    let printed = if address.len() <= LONGEST_ADDRESS { address } else { browser::address() };
+    line("p", &printed)?;
     document.body()?.append_child(&paper).ok().map(drop)
 }
 
@@ -191,7 +191,7 @@ pub fn save_file(session: &Session) -> Option<String> {
 
 /// Does it. What there is to say afterwards is for the notice line.
 pub fn perform(
-    output: ExportCommand,
+    command: ExportCommand,
     session: &SharedSession,
     film: &mut Option<Film>,
     link: &Scope<App>,
@@ -201,7 +201,7 @@ pub fn perform(
     let session = whole.visible();
     let figure = &session.view.picture;
     let name = |ending: &str| format!("{}.{ending}", session.figure_name(figure));
-    match output {
+    match command {
         ExportCommand::Svg => {
             let text = svg(&whole, figure);
             browser::download(&name("svg"), "image/svg+xml", &text).is_none().then(|| refused.to_owned())
@@ -256,8 +256,8 @@ pub fn perform(
 /// The panel in which pictures are chosen and saved.
 pub fn panel(session: &Shown, link: &Scope<App>, film: Option<f64>) -> Html {
     let act = link.callback(AppMessage::Do);
-    let button = |output: fn() -> ExportCommand, name: &'static str, glyph: GlyphKind| {
-        let onclick = link.callback(move |_: MouseEvent| AppMessage::Output(output()));
+    let button = |command: fn() -> ExportCommand, name: &'static str, glyph: GlyphKind| {
+        let onclick = link.callback(move |_: MouseEvent| AppMessage::Export(command()));
         html! { <button type="button" class="boxed" disabled={film.is_some()} {onclick}>{ icon(glyph) }{ name }</button> }
     };
     html! {
@@ -276,7 +276,7 @@ pub fn panel(session: &Shown, link: &Scope<App>, film: Option<f64>) -> Html {
                 <label class="film"><span>{ "Recording; it is quickest while this page is in front" }</span>
                     <progress max="1" value={shown.to_string()}></progress>
                 </label>
-                <button type="button" class="boxed" onclick={link.callback(|_: MouseEvent| AppMessage::Output(ExportCommand::Cancel))}>{ icon(GlyphKind::IconClose) }{ "Cancel" }</button>
+                <button type="button" class="boxed" onclick={link.callback(|_: MouseEvent| AppMessage::Export(ExportCommand::Cancel))}>{ icon(GlyphKind::IconClose) }{ "Cancel" }</button>
             } else {
                 { button(|| ExportCommand::Film, "Record a film (WebM)", GlyphKind::IconPlay) }
             }
@@ -285,7 +285,7 @@ pub fn panel(session: &Shown, link: &Scope<App>, film: Option<f64>) -> Html {
 }
 
 /// The door to the panel, for other panels.
-pub fn door(act: &Callback<SessionMessage>) -> Html {
+pub fn panel_button(act: &Callback<SessionMessage>) -> Html {
     text_button(
         act,
         SessionMessage::Panel(PanelMessage::Show(Panel::Picture)),

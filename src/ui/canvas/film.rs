@@ -12,7 +12,7 @@ use wasm_bindgen::prelude::*;
 use web_sys::{Blob, BlobEvent, BlobPropertyBag, HtmlCanvasElement, MediaRecorder, MediaRecorderOptions};
 use yew::html::Scope;
 
-use super::export::{ExportCommand, colours, easel};
+use super::export::{ExportCommand, colours, offscreen_canvas};
 use crate::paint::canvas::CanvasPainter;
 use crate::paint::colours::Colours;
 use crate::paint::webm::{Frame, webm};
@@ -25,9 +25,9 @@ use crate::ui::input::listeners::Listener;
 /// Milliseconds from one picture of a film to the next.
 const FRAME_MS: u32 = 33;
 /// One in so many pictures can be shown without the others, so that the film can be wound.
-const KEYS: u32 = 60;
+const KEYFRAME_EVERY: u32 = 60;
 /// No more pictures wait to be encoded.
-const WAITING: f64 = 3.0;
+const MOST_QUEUED: f64 = 3.0;
 const BITS_A_SECOND: u32 = 8_000_000;
 const UNABLE: &str = "This browser cannot record films. Save single pictures, or try another browser.";
 
@@ -46,13 +46,18 @@ pub struct Film {
     length: u32,
     pub name: String,
     /// Whether the film has ended, so that nothing more is painted.
-    over: bool,
-    _frames: Interval,
+    has_ended: bool,
+    _frame_timer: Interval,
 }
 
 enum Writer {
     /// The browser's encoder, what came from it, and how many pictures it was given.
-    Encoder { encoder: Object, frames: Rc<RefCell<Vec<Frame>>>, given: u32, _ears: [Closure<dyn FnMut(JsValue)>; 2] },
+    Encoder {
+        encoder: Object,
+        frames: Rc<RefCell<Vec<Frame>>>,
+        given: u32,
+        _callbacks: [Closure<dyn FnMut(JsValue)>; 2],
+    },
     /// A recording of the canvas since this moment.
     Recorder { recorder: MediaRecorder, began: f64, _listeners: [Listener; 2] },
 }
@@ -61,7 +66,7 @@ impl Film {
     /// Begins to film the steps that are chosen.
     pub fn start(session: &Shown, link: &Scope<App>) -> Result<Film, String> {
         let figure = ExportOptions { clear: false, ..session.view.picture.clone() };
-        let (canvas, painter) = easel(&figure).ok_or(UNABLE)?;
+        let (canvas, painter) = offscreen_canvas(&figure).ok_or(UNABLE)?;
         let encoder = encoder(&canvas).ok();
         let writer = encoder.map_or_else(|| recorder(&canvas, link).ok_or(UNABLE), Ok)?;
         let (from, to) = session.film();
@@ -78,9 +83,9 @@ impl Film {
             figure,
             from: f64::from(from),
             to: f64::from(to),
-            over: false,
+            has_ended: false,
             is_calm: session.exports_as_shown(),
-            _frames: Interval::new(pause, move || frames.send_message(AppMessage::Output(ExportCommand::Frame))),
+            _frame_timer: Interval::new(pause, move || frames.send_message(AppMessage::Export(ExportCommand::Frame))),
         };
         if let Writer::Recorder { recorder, .. } = &film.writer {
             recorder.start().map_err(|_| UNABLE)?;
@@ -115,24 +120,24 @@ impl Film {
     /// Has the encoder enough to do?
     fn is_busy(&self) -> bool {
         let Writer::Encoder { encoder, .. } = &self.writer else { return false };
-        get(encoder, "encodeQueueSize").and_then(|size| size.as_f64()).is_some_and(|size| size > WAITING)
+        get(encoder, "encodeQueueSize").and_then(|size| size.as_f64()).is_some_and(|size| size > MOST_QUEUED)
     }
 
     /// Makes the next picture, or ends the film.
     pub fn frame(&mut self, session: &Shown, link: &Scope<App>) {
-        if self.over || self.is_busy() {
+        if self.has_ended || self.is_busy() {
             return;
         }
         let at = self.at();
-        self.over = at > self.length;
-        if !self.over {
+        self.has_ended = at > self.length;
+        if !self.has_ended {
             self.paint(session, at);
         }
         let size = (self.canvas.width(), self.canvas.height());
         match &mut self.writer {
-            Writer::Recorder { recorder, .. } if self.over => stop(recorder),
+            Writer::Recorder { recorder, .. } if self.has_ended => stop(recorder),
             Writer::Recorder { .. } => {}
-            Writer::Encoder { encoder, frames, .. } if self.over => {
+            Writer::Encoder { encoder, frames, .. } if self.has_ended => {
                 let (link, frames, length) = (link.clone(), frames.clone(), self.length);
                 let flushed = call(encoder, "flush", &[]).map(|left| Promise::resolve(&left));
                 wasm_bindgen_futures::spawn_local(async move {
@@ -142,19 +147,19 @@ impl Film {
                     };
                     let file = done.then(|| Uint8Array::from(webm(size, length, &frames.borrow()).as_slice()));
                     let film = file.and_then(|file| blob(&list(&[&file])));
-                    link.send_message(AppMessage::Output(film.map_or(ExportCommand::Failed, ExportCommand::Filmed)));
+                    link.send_message(AppMessage::Export(film.map_or(ExportCommand::Failed, ExportCommand::Filmed)));
                 });
             }
             Writer::Encoder { encoder, given, .. } => {
                 let picture = object(&[("timestamp", (f64::from(at) * 1000.0).into())]);
-                let options = object(&[("keyFrame", (*given % KEYS == 0).into())]);
+                let options = object(&[("keyFrame", (*given % KEYFRAME_EVERY == 0).into())]);
                 let encoded = construct("VideoFrame", &[&self.canvas, &picture]).and_then(|frame| {
                     call(encoder, "encode", &[&frame, &options])?;
                     call(&frame, "close", &[])
                 });
                 *given += 1;
                 if encoded.is_err() {
-                    link.send_message(AppMessage::Output(ExportCommand::Failed));
+                    link.send_message(AppMessage::Export(ExportCommand::Failed));
                 }
             }
         }
@@ -174,7 +179,7 @@ impl Drop for Film {
 
 fn encoder(canvas: &HtmlCanvasElement) -> Result<Writer, JsValue> {
     let frames = Rc::new(RefCell::new(Vec::new()));
-    let came = {
+    let on_data = {
         let frames = frames.clone();
         Closure::<dyn FnMut(JsValue)>::new(move |chunk: JsValue| {
             let number = |name: &str| get(&chunk, name).and_then(|found| found.as_f64()).unwrap_or_default();
@@ -188,8 +193,8 @@ fn encoder(canvas: &HtmlCanvasElement) -> Result<Writer, JsValue> {
     };
     // What goes wrong is told by the next call, too.
     let failed = Closure::<dyn FnMut(JsValue)>::new(|_| {});
-    let ears = object(&[("output", came.as_ref().clone()), ("error", failed.as_ref().clone())]);
-    let encoder = construct("VideoEncoder", &[&ears])?;
+    let callbacks = object(&[("output", on_data.as_ref().clone()), ("error", failed.as_ref().clone())]);
+    let encoder = construct("VideoEncoder", &[&callbacks])?;
     let config = object(&[
         ("codec", "vp8".into()),
         ("width", canvas.width().into()),
@@ -198,7 +203,7 @@ fn encoder(canvas: &HtmlCanvasElement) -> Result<Writer, JsValue> {
         ("framerate", (1000 / FRAME_MS).into()),
     ]);
     call(&encoder, "configure", &[&config])?;
-    Ok(Writer::Encoder { encoder, frames, given: 0, _ears: [came, failed] })
+    Ok(Writer::Encoder { encoder, frames, given: 0, _callbacks: [on_data, failed] })
 }
 
 /// The kinds of film that a browser may be able to record, the quickest first.
@@ -213,17 +218,17 @@ fn recorder(canvas: &HtmlCanvasElement, link: &Scope<App>) -> Option<Writer> {
     let stream = canvas.capture_stream().ok()?;
     let recorder = MediaRecorder::new_with_media_stream_and_media_recorder_options(&stream, &options).ok()?;
     let parts = Array::new();
-    let heard = parts.clone();
-    let came = listen(&recorder, "dataavailable", move |event| {
+    let received = parts.clone();
+    let on_data = listen(&recorder, "dataavailable", move |event| {
         if let Some(part) = event.unchecked_into::<BlobEvent>().data() {
-            heard.push(&part);
+            received.push(&part);
         }
     });
     let finished = link.clone();
     let ended = listen(&recorder, "stop", move |_| {
-        finished.send_message(AppMessage::Output(blob(&parts).map_or(ExportCommand::Failed, ExportCommand::Filmed)));
+        finished.send_message(AppMessage::Export(blob(&parts).map_or(ExportCommand::Failed, ExportCommand::Filmed)));
     });
-    Some(Writer::Recorder { recorder, began: browser::now(), _listeners: [came, ended] })
+    Some(Writer::Recorder { recorder, began: browser::now(), _listeners: [on_data, ended] })
 }
 
 fn stop(recorder: &MediaRecorder) {

@@ -3,80 +3,80 @@
 use crate::session::{Phase, Shown};
 
 /// Milliseconds for which a token flies when a person steps by hand.
-const FLIGHT: f32 = 600.0;
+const STEP_MS: f32 = 600.0;
 
 /// A step under way: from one event to the next.
 #[derive(Clone, Copy)]
-struct Flight {
+struct AnimatedStep {
     to: u32,
     elapsed: f32,
-    lasts: f32,
+    duration: f32,
 }
 
 /// State of the animation between two events.
 pub struct Motion {
     /// The event, the branch and the jump count that were last shown.
     shown: (u32, usize, u32),
-    flight: Option<Flight>,
+    step: Option<AnimatedStep>,
     /// Events still owed to a running playback.
-    owed: f32,
+    events_due: f32,
 }
 
 impl Default for Motion {
     fn default() -> Motion {
-        Motion { shown: (u32::MAX, 0, 0), flight: None, owed: 0.0 }
+        Motion { shown: (u32::MAX, 0, 0), step: None, events_due: 0.0 }
     }
 }
 
 impl Motion {
-    /// Notices what the session did since the last time. `pace`: events a second while it plays; `still`: motion is unwelcome.
-    pub fn follow(&mut self, session: &Shown, pace: f32, still: bool) {
+    /// Notices what the session did since the last time. `pace`: events a second while it plays; `reduces_motion`: motion is unwelcome.
+    pub fn follow(&mut self, session: &Shown, pace: f32, reduces_motion: bool) {
         let now = (session.playback.event, session.run.branch, session.playback.jumps);
         if now == self.shown {
             return;
         }
         let one_step = now.0 == self.shown.0.wrapping_add(1) && now.2 == self.shown.2;
-        let lasts = if session.playback.playing { FLIGHT.min(800.0 / pace) } else { FLIGHT };
-        let fly = one_step && !still && lasts > 40.0;
-        self.flight = fly.then_some(Flight { to: now.0, elapsed: 0.0, lasts });
+        let duration = if session.playback.playing { STEP_MS.min(800.0 / pace) } else { STEP_MS };
+        let is_animated = one_step && !reduces_motion && duration > 40.0;
+        self.step = is_animated.then_some(AnimatedStep { to: now.0, elapsed: 0.0, duration });
         self.shown = now;
     }
 
     /// So many milliseconds later. Returns how many events playback wants to go on.
-    pub fn pass(&mut self, session: &Shown, pace: f32, elapsed: f32) -> u32 {
-        if let Some(flight) = &mut self.flight {
-            flight.elapsed += elapsed;
-            if flight.elapsed >= flight.lasts {
-                self.flight = None;
+    pub fn advance(&mut self, session: &Shown, pace: f32, elapsed: f32) -> u32 {
+        if let Some(step) = &mut self.step {
+            step.elapsed += elapsed;
+            if step.elapsed >= step.duration {
+                self.step = None;
             }
         }
         if !session.playback.playing {
-            self.owed = 0.0;
+            self.events_due = 0.0;
             return 0;
         }
-        self.owed += elapsed / 1000.0 * pace;
-        let events = self.owed as u32;
-        self.owed -= events as f32;
+        self.events_due += elapsed / 1000.0 * pace;
+        let events = self.events_due as u32;
+        self.events_due -= events as f32;
         events
     }
 
     /// The event that a step under way leads to, and the part of its time that has passed.
     pub fn step(&self) -> Option<(u32, f32)> {
-        self.flight.map(|flight| (flight.to, (flight.elapsed / flight.lasts).clamp(0.0, 1.0)))
+        self.step.map(|step| (step.to, (step.elapsed / step.duration).clamp(0.0, 1.0)))
     }
 
-    pub fn is_flying(&self) -> bool {
-        self.flight.is_some()
+    pub fn is_animating(&self) -> bool {
+        self.step.is_some()
     }
 
     /// The moment to be shown, between two events while a step is flown.
     pub fn moment(&self, session: &Shown) -> f32 {
-        match self.flight {
-            Some(flight) => {
-                let part = (flight.elapsed / flight.lasts).clamp(0.0, 1.0);
+        match self.step {
+            Some(step) => {
+                let part = (step.elapsed / step.duration).clamp(0.0, 1.0);
                 // Ease in and out.
                 let eased = part * part * (3.0 - 2.0 * part);
-                (flight.to as f32 - 1.0 + eased).min(flight.to as f32 - 0.001)
+                (step.to as f32 - 1.0 + eased).min(step.to as f32 - 0.001)
             }
             None => session.playback.event as f32,
         }

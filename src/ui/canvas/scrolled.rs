@@ -61,7 +61,7 @@ impl ScrolledCanvas {
             Some(painter) => painter,
             none => none.insert(CanvasPainter::new(self.canvas.cast()?, true).ok()?),
         };
-        painter.resize(width, height, browser::sharpness() * f64::from(self.scale));
+        painter.resize(width, height, browser::pixel_ratio() * f64::from(self.scale));
         painter.paint(&self.list, colours, Some(Tone::Canvas)).ok()
     }
 

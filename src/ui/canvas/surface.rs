@@ -48,12 +48,13 @@ impl Surface {
 
     /// To paint costs many times what it costs to compare, so what is there already is left alone.
     pub fn show(&mut self, list: DisplayList, colours: &Rc<Colours>, ground: Tone, ratio: f64) {
-        let alike = |(dress, sharp): &(Rc<Colours>, f64)| Rc::ptr_eq(dress, colours) && *sharp == ratio;
+        let alike =
+            |(old_colours, old_ratio): &(Rc<Colours>, f64)| Rc::ptr_eq(old_colours, colours) && *old_ratio == ratio;
         let size = |list: &DisplayList| (list.width, list.height);
-        let stays = self.painted.as_ref().is_some_and(alike)
+        let is_unchanged = self.painted.as_ref().is_some_and(alike)
             && size(&self.list) == size(&list)
             && self.list.items == list.items;
-        if !stays {
+        if !is_unchanged {
             self.painter.resize(list.width, list.height, ratio);
             let painted = self.painter.paint(&list, colours, Some(ground));
             self.painted = painted.is_ok().then(|| (colours.clone(), ratio));

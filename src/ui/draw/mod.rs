@@ -56,7 +56,7 @@ pub fn page(
 
 /// The top line: where one is, and the ways to elsewhere.
 pub fn places(act: &Callback<SessionMessage>, here: Panel) -> Html {
-    let door = |panel: Panel, name: &'static str| {
+    let tab = |panel: Panel, name: &'static str| {
         let current = (panel == here).then_some("page");
         let message = if panel == Panel::Draw {
             DrawMessage::Show.into()
@@ -69,11 +69,11 @@ pub fn places(act: &Callback<SessionMessage>, here: Panel) -> Html {
         <header class="explore-top">
             <span class="explore-name">{ sized(GlyphKind::IconOrrery, 20, "") }<b>{ "Orrery" }</b></span>
             <nav aria-label="Places">
-                { door(Panel::Explore, "Explore") }
-                { door(Panel::Learn, "Learn") }
-                { door(Panel::Draw, "Draw") }
+                { tab(Panel::Explore, "Explore") }
+                { tab(Panel::Learn, "Learn") }
+                { tab(Panel::Draw, "Draw") }
                 <button type="button" onclick={emit(act, WriteMessage::Show)}>{ "Write" }</button>
-                { door(Panel::Open, "Open") }
+                { tab(Panel::Open, "Open") }
             </nav>
             <button type="button" class="boxed" title="Escape" aria-label="Back to the run" onclick={emit(act, PanelMessage::Show(Panel::None))}>
                 { icon(GlyphKind::IconBack) }<span>{ "Back to the run" }</span>

@@ -21,7 +21,7 @@ use crate::ui::canvas::scrolled::ScrolledCanvas;
 use crate::ui::input::listeners::Listener;
 
 /// Further than this, px, a press is a drag.
-const SLACK: f32 = 6.0;
+const DRAG_THRESHOLD: f32 = 6.0;
 
 /// Field of a worksheet, which lies on the chosen box.
 const ANSWER_ID: &str = "draw-answer";
@@ -46,16 +46,16 @@ pub struct Picture {
     /// Event from which a message is dragged, and where the pointer is.
     drag: Option<(u32, Point, Point)>,
     /// Whether the pointer draws a message: then a finger does not scroll.
-    draws: Rc<Cell<bool>>,
+    is_drawing_message: Rc<Cell<bool>>,
     /// Place that is pressed, and counts only if that becomes a click: a finger may want to scroll.
     pressed: Option<Place>,
     field: NodeRef,
     /// Event and answer with which the field was filled last.
-    written: Option<(u32, String)>,
-    touched: Option<Listener>,
+    field_content: Option<(u32, String)>,
+    touch_listener: Option<Listener>,
 }
 
-pub enum Hand {
+pub enum PictureMessage {
     Paint,
     Press(PointerEvent),
     Move(PointerEvent),
@@ -75,79 +75,79 @@ enum Place {
 }
 
 impl Component for Picture {
-    type Message = Hand;
+    type Message = PictureMessage;
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
         Picture {
-            scrolled: ScrolledCanvas::new(ctx.link().callback(|()| Hand::Paint)),
+            scrolled: ScrolledCanvas::new(ctx.link().callback(|()| PictureMessage::Paint)),
             layout: DrawingLayout::default(),
             drag: None,
-            draws: Rc::default(),
+            is_drawing_message: Rc::default(),
             pressed: None,
             field: NodeRef::default(),
-            written: None,
-            touched: None,
+            field_content: None,
+            touch_listener: None,
         }
     }
 
-    fn update(&mut self, ctx: &Context<Self>, hand: Hand) -> bool {
-        let tell = |message: DrawMessage| ctx.props().act.emit(message.into());
-        match hand {
-            Hand::Paint => return true,
-            Hand::Press(event) => {
+    fn update(&mut self, ctx: &Context<Self>, message: PictureMessage) -> bool {
+        let send = |message: DrawMessage| ctx.props().act.emit(message.into());
+        match message {
+            PictureMessage::Paint => return true,
+            PictureMessage::Press(event) => {
                 let at = self.scrolled.point(&event);
                 let session = ctx.props().session.borrow();
                 let place = self.place(&session.workspace.drawing, &event);
-                let fills = session.workspace.drawing.blanks != Blanks::None;
+                let is_worksheet = session.workspace.drawing.blanks != Blanks::None;
                 drop(session);
-                self.draws.set(false);
+                self.is_drawing_message.set(false);
                 self.pressed = place;
                 if let Some(Place::Event(from)) =
-                    self.pressed.take_if(|place| !fills && matches!(place, Place::Event(_)))
+                    self.pressed.take_if(|place| !is_worksheet && matches!(place, Place::Event(_)))
                 {
-                    self.draws.set(true);
+                    self.is_drawing_message.set(true);
                     self.press(ctx, &Place::Event(from));
                     self.drag = Some((from, at, at));
                     browser::capture_pointer(&self.scrolled.canvas, &event);
                 }
             }
-            Hand::Click => self.pressed.take().into_iter().for_each(|place| self.press(ctx, &place)),
-            Hand::Answer => {
-                if let (Some((event, _)), Some(field)) = (&self.written, self.field.cast::<HtmlInputElement>()) {
-                    tell(DrawMessage::Answer(*event, field.value()));
+            PictureMessage::Click => self.pressed.take().into_iter().for_each(|place| self.press(ctx, &place)),
+            PictureMessage::Answer => {
+                if let (Some((event, _)), Some(field)) = (&self.field_content, self.field.cast::<HtmlInputElement>()) {
+                    send(DrawMessage::Answer(*event, field.value()));
                 }
             }
-            Hand::Move(event) => {
+            PictureMessage::Move(event) => {
                 let at = self.scrolled.point(&event);
                 if let Some((_, _, here)) = &mut self.drag {
                     *here = at;
                     let _ = self.paint(ctx.props());
                 }
             }
-            Hand::Release(event) => {
+            PictureMessage::Release(event) => {
                 let Some((from, start, _)) = self.drag.take() else { return false };
                 let at = self.scrolled.point(&event);
                 let session = ctx.props().session.borrow();
                 let panel = &session.workspace.drawing;
-                let is_drawn = panel.blanks == Blanks::None && start.distance(at) > SLACK;
+                let is_drawn = panel.blanks == Blanks::None && start.distance(at) > DRAG_THRESHOLD;
                 let place = self.place(panel, &event).filter(|_| is_drawn);
                 let sender = panel.run.event(from).map(|event| event.process);
                 drop(session);
                 match place {
-                    Some(Place::Event(to)) if to != from => tell(DrawMessage::Do(Edit::Connect { from, to })),
+                    Some(Place::Event(to)) if to != from => send(DrawMessage::Do(Edit::Connect { from, to })),
                     Some(Place::Lane(to, after)) if Some(to) != sender => {
-                        tell(DrawMessage::Do(Edit::Send { from, to, after }))
+                        send(DrawMessage::Do(Edit::Send { from, to, after }))
                     }
                     _ => _ = self.paint(ctx.props()),
                 }
             }
-            Hand::Cancel => {
+            PictureMessage::Cancel => {
                 (self.drag, self.pressed) = (None, None);
                 return true;
             }
-            Hand::Key(event) if event.target_dyn_into::<HtmlInputElement>().is_some() => {}
-            Hand::Key(event) => {
+            PictureMessage::Key(event) if event.target_dyn_into::<HtmlInputElement>().is_some() => {}
+            PictureMessage::Key(event) => {
                 let held = event.ctrl_key() || event.meta_key();
                 let message = match event.key().as_str() {
                     "z" | "Z" if held && event.shift_key() => DrawMessage::Redo,
@@ -158,8 +158,8 @@ impl Component for Picture {
                     "ArrowUp" => DrawMessage::Move { along: 0, across: -1 },
                     "ArrowDown" => DrawMessage::Move { along: 0, across: 1 },
                     "Enter" | " " => {
-                        let fills = ctx.props().session.borrow().workspace.drawing.blanks != Blanks::None;
-                        if fills {
+                        let is_worksheet = ctx.props().session.borrow().workspace.drawing.blanks != Blanks::None;
+                        if is_worksheet {
                             event.prevent_default();
                             browser::focus(ANSWER_ID);
                             return false;
@@ -176,7 +176,7 @@ impl Component for Picture {
                     _ => return false,
                 };
                 event.prevent_default();
-                tell(message);
+                send(message);
             }
         }
         false
@@ -189,14 +189,14 @@ impl Component for Picture {
             event. The text below says the same.";
         html! {
             <div class="draw-room" id="draw-room" ref={self.scrolled.viewport.clone()} tabindex="0" role="group" aria-label={label}
-                onkeydown={link.callback(Hand::Key)}>
+                onkeydown={link.callback(PictureMessage::Key)}>
                 <div class="draw-whole" ref={self.scrolled.content.clone()}>
                     <canvas class="draw-canvas" ref={self.scrolled.canvas.clone()} role="img" aria-label="Processes as lanes, with their events and messages"
-                        onpointerdown={link.callback(Hand::Press)} onpointermove={link.callback(Hand::Move)}
-                        onpointerup={link.callback(Hand::Release)} onpointercancel={link.callback(|_| Hand::Cancel)}
-                        onclick={link.callback(|_| Hand::Click)} />
+                        onpointerdown={link.callback(PictureMessage::Press)} onpointermove={link.callback(PictureMessage::Move)}
+                        onpointerup={link.callback(PictureMessage::Release)} onpointercancel={link.callback(|_| PictureMessage::Cancel)}
+                        onclick={link.callback(|_| PictureMessage::Click)} />
                     <input id={ANSWER_ID} ref={self.field.clone()} class="draw-answer" type="text" autocomplete="off" enterkeyhint="enter"
-                        aria-label={asked} onchange={link.callback(|_| Hand::Answer)} />
+                        aria-label={asked} onchange={link.callback(|_| PictureMessage::Answer)} />
                 </div>
             </div>
         }
@@ -206,10 +206,10 @@ impl Component for Picture {
         // Without a canvas there is still the text.
         let _ = self.paint(ctx.props());
         self.follow_blank(ctx.props());
-        if let (None, Some(canvas)) = (&self.touched, self.scrolled.canvas.cast::<Element>()) {
-            let draws = self.draws.clone();
-            self.touched = Some(browser::listen(&canvas, "touchmove", move |event| {
-                if draws.get() {
+        if let (None, Some(canvas)) = (&self.touch_listener, self.scrolled.canvas.cast::<Element>()) {
+            let is_drawing_message = self.is_drawing_message.clone();
+            self.touch_listener = Some(browser::listen(&canvas, "touchmove", move |event| {
+                if is_drawing_message.get() {
                     event.unchecked_into::<Event>().prevent_default();
                 }
             }));
@@ -226,10 +226,10 @@ impl Picture {
         let blank = panel.chosen().filter(|event| panel.blanks.has(&panel.run, *event));
         let now = blank.map(|event| (event, panel.answers.get(&event).cloned().unwrap_or_default()));
         drop(session);
-        let before = std::mem::replace(&mut self.written, now);
-        let Some((event, text)) = &self.written else { return field.set_hidden(true) };
+        let before = std::mem::replace(&mut self.field_content, now);
+        let Some((event, text)) = &self.field_content else { return field.set_hidden(true) };
         self.lay_on(&field, *event);
-        if before != self.written {
+        if before != self.field_content {
             field.set_value(text);
             if field.matches(":focus") == Ok(true) || browser::has_lost_focus() {
                 // A field that gets the keyboard anew is scrolled into view.
@@ -266,20 +266,20 @@ impl Picture {
 
     /// A click: chooses an event, adds one to a lane, or ends a message.
     fn press(&self, ctx: &Context<Self>, place: &Place) {
-        let tell = |message: DrawMessage| ctx.props().act.emit(message.into());
+        let send = |message: DrawMessage| ctx.props().act.emit(message.into());
         let session = ctx.props().session.borrow();
         let panel = &session.workspace.drawing;
-        let (begun, fills) = (panel.begun, panel.blanks != Blanks::None);
+        let (begun, is_worksheet) = (panel.begun, panel.blanks != Blanks::None);
         match *place {
             Place::Event(event) => {
                 let Some(process) = panel.run.event(event).map(|event| event.process) else { return };
                 let nth = panel.run.lane(process).partition_point(|other| *other < event) as u32;
                 let is_blank = panel.blanks.has(&panel.run, event);
                 drop(session);
-                tell(DrawMessage::Choose(process, nth));
+                send(DrawMessage::Choose(process, nth));
                 if begun.is_some_and(|from| from != event) {
-                    tell(DrawMessage::Add);
-                } else if fills {
+                    send(DrawMessage::Add);
+                } else if is_worksheet {
                     // At once: a phone shows its keyboard only in answer to a tap.
                     if let Some(field) = self.field.cast::<HtmlInputElement>().filter(|_| is_blank) {
                         self.lay_on(&field, event);
@@ -291,13 +291,13 @@ impl Picture {
                 drop(session);
                 match begun {
                     Some(from) => {
-                        tell(DrawMessage::Begin);
-                        tell(DrawMessage::Do(Edit::Send { from, to: process, after }));
+                        send(DrawMessage::Begin);
+                        send(DrawMessage::Do(Edit::Send { from, to: process, after }));
                     }
-                    None if fills => {}
+                    None if is_worksheet => {}
                     None => {
-                        tell(DrawMessage::Do(Edit::AddEvent { process, after }));
-                        tell(DrawMessage::Choose(process, after));
+                        send(DrawMessage::Do(Edit::AddEvent { process, after }));
+                        send(DrawMessage::Choose(process, after));
                     }
                 }
             }
@@ -310,7 +310,7 @@ impl Picture {
         self.scrolled.scale = session.view.looks.theme.enlargement();
         let (mut list, layout) = panel.picture(self.scrolled.viewport_size()?);
         self.layout = layout;
-        if let Some((_, from, to)) = self.drag.filter(|(_, from, to)| from.distance(*to) > SLACK) {
+        if let Some((_, from, to)) = self.drag.filter(|(_, from, to)| from.distance(*to) > DRAG_THRESHOLD) {
             list.line(from, to, Stroke::new(Tone::Hue(Hue::Blue), 2.0).dash(Dash::Of(6.0, 4.0)));
         }
         let size = (list.width, list.height);

@@ -23,14 +23,17 @@ pub fn answers(question: &QuestionView, votes: bool, act: &Callback<SessionMessa
             true => QuestionMessage::Vote(Some(place as u16)),
             false => QuestionMessage::Answer(Given::Choice(place as u16)),
         };
-        let inside =
-            if question.phase == Phase::Open { open(&id, place, answer, emit(act, given)) } else { past(&id, answer) };
+        let inside = if question.phase == Phase::Open {
+            open_answer(&id, place, answer, emit(act, given))
+        } else {
+            decided_answer(&id, answer)
+        };
         html! { <li key={id}>{ inside }</li> }
     });
     html! {
         <>
             if let Some(label) = question.turn.as_ref().filter(|_| !question.turned) {
-                <button key={TURN_ID} type="button" id={TURN_ID} class={classes!("turn", "primary", size(label))}
+                <button key={TURN_ID} type="button" id={TURN_ID} class={classes!("turn", "primary", size_class(label))}
                     onclick={emit(act, QuestionMessage::Turn)}>
                     { sized(GlyphKind::IconTurn, 18, "") }<span>{ label.clone() }</span>
                     if label.chars().count() <= LONG { <small>{ "change it" }</small> }
@@ -42,10 +45,10 @@ pub fn answers(question: &QuestionView, votes: bool, act: &Callback<SessionMessa
     }
 }
 
-fn open(id: &str, place: usize, answer: &AnswerView, onclick: Callback<MouseEvent>) -> Html {
+fn open_answer(id: &str, place: usize, answer: &AnswerView, onclick: Callback<MouseEvent>) -> Html {
     let number = (place + 1).to_string();
     html! {
-        <button type="button" id={id.to_owned()} class={classes!("answer", size(&answer.text))} aria-keyshortcuts={number.clone()} {onclick}>
+        <button type="button" id={id.to_owned()} class={classes!("answer", size_class(&answer.text))} aria-keyshortcuts={number.clone()} {onclick}>
             <span class="answer-key" aria-hidden="true">{ number }</span><span>{ answer.text.clone() }</span>
         </button>
     }
@@ -95,7 +98,7 @@ fn own_cut(cut: &DrawnCut, question: &QuestionView, act: &Callback<SessionMessag
 }
 
 /// Answer after the run has decided. The line round it and the words tell the result; colour says nothing.
-fn past(id: &str, answer: &AnswerView) -> Html {
+fn decided_answer(id: &str, answer: &AnswerView) -> Html {
     let (class, words) = match (answer.chosen, answer.happened) {
         (true, true) => ("came", "as you said"),
         (false, true) => ("came", "what happened"),
@@ -103,7 +106,7 @@ fn past(id: &str, answer: &AnswerView) -> Html {
         (false, false) => ("past", ""),
     };
     html! {
-        <div id={id.to_owned()} class={classes!("answer", class, size(&answer.text))}>
+        <div id={id.to_owned()} class={classes!("answer", class, size_class(&answer.text))}>
             <span class="answer-key" aria-hidden="true">if answer.happened { { icon(GlyphKind::IconTick) } }</span>
             <span>{ answer.text.clone() }</span>
             if !words.is_empty() { <small>{ words }</small> }
@@ -111,7 +114,7 @@ fn past(id: &str, answer: &AnswerView) -> Html {
     }
 }
 
-fn size(text: &str) -> Option<&'static str> {
+fn size_class(text: &str) -> Option<&'static str> {
     match text.chars().count() {
         0..=LONG => None,
         count if count <= VERY_LONG => Some("is-long"),

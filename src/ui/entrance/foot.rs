@@ -19,7 +19,7 @@ pub fn foot(session: &Shown, question: Option<&QuestionView>, act: &Callback<Ses
             // Who goes from one to the next comes here first after the answers.
             <div class="foot-next">
                 if let Some(question) = question {
-                    { eyes(session, question, act) }
+                    { lens_button(session, question, act) }
                     { why_not(question) }
                     if question.phase == Phase::Told && question.has_next {
                         <button key="next" type="button" id={NEXT_ID} class="wide boxed" onclick={emit(act, QuestionMessage::Next)}>{ "Next question" }</button>
@@ -82,7 +82,7 @@ fn hint(session: &Shown, question: Option<&QuestionView>) -> &'static str {
 }
 
 /// Only what the process knows whom the question is about.
-fn eyes(session: &Shown, question: &QuestionView, act: &Callback<SessionMessage>) -> Html {
+fn lens_button(session: &Shown, question: &QuestionView, act: &Callback<SessionMessage>) -> Html {
     let seen = session.lens.process;
     let Some(process) = seen.or(question.about.filter(|_| question.phase == Phase::Open)) else { return html! {} };
     let (act, message) = (act.clone(), LensMessage::SeeAs(if seen.is_some() { None } else { Some(process) }));

@@ -62,10 +62,10 @@ pub fn page(
             <main class="question">
                 { watched.map_or_else(|| heading::heading(session, question, act), |watched| watched.heading.clone()) }
                 <div class={classes!("sheet", waits.then_some("waits"))}>
-                    <canvas ref={canvas.clone()} role="img" aria-label={label} aria-describedby={sheet::TOLD_ID}
-                        onpointerdown={link.callback(AppMessage::Hold)} onwheel={link.callback(AppMessage::Roll)}
-                        onpointermove={link.callback(AppMessage::Over)} onclick={link.callback(AppMessage::Choose)} onpointerleave={link.callback(|_| AppMessage::Leave)} />
-                    <p id={sheet::TOLD_ID} class="unseen"></p>
+                    <canvas ref={canvas.clone()} role="img" aria-label={label} aria-describedby={sheet::DESCRIPTION_ID}
+                        onpointerdown={link.callback(AppMessage::SheetPress)} onwheel={link.callback(AppMessage::SheetWheel)}
+                        onpointermove={link.callback(AppMessage::SheetMove)} onclick={link.callback(AppMessage::SheetClick)} onpointerleave={link.callback(|_| AppMessage::PointerLeave)} />
+                    <p id={sheet::DESCRIPTION_ID} class="unseen"></p>
                     if let Some(question) = question { { answers::answers(question, session.view.votes, act) }{ vote::vote(question, act) } }
                     if let Some(watched) = watched { { watched.over.clone() } }
                     <div class="tooltip" ref={tooltip.clone()} aria-hidden="true"></div>
@@ -115,7 +115,7 @@ pub fn needs_tools(message: &SessionMessage) -> bool {
 }
 
 /// Message that a key sends in the simple view. Keys of the workbench's own parts mean nothing.
-pub fn meaning(session: &Session, key: &str, shift: bool) -> Option<SessionMessage> {
+pub fn key_message(session: &Session, key: &str, shift: bool) -> Option<SessionMessage> {
     let question = session.visible().question_view().filter(|question| question.phase == Phase::Open);
     if key == "ArrowRight"
         && question.as_ref().is_some_and(|question| !picture::looks_back(session.visible(), question))
@@ -161,9 +161,9 @@ pub fn spoken(whole: &Session) -> String {
 
 /// The question that was on the page last, so that the keyboard follows it.
 #[derive(Default)]
-pub struct Followed(Option<(Phase, String)>);
+pub struct QuestionFocus(Option<(Phase, String)>);
 
-impl Followed {
+impl QuestionFocus {
     /// After the page was drawn anew. What had the keyboard's focus may be gone: it goes to what can be done next.
     pub fn follow(&mut self, question: Option<&QuestionView>) {
         let now = question.map(|question| (question.phase, question.ask.clone()));

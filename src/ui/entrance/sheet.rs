@@ -27,16 +27,16 @@ const LOW: &str = "(max-width: 720px) and (max-height: 460px)";
 const HANDLE: f32 = 32.0;
 
 /// The element that says the picture in words.
-pub const TOLD_ID: &str = "run-so-far";
+pub const DESCRIPTION_ID: &str = "run-so-far";
 
 /// Canvas of the simple view, with its colours and its animation.
 pub struct Sheet {
     surface: Surface,
     motion: Motion,
     colours: Rc<Colours>,
-    still: bool,
+    reduces_motion: bool,
     /// Text of the picture for screen readers, as it was last written.
-    told: String,
+    description: String,
     /// Position of the playhead along time, as it was painted last, px.
     playhead: f32,
     /// Event and canvas size for which the buttons were placed; `None` after a change of the session.
@@ -51,8 +51,8 @@ impl Sheet {
             surface: Surface::new(canvas)?,
             motion: Motion::default(),
             colours: Rc::new(Colours::of(Theme::Light)),
-            still: false,
-            told: String::new(),
+            reduces_motion: false,
+            description: String::new(),
             playhead: 0.0,
             placed_for: None,
             ways: Vec::new(),
@@ -60,8 +60,8 @@ impl Sheet {
     }
 
     /// The colours, and whether motion is unwelcome.
-    pub fn set_colours(&mut self, colours: Rc<Colours>, still: bool) {
-        (self.colours, self.still) = (colours, still);
+    pub fn set_colours(&mut self, colours: Rc<Colours>, reduces_motion: bool) {
+        (self.colours, self.reduces_motion) = (colours, reduces_motion);
     }
 
     pub fn restore(&mut self) {
@@ -71,14 +71,14 @@ impl Sheet {
     /// Notices what the session did since the last time.
     pub fn follow(&mut self, whole: &Session) {
         self.placed_for = None;
-        self.motion.follow(whole.calm_run(), whole.pace(), self.still);
+        self.motion.follow(whole.calm_run(), whole.pace(), self.reduces_motion);
     }
 
     /// Draws a frame. Returns how many events playback wants to go on, and whether another frame is needed.
     pub fn tick(&mut self, whole: &Session, elapsed: f64) -> (u32, bool) {
-        let events = self.motion.pass(whole, whole.pace(), elapsed as f32);
+        let events = self.motion.advance(whole, whole.pace(), elapsed as f32);
         self.paint(whole);
-        (events, whole.playback.playing || self.motion.is_flying())
+        (events, whole.playback.playing || self.motion.is_animating())
     }
 
     /// Paints the picture as it is now, and puts the buttons where it has room for them.
@@ -98,29 +98,29 @@ impl Sheet {
             Some((to, progress)) => Shown::calm_timing(to as f32 - 1.0, progress),
             None => (session.playback.event as f32, 0.0),
         };
-        let mut look = session.scene_input(moment, None, 1.0);
-        if watched.is_none() || matches!(look.selection, Selection::Event(_)) {
+        let mut input = session.scene_input(moment, None, 1.0);
+        if watched.is_none() || matches!(input.selection, Selection::Event(_)) {
             // What is to be looked at, the question or the sentence says.
-            look.selection = Selection::Nothing;
+            input.selection = Selection::Nothing;
         }
         let mut options = Options { lag, ..whole.calm_options(screen) };
         if let Some(tools) = watched {
             (tools.watched_picture)(session, &mut options);
         }
         // The buttons rest while a step is animated, so most frames need no layout for them.
-        let now = (moment as u32, (width, height));
+        let now = (input.event, (width, height));
         if self.placed_for.replace(now) != Some(now) {
-            self.place_buttons(whole, &Layout::of(&look, &options, width, height), (width, height));
+            self.place_buttons(whole, &Layout::of(&input, &options, width, height), (width, height));
         }
         // A QR code stands in the place of the answers; in a low window they are above the picture.
         let has_code = whole.view.presenting.is_some_and(|presenting| presenting.code);
         if !(has_code || (screen == Screen::Phone && browser::matches(LOW))) {
             options.ways.clone_from(&self.ways);
         }
-        self.surface.show(simple(&look, &options, width, height), &self.colours, Tone::Panel, browser::sharpness());
-        put(&self.handles());
-        self.put_touched(session, (width, height));
-        self.tell();
+        self.surface.show(simple(&input, &options, width, height), &self.colours, Tone::Panel, browser::pixel_ratio());
+        move_elements(&self.handles());
+        self.move_touch_menu(session, (width, height));
+        self.describe();
     }
 
     /// Moves the buttons to their places in this layout, and notes the lines that lead to them.
@@ -129,15 +129,20 @@ impl Sheet {
         self.playhead = layout.playhead();
         self.ways.clear();
         if let Some(tools) = tools::loaded().filter(|_| whole.is_watched()) {
-            put(&(tools.watched_places)(session, layout, size));
+            move_elements(&(tools.watched_places)(session, layout, size));
         }
         if let Some(question) = session.question_view() {
-            put(&picture::button_places(layout, &mut self.ways, &question, picture::looks_back(session, &question)));
+            move_elements(&picture::button_places(
+                layout,
+                &mut self.ways,
+                &question,
+                picture::looks_back(session, &question),
+            ));
         }
     }
 
     /// Puts the choices beside what was touched, where they have room.
-    fn put_touched(&self, session: &Shown, (width, height): (f32, f32)) {
+    fn move_touch_menu(&self, session: &Shown, (width, height): (f32, f32)) {
         let Some(target) = session.selection.selection.hit() else { return };
         // A process has its name at the lane, too; its disc was drawn last.
         let hit = self.surface.list.hits.iter().rfind(|hit| hit.id == target);
@@ -193,7 +198,7 @@ impl Sheet {
     }
 
     /// The link between the two processes at whose gap on the line of now this point is.
-    pub fn between(&self, x: f32, y: f32) -> Option<HitTarget> {
+    pub fn link_at(&self, x: f32, y: f32) -> Option<HitTarget> {
         let point = pt(x, y);
         let near = |(from, to, _): &(Point, Point, (u16, u16))| {
             let is_within = |part: f32, start: f32, end: f32| part > start.min(end) && part < start.max(end);
@@ -205,7 +210,7 @@ impl Sheet {
     }
 
     /// The lane at this point, and the last event on it that stands before the point.
-    pub fn before(&self, x: f32, y: f32, is_of: impl Fn(u32, u16) -> bool) -> Option<(u16, u32)> {
+    pub fn event_before(&self, x: f32, y: f32, is_of: impl Fn(u32, u16) -> bool) -> Option<(u16, u32)> {
         let (hits, point, down) = (&self.surface.list.hits, pt(x, y), browser::matches(NARROW));
         let lane = hits.iter().find_map(|hit| match (hit.id, &hit.shape) {
             (HitTarget::Lane(process), HitShape::Rect(lane)) if lane.distance(point) == 0.0 => Some(process),
@@ -220,12 +225,12 @@ impl Sheet {
     }
 
     /// Says in words what has happened, for those who do not see the picture.
-    fn tell(&mut self) {
+    fn describe(&mut self) {
         let events = self.surface.list.hits.iter().filter(|hit| matches!(hit.id, HitTarget::Event(_)));
-        let told = events.map(|hit| hit.label.as_str()).collect::<Vec<_>>().join(" ");
-        if told != self.told {
-            browser::set_text(TOLD_ID, &told);
-            self.told = told;
+        let description = events.map(|hit| hit.label.as_str()).collect::<Vec<_>>().join(" ");
+        if description != self.description {
+            browser::set_text(DESCRIPTION_ID, &description);
+            self.description = description;
         }
     }
 
@@ -237,7 +242,7 @@ impl Sheet {
     }
 }
 
-fn put(places: &Places) {
+fn move_elements(places: &Places) {
     for (id, rect) in places {
         let sides = [("left", rect.x), ("top", rect.y), ("width", rect.w), ("height", rect.h)];
         browser::set_style(id, &sides.map(|(name, length)| (name, format!("{length}px"))));

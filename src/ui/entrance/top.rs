@@ -20,11 +20,11 @@ pub fn top(session: &Shown, act: &Callback<SessionMessage>) -> Html {
             <button type="button" class="top-search" aria-label="Search" onclick={search}>
                 { icon(GlyphKind::IconSearch) }<span>{ "Search" }</span><kbd class="kbd">{ session.view.keymap.shown("/") }</kbd>
             </button>
-            <div class="top-end">{ given(act) }{ theme(session, act) }{ tools(act) }</div>
+            <div class="top-end">{ share_and_present(act) }{ theme(session, act) }{ tools(act) }</div>
             // On a phone the rest is behind one button.
             <details class="top-menu">
                 <summary aria-label="Menu">{ sized(GlyphKind::IconMenu, 18, "") }</summary>
-                <div class="menu-list" onclick={|event: MouseEvent| menu::close_around(&event)}>{ places(session, act) }{ given(act) }{ theme(session, act) }{ tools(act) }</div>
+                <div class="menu-list" onclick={|event: MouseEvent| menu::close_around(&event)}>{ places(session, act) }{ share_and_present(act) }{ theme(session, act) }{ tools(act) }</div>
             </details>
         </header>
     }
@@ -44,7 +44,7 @@ fn places(session: &Shown, act: &Callback<SessionMessage>) -> Html {
 }
 
 /// What is done with the run as a whole.
-fn given(act: &Callback<SessionMessage>) -> Html {
+fn share_and_present(act: &Callback<SessionMessage>) -> Html {
     html! {
         <>
             <button type="button" onclick={emit(act, PanelMessage::Show(Panel::Share))}>{ icon(GlyphKind::IconShare) }{ "Share" }</button>

@@ -11,10 +11,10 @@ const FIELD: &str = ".explore .find input";
 const STOPS: &str = ".shelves .stop";
 
 /// Does something within this element have the focus, or the search?
-pub fn has_focus(room: &HtmlElement) -> bool {
+pub fn has_focus(viewport: &HtmlElement) -> bool {
     browser::focused().is_some_and(|active| {
         active.tag_name() != "BODY"
-            && (room.contains(Some(&active)) || active.closest(".explore").is_ok_and(|found| found.is_some()))
+            && (viewport.contains(Some(&active)) || active.closest(".explore").is_ok_and(|found| found.is_some()))
     })
 }
 

@@ -25,7 +25,7 @@ use crate::ui::layout::header::emit;
 /// The whole screen.
 pub struct Explore {
     /// Element that scrolls.
-    room: NodeRef,
+    viewport: NodeRef,
     /// The page that was drawn last.
     page: ExplorePage,
 }
@@ -52,7 +52,7 @@ impl Component for Explore {
         if !session.borrow().workspace.explore.has_texts() {
             texts::fetch(act.clone());
         }
-        Explore { room: NodeRef::default(), page: session.borrow().workspace.explore.page }
+        Explore { viewport: NodeRef::default(), page: session.borrow().workspace.explore.page }
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
@@ -69,12 +69,12 @@ impl Component for Explore {
             }
         }
         if std::mem::replace(&mut self.page, page) != page
-            && let Some(room) = self.room.cast::<HtmlElement>()
+            && let Some(viewport) = self.viewport.cast::<HtmlElement>()
         {
-            room.set_scroll_top(0);
+            viewport.set_scroll_top(0);
             // What was pressed may be gone. Whoever uses the keyboard goes on at the new page.
-            if !keys::has_focus(&room) {
-                let _ = room.focus();
+            if !keys::has_focus(&viewport) {
+                let _ = viewport.focus();
             }
         }
     }
@@ -89,7 +89,7 @@ impl Component for Explore {
                     { draw::places(act, Panel::Explore) }
                     { contents(&session, act) }
                     { search::field(&session, shared, act) }
-                    <div class="shelves" ref={self.room.clone()} tabindex="-1" inert={is_searching} aria-label="Runs" role="region">
+                    <div class="shelves" ref={self.viewport.clone()} tabindex="-1" inert={is_searching} aria-label="Runs" role="region">
                         <Shelves session={shared.clone()} act={act.clone()} page={session.workspace.explore.page}
                             questions={session.view.questions.clone()} has_texts={session.workspace.explore.has_texts()} />
                     </div>

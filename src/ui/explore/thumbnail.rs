@@ -13,14 +13,14 @@ use crate::ui::widgets::icon::picture;
 const SIZE: (f32, f32) = (350.0, 84.0);
 
 /// Callback for cards that come into sight or leave it.
-type Told = Closure<dyn FnMut(js_sys::Array)>;
+type SightCallback = Closure<dyn FnMut(js_sys::Array)>;
 
 pub struct Thumbnail {
     place: NodeRef,
     /// Tells when the card comes into sight and when it leaves; and the function that is told.
-    watch: Option<(IntersectionObserver, Told)>,
+    observer: Option<(IntersectionObserver, SightCallback)>,
     /// Timer that draws the picture. It is dropped when the card leaves the view before.
-    due: Option<Timeout>,
+    draw_timer: Option<Timeout>,
     drawn: Option<Html>,
 }
 
@@ -50,7 +50,7 @@ impl Component for Thumbnail {
     type Properties = Props;
 
     fn create(_: &Context<Self>) -> Self {
-        Thumbnail { place: NodeRef::default(), watch: None, due: None, drawn: None }
+        Thumbnail { place: NodeRef::default(), observer: None, draw_timer: None, drawn: None }
     }
 
     fn changed(&mut self, ctx: &Context<Self>, _: &Props) -> bool {
@@ -72,7 +72,7 @@ impl Component for Thumbnail {
         match IntersectionObserver::new(seen.as_ref().unchecked_ref()) {
             Ok(observer) => {
                 observer.observe(&place);
-                self.watch = Some((observer, seen));
+                self.observer = Some((observer, seen));
             }
             Err(_) => ctx.link().send_message(Message::Sight(true)),
         }
@@ -82,16 +82,16 @@ impl Component for Thumbnail {
         match message {
             Message::Sight(true) => {
                 let link = ctx.link().clone();
-                self.due = Some(Timeout::new(0, move || link.send_message(Message::Draw)));
+                self.draw_timer = Some(Timeout::new(0, move || link.send_message(Message::Draw)));
                 false
             }
             Message::Sight(false) => {
-                self.due = None;
+                self.draw_timer = None;
                 false
             }
             Message::Draw => {
                 self.draw(ctx);
-                if let Some((observer, _)) = self.watch.take() {
+                if let Some((observer, _)) = self.observer.take() {
                     observer.disconnect();
                 }
                 true
@@ -100,7 +100,7 @@ impl Component for Thumbnail {
     }
 
     fn destroy(&mut self, _: &Context<Self>) {
-        if let Some((observer, _)) = self.watch.take() {
+        if let Some((observer, _)) = self.observer.take() {
             observer.disconnect();
         }
     }

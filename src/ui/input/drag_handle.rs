@@ -7,12 +7,12 @@ use crate::ui::canvas::canvases::CanvasId;
 
 /// Drag under way: the dragged thing, and the last message that it caused.
 pub struct HandleDrag {
-    what: What,
+    target: Dragged,
     last: Option<SessionMessage>,
 }
 
 #[derive(Clone, Copy)]
-enum What {
+enum Dragged {
     Handle(ProcessId),
     Event(u32),
     Lane(ProcessId),
@@ -21,27 +21,27 @@ enum What {
 impl HandleDrag {
     /// Starts a drag of the mark under the pointer: a handle, the name of a lane, or with the key Alt an event.
     pub fn of(pane: CanvasId, hit: Option<HitTarget>, alt: bool) -> Option<HandleDrag> {
-        let what = match hit.filter(|_| pane == CanvasId::Diagram)? {
-            HitTarget::Handle(process) => What::Handle(ProcessId(process as u16)),
-            HitTarget::Event(event) if alt => What::Event(event),
-            HitTarget::Process(process) => What::Lane(ProcessId(process)),
+        let target = match hit.filter(|_| pane == CanvasId::Diagram)? {
+            HitTarget::Handle(process) => Dragged::Handle(ProcessId(process as u16)),
+            HitTarget::Event(event) if alt => Dragged::Event(event),
+            HitTarget::Process(process) => Dragged::Lane(ProcessId(process)),
             _ => return None,
         };
-        Some(HandleDrag { what, last: None })
+        Some(HandleDrag { target, last: None })
     }
 
     /// Message for a drag to this place of the time axis, and to the lane at this place among the lanes; `None` if
     /// nothing changes.
     pub fn dragged(&mut self, session: &Shown, (place, lane): (f32, u16)) -> Option<SessionMessage> {
-        let message = match self.what {
-            What::Handle(process) => {
+        let message = match self.target {
+            Dragged::Handle(process) => {
                 let events = session.events_before(&session.ruler(), process, place).max(1);
                 SessionMessage::Causality(CausalityMessage::Cut(process, events))
             }
-            What::Event(event) => {
+            Dragged::Event(event) => {
                 SessionMessage::Causality(CausalityMessage::SlideTo(event, place.round().max(0.0) as u32))
             }
-            What::Lane(process) => {
+            Dragged::Lane(process) => {
                 let lanes = session.view.looks.lanes.lanes(session.recording().plan().processes);
                 let from = lanes.iter().position(|other| *other == process)? as i32;
                 let by = i32::from(lane) - from;

@@ -9,7 +9,7 @@ use crate::session::{ArenaMessage, SessionMessage, Shown};
 use crate::ui::canvas::canvases::{CanvasId, Canvases};
 
 /// A pointer that moves less than this between pressing and releasing has clicked, in px.
-const CLICK: f64 = 6.0;
+const DRAG_THRESHOLD: f64 = 6.0;
 
 /// A process that was pressed.
 pub struct ProcessDrag {
@@ -28,13 +28,18 @@ impl ProcessDrag {
     }
 
     /// Follows the pointer: where the process goes, once that is more than a click.
-    pub fn moved(&mut self, event: &PointerEvent, stage: Option<&Canvases>, session: &Shown) -> Option<SessionMessage> {
+    pub fn moved(
+        &mut self,
+        event: &PointerEvent,
+        canvases: Option<&Canvases>,
+        session: &Shown,
+    ) -> Option<SessionMessage> {
         let (x, y) = at(event);
-        self.moves |= (x - self.from.0).abs().max((y - self.from.1).abs()) > CLICK;
+        self.moves |= (x - self.from.0).abs().max((y - self.from.1).abs()) > DRAG_THRESHOLD;
         if event.buttons() == 0 || !self.moves {
             return None;
         }
-        place(stage, session, self.process, event)
+        place(canvases, session, self.process, event)
     }
 }
 
@@ -42,13 +47,13 @@ impl ProcessDrag {
 pub fn click(
     hit: Option<HitTarget>,
     event: &PointerEvent,
-    stage: Option<&Canvases>,
+    canvases: Option<&Canvases>,
     session: &Shown,
 ) -> Option<SessionMessage> {
     let (true, Selection::Process(process)) = (session.view.looks.moving, session.selection.selection) else {
         return None;
     };
-    matches!(hit, None | Some(HitTarget::Link(..))).then(|| place(stage, session, process, event)).flatten()
+    matches!(hit, None | Some(HitTarget::Link(..))).then(|| place(canvases, session, process, event)).flatten()
 }
 
 fn at(event: &PointerEvent) -> (f64, f64) {
@@ -56,12 +61,12 @@ fn at(event: &PointerEvent) -> (f64, f64) {
 }
 
 fn place(
-    stage: Option<&Canvases>,
+    canvases: Option<&Canvases>,
     session: &Shown,
     process: ProcessId,
     event: &PointerEvent,
 ) -> Option<SessionMessage> {
     let (x, y) = at(event);
-    let shift = stage?.shift_to(session, process, x as f32, y as f32)?;
+    let shift = canvases?.shift_to(session, process, x as f32, y as f32)?;
     Some(SessionMessage::Arena(ArenaMessage::MoveTo(process, shift)))
 }

@@ -6,7 +6,7 @@ use crate::scene::draw::path::{Point, pt};
 use crate::session::{DiagramMessage, SessionMessage};
 
 /// Further than this a press is a drag.
-const SLACK: f32 = 4.0;
+const DRAG_THRESHOLD: f32 = 4.0;
 /// One notch of a wheel, or what a pad sends at a time, zooms no more than this many halvings or doublings.
 const NOTCH: f32 = 0.5;
 /// Pixels that a wheel turns for a doubling.
@@ -43,7 +43,7 @@ impl Gesture {
     /// `along`: how far a point is along the time axis, and the place that is there.
     pub fn moved(&mut self, finger: i32, at: Point, along: impl Fn(Point) -> (f32, f32)) -> Vec<SessionMessage> {
         let Some(index) = self.fingers.iter().position(|(id, _)| *id == finger) else { return Vec::new() };
-        if self.fingers.len() == 1 && self.began.is_some_and(|began| began.distance(at) < SLACK) {
+        if self.fingers.len() == 1 && self.began.is_some_and(|began| began.distance(at) < DRAG_THRESHOLD) {
             return Vec::new();
         }
         self.began = None;

@@ -45,17 +45,17 @@ pub fn add_listeners(link: &Scope<App>, session: &SharedSession) -> Vec<Listener
             }
         }));
         let screen = link.clone();
-        listeners.push(listen(&document, "fullscreenchange", move |_| screen.send_message(AppMessage::Screen)));
+        listeners.push(listen(&document, "fullscreenchange", move |_| screen.send_message(AppMessage::FullScreen)));
         // This event does not bubble, but whoever stands above hears it on its way down.
         let restored = link.clone();
         listeners.push(listen_in(EventListenerPhase::Capture, &document, "contextrestored", move |_| {
-            restored.send_message(AppMessage::Restored);
+            restored.send_message(AppMessage::RepaintAll);
         }));
     }
     if let Some(window) = web_sys::window() {
         let opened = link.clone();
         // Back, Forward, and another fragment in the address.
-        listeners.push(listen(&window, "popstate", move |_| opened.send_message(AppMessage::Visit)));
+        listeners.push(listen(&window, "popstate", move |_| opened.send_message(AppMessage::Navigated)));
         let left = link.clone();
         listeners.push(listen(&window, "beforeunload", move |_| left.send_message(AppMessage::LeavePage)));
         let printed = session.clone();
@@ -72,16 +72,16 @@ pub fn add_listeners(link: &Scope<App>, session: &SharedSession) -> Vec<Listener
     }
     if let Some(media) = browser::media("(prefers-color-scheme: dark)") {
         let changed = link.clone();
-        listeners.push(listen(&media, "change", move |_| changed.send_message(AppMessage::Scheme)));
+        listeners.push(listen(&media, "change", move |_| changed.send_message(AppMessage::ColourScheme)));
     }
     listeners
 }
 
 /// Hears when a pixel of the page has another size on the screen: after a zoom, or a move to another screen.
-pub fn sharpness(link: &Scope<App>) -> Option<Listener> {
-    let media = browser::media(&format!("(resolution: {}dppx)", browser::sharpness()))?;
+pub fn on_pixel_ratio_change(link: &Scope<App>) -> Option<Listener> {
+    let media = browser::media(&format!("(resolution: {}dppx)", browser::pixel_ratio()))?;
     let link = link.clone();
-    Some(listen(&media, "change", move |_| link.send_message(AppMessage::Sharpness)))
+    Some(listen(&media, "change", move |_| link.send_message(AppMessage::PixelRatio)))
 }
 
 /// Observer of the canvases' sizes, and the function that it calls.
@@ -89,16 +89,16 @@ pub type SizeObserver = (web_sys::ResizeObserver, Closure<dyn FnMut(JsValue)>);
 
 impl App {
     /// The loop of frames, which paints whatever pictures the page has.
-    pub(in crate::ui) fn run_frames(&mut self, ctx: &Context<Self>) {
-        let (stage, sheet, session) = (self.stage.clone(), self.sheet.clone(), self.session.clone());
+    pub(in crate::ui) fn start_animation(&mut self, ctx: &Context<Self>) {
+        let (canvases, sheet, session) = (self.canvases.clone(), self.sheet.clone(), self.session.clone());
         let act = ctx.link().callback(AppMessage::Do);
-        self.frames = Some(AnimationLoop::new(move |elapsed| {
+        self.animation = Some(AnimationLoop::new(move |elapsed| {
             let session = session.borrow();
-            let mut stage = stage.borrow_mut();
-            let tools = tools::loaded().zip(stage.as_mut());
-            let tools = tools.map(|(tools, stage)| (tools.tick)(stage, &session, elapsed));
+            let mut canvases = canvases.borrow_mut();
+            let tools = tools::loaded().zip(canvases.as_mut());
+            let tools = tools.map(|(tools, canvases)| (tools.tick)(canvases, &session, elapsed));
             let simple = sheet.borrow_mut().as_mut().map(|sheet| sheet.tick(&session, elapsed));
-            let arrives = browser::is_still() && comes_to_question(&session);
+            let arrives = browser::prefers_reduced_motion() && comes_to_question(&session);
             drop(session);
             let (events, more) = tools.or(simple).unwrap_or_default();
             if arrives {
@@ -115,19 +115,19 @@ impl App {
             wasm_bindgen_futures::spawn_local(async move {
                 // Without its fonts the page is still usable, so nothing is said.
                 let _ = wasm_bindgen_futures::JsFuture::from(ready).await;
-                link.send_message(AppMessage::Restored);
+                link.send_message(AppMessage::RepaintAll);
             });
         }
     }
 
     /// Gives life to the canvases that the page has: those of the workbench, or that of the simple view.
-    pub(in crate::ui) fn raise_pictures(&mut self, ctx: &Context<Self>) {
-        if let Some((observer, _)) = self._observer.take() {
+    pub(in crate::ui) fn attach_canvases(&mut self, ctx: &Context<Self>) {
+        if let Some((observer, _)) = self.size_observer.take() {
             // What it calls is dropped with it.
             observer.disconnect();
         }
         let simple = self.is_simple();
-        let nodes = if simple { vec![&self.canvas] } else { vec![&self.arena, &self.diagram, &self.strip] };
+        let nodes = if simple { vec![&self.sheet_canvas] } else { vec![&self.arena, &self.diagram, &self.strip] };
         let canvases: Vec<HtmlCanvasElement> = nodes.into_iter().filter_map(NodeRef::cast).collect();
         let link = ctx.link().clone();
         let resized = Closure::<dyn FnMut(JsValue)>::new(move |_| link.send_message(AppMessage::Resize));
@@ -139,19 +139,19 @@ impl App {
                     observer.observe(element);
                 }
             }
-            self._observer = Some((observer, resized));
+            self.size_observer = Some((observer, resized));
         }
         let mut canvases = canvases.into_iter();
         let mut next = || canvases.next();
         *self.sheet.borrow_mut() = if simple { next().and_then(Sheet::new) } else { None };
-        *self.stage.borrow_mut() = match (next(), next(), next()) {
+        *self.canvases.borrow_mut() = match (next(), next(), next()) {
             (Some(arena), Some(diagram), Some(strip)) => Canvases::new(arena, diagram, strip),
             _ => None,
         };
     }
 
     /// Reads the files of one run that the person chose.
-    pub(in crate::ui) fn read_all(&mut self, ctx: &Context<Self>, files: Vec<web_sys::File>) {
+    pub(in crate::ui) fn open_files(&mut self, ctx: &Context<Self>, files: Vec<web_sys::File>) {
         let size: f64 = files.iter().map(|file| file.size()).sum();
         if size > MAX_FILES as f64 {
             let said =
@@ -176,7 +176,7 @@ impl App {
     }
 
     /// Reads a file that the person chose, unless it is too large to be one of ours.
-    pub(in crate::ui) fn read(&mut self, ctx: &Context<Self>, file: web_sys::File) {
+    pub(in crate::ui) fn open_file(&mut self, ctx: &Context<Self>, file: web_sys::File) {
         if file.size() as u64 > MAX_FILES as u64 {
             let said =
                 format!("Not opened: a file of {} bytes is larger than the limit of {MAX_FILES}.", file.size() as u64);

@@ -21,29 +21,33 @@ use crate::ui::layout::presentation;
 use crate::ui::widgets::tooltip;
 
 /// A line is at least so long, px: a click is none.
-const LINE: f32 = 24.0;
+const SHORTEST_SPLIT_LINE: f32 = 24.0;
 
 impl App {
     pub(in crate::ui) fn hit(&self, pane: CanvasId, x: f64, y: f64, touch: bool) -> Option<(HitTarget, String)> {
-        self.stage.borrow().as_ref()?.hit(pane, x as f32, y as f32, touch)
+        self.canvases.borrow().as_ref()?.hit(pane, x as f32, y as f32, touch)
     }
 
     /// The event nearest to this point of the diagram.
     pub(in crate::ui) fn step_at(&self, x: f64, y: f64) -> Option<u32> {
         let session = self.session.borrow();
-        self.stage.borrow().as_ref().map(|stage| stage.step_at(session.visible(), x as f32, y as f32))
+        self.canvases.borrow().as_ref().map(|canvases| canvases.step_at(session.visible(), x as f32, y as f32))
     }
 
-    pub(in crate::ui) fn pointer(&mut self, ctx: &Context<Self>, pane: CanvasId, event: &PointerEvent) {
-        presentation::follow_pointer(&self.ring, event);
+    pub(in crate::ui) fn move_pointer(&mut self, ctx: &Context<Self>, pane: CanvasId, event: &PointerEvent) {
+        presentation::follow_pointer(&self.pointer_marks, event);
         let (x, y) = (f64::from(event.offset_x()), f64::from(event.offset_y()));
-        if let Some(grab) = &mut self.grab {
+        if let Some(handle_drag) = &mut self.handle_drag {
             let at = pt(x as f32, y as f32);
-            let place = self.stage.borrow().as_ref().map_or((0.0, 0), |stage| (stage.along(at).1, stage.lane_at(at)));
-            let dragged = grab.dragged(&self.session.borrow(), place);
+            let place = self
+                .canvases
+                .borrow()
+                .as_ref()
+                .map_or((0.0, 0), |canvases| (canvases.along(at).1, canvases.lane_at(at)));
+            let dragged = handle_drag.dragged(&self.session.borrow(), place);
             return dragged.into_iter().for_each(|message| ctx.link().send_message(AppMessage::Do(message)));
         }
-        if self.dragging && pane == CanvasId::Diagram {
+        if self.is_scrubbing && pane == CanvasId::Diagram {
             let step = self.step_at(x, y);
             if let Some(step) = step.filter(|step| *step != self.session.borrow().visible().playback.event) {
                 let message = self.session.borrow().to_whole_run(SessionMessage::Playback(PlaybackMessage::Seek(step)));
@@ -51,25 +55,26 @@ impl App {
             }
             return;
         }
-        if let (Some(from), CanvasId::Arena) = (self.line, pane) {
+        if let (Some(from), CanvasId::Arena) = (self.split_start, pane) {
             let to = pt(x as f32, y as f32);
             if event.buttons() == 0 {
-                self.line = None;
-            } else if from.distance(to) > LINE {
-                let (session, stage) = (self.session.borrow(), self.stage.borrow());
-                let side = stage.as_ref().map_or(Vec::new(), |stage| stage.side(session.visible(), [from, to]));
+                self.split_start = None;
+            } else if from.distance(to) > SHORTEST_SPLIT_LINE {
+                let (session, canvases) = (self.session.borrow(), self.canvases.borrow());
+                let side =
+                    canvases.as_ref().map_or(Vec::new(), |canvases| canvases.side(session.visible(), [from, to]));
                 let message = SessionMessage::Split(SplitMessage::Line([from, to], side));
                 return ctx.link().send_message(AppMessage::Do(message));
             }
         }
-        if let (Some(carried), CanvasId::Arena) = (&mut self.carried, pane) {
-            let message = carried.moved(event, self.stage.borrow().as_ref(), &self.session.borrow());
+        if let (Some(process_drag), CanvasId::Arena) = (&mut self.process_drag, pane) {
+            let message = process_drag.moved(event, self.canvases.borrow().as_ref(), &self.session.borrow());
             if let Some(message) = message {
                 return ctx.link().send_message(AppMessage::Do(message));
             }
         }
         if self.gesture.holds() && pane == CanvasId::Diagram {
-            let along = |at| self.stage.borrow().as_ref().map_or((0.0, 0.0), |stage| stage.along(at));
+            let along = |at| self.canvases.borrow().as_ref().map_or((0.0, 0.0), |canvases| canvases.along(at));
             let messages = self.gesture.moved(event.pointer_id(), pt(x as f32, y as f32), along);
             return messages.into_iter().for_each(|message| ctx.link().send_message(AppMessage::Do(message)));
         }
@@ -78,8 +83,8 @@ impl App {
     }
 
     /// The pointer is on the picture of the simple view: its marks say what they are.
-    pub(in crate::ui) fn over(&self, event: &PointerEvent) {
-        presentation::follow_pointer(&self.ring, event);
+    pub(in crate::ui) fn hover_sheet(&self, event: &PointerEvent) {
+        presentation::follow_pointer(&self.pointer_marks, event);
         self.explain(self.mark_at(event), event);
     }
 
@@ -102,13 +107,13 @@ impl App {
     }
 
     /// Press on the picture of the simple view: the pressed mark may be an answer.
-    pub(in crate::ui) fn choose(&mut self, ctx: &Context<Self>, event: &MouseEvent) {
+    pub(in crate::ui) fn click_sheet(&mut self, ctx: &Context<Self>, event: &MouseEvent) {
         if self.pull.take().is_some_and(|pull| pull.has_moved) {
             return;
         }
         let (x, y) = (event.offset_x() as f32, event.offset_y() as f32);
         let mark = self.mark_at(event);
-        let between = || self.sheet.borrow().as_ref().and_then(|sheet| sheet.between(x, y));
+        let between = || self.sheet.borrow().as_ref().and_then(|sheet| sheet.link_at(x, y));
         let hit = mark.as_ref().map(|(id, _)| *id);
         let hit = hit.filter(|id| !id.is_ground()).or_else(between).or(hit);
         let answer = hit.and_then(|id| entrance::pressed(&self.session.borrow(), id));
@@ -131,7 +136,7 @@ impl App {
         session.question_view()?.cut?;
         let recording = session.recording();
         let is_of = |event, lane| recording.row(event).and_then(|row| row.at_process()) == Some(ProcessId(lane));
-        let (lane, last) = self.sheet.borrow().as_ref()?.before(x, y, is_of)?;
+        let (lane, last) = self.sheet.borrow().as_ref()?.event_before(x, y, is_of)?;
         let events = recording.causal_order().events_of(ProcessId(lane)).partition_point(|event| *event <= last) as u32;
         Some(QuestionMessage::MoveCut(ProcessId(lane), events).into())
     }
@@ -139,13 +144,13 @@ impl App {
     /// Raises the mark under the pointer and shows its sentence beside the pointer.
     pub(in crate::ui) fn hover(&mut self, hit: Option<(HitTarget, String)>, event: Option<&PointerEvent>) {
         let id = hit.as_ref().map(|(id, _)| *id).filter(|id| !id.is_ground());
-        let changed = self.stage.borrow().as_ref().is_some_and(|stage| stage.hover != id);
+        let changed = self.canvases.borrow().as_ref().is_some_and(|canvases| canvases.hover != id);
         if changed {
-            if let Some(stage) = self.stage.borrow_mut().as_mut() {
-                stage.hover = id;
+            if let Some(canvases) = self.canvases.borrow_mut().as_mut() {
+                canvases.hover = id;
             }
-            if let Some(frames) = &self.frames {
-                frames.kick();
+            if let Some(animation) = &self.animation {
+                animation.request_frame();
             }
         }
         let Some(tooltip) = self.tooltip.cast::<HtmlElement>() else { return };
@@ -158,14 +163,14 @@ impl App {
     pub(in crate::ui) fn press(&mut self, ctx: &Context<Self>, pane: CanvasId, event: &PointerEvent) {
         let (x, y) = (f64::from(event.offset_x()), f64::from(event.offset_y()));
         let hit = self.hit(pane, x, y, event.pointer_type() == "touch").map(|(id, _)| id);
-        let put = drag_process::click(hit, event, self.stage.borrow().as_ref(), &self.session.borrow());
+        let put = drag_process::click(hit, event, self.canvases.borrow().as_ref(), &self.session.borrow());
         if let (Some(message), CanvasId::Arena) = (put, pane) {
             return self.perform(ctx, message);
         }
-        self.carried = ProcessDrag::of(pane, hit, event);
+        self.process_drag = ProcessDrag::of(pane, hit, event);
         // Between the processes a line begins that splits the network.
         let between = pane == CanvasId::Arena && matches!(hit, None | Some(HitTarget::Link(..)));
-        self.line = between.then(|| pt(x as f32, y as f32));
+        self.split_start = between.then(|| pt(x as f32, y as f32));
         if pane == CanvasId::Diagram {
             let on_ground = hit.is_none_or(|id| matches!(id, HitTarget::Lane(_)));
             let second = self.gesture.press(event.pointer_id(), pt(x as f32, y as f32), on_ground);
@@ -174,8 +179,8 @@ impl App {
                 return;
             }
         }
-        self.grab = HandleDrag::of(pane, hit, event.alt_key());
-        if self.grab.is_some() {
+        self.handle_drag = HandleDrag::of(pane, hit, event.alt_key());
+        if self.handle_drag.is_some() {
             browser::capture_pointer(&self.diagram, event);
         }
         let message = match hit {
@@ -206,7 +211,7 @@ impl App {
             Some(HitTarget::Unit) => SessionMessage::View(ViewMessage::NextAxis),
             Some(HitTarget::Fold(first)) => SessionMessage::View(ViewMessage::Unfold(first)),
             Some(HitTarget::Axis | HitTarget::Playhead) => {
-                self.dragging = true;
+                self.is_scrubbing = true;
                 browser::capture_pointer(&self.diagram, event);
                 SessionMessage::Playback(PlaybackMessage::Seek(self.step_at(x, y).unwrap_or(0)))
             }

@@ -22,32 +22,32 @@ pub struct Pull {
     /// The event that was shown then.
     event: u32,
     /// Whether the line of now is pulled, and not the paper.
-    is_now: bool,
+    holds_playhead: bool,
     /// Whether it has gone a step: then it is no press.
     pub has_moved: bool,
 }
 
 impl App {
-    pub(in crate::ui) fn take_hold(&mut self, event: &PointerEvent) {
+    pub(in crate::ui) fn start_pull(&mut self, event: &PointerEvent) {
         self.pull = None;
         let session = self.session.borrow();
         let sheet = self.sheet.borrow();
         let Some(sheet) = sheet.as_ref().filter(|_| event.button() == 0) else { return };
         let from = sheet.along(event.offset_x() as f32, event.offset_y() as f32);
-        let is_now = (from - sheet.playhead()).abs() < HANDLE;
-        self.pull = Some(Pull { from, event: session.visible().playback.event, is_now, has_moved: false });
+        let holds_playhead = (from - sheet.playhead()).abs() < HANDLE;
+        self.pull = Some(Pull { from, event: session.visible().playback.event, holds_playhead, has_moved: false });
     }
 
     /// The pointer moves: is it pulling?
-    pub(in crate::ui) fn pulls(&mut self, ctx: &Context<Self>, event: &PointerEvent) -> bool {
+    pub(in crate::ui) fn continue_pull(&mut self, ctx: &Context<Self>, event: &PointerEvent) -> bool {
         let Some(mut pull) = self.pull.filter(|_| event.buttons() & 1 != 0) else { return false };
         let along =
             self.sheet.borrow().as_ref().map(|sheet| sheet.along(event.offset_x() as f32, event.offset_y() as f32));
-        let way = along.map_or(0.0, |along| (along - pull.from) / STEP).round() as i64;
-        pull.has_moved |= way != 0;
+        let steps = along.map_or(0.0, |along| (along - pull.from) / STEP).round() as i64;
+        pull.has_moved |= steps != 0;
         self.pull = Some(pull);
         // The paper goes back in time when it is pulled on.
-        let wanted = i64::from(pull.event) + if pull.is_now { way } else { -way };
+        let wanted = i64::from(pull.event) + if pull.holds_playhead { steps } else { -steps };
         let wanted = u32::try_from(wanted.max(0)).unwrap_or(u32::MAX);
         let seek = {
             let session = self.session.borrow();
@@ -65,10 +65,10 @@ impl App {
         if browser::can_scroll() || self.embed.is_some() || event.ctrl_key() {
             return;
         }
-        self.turned += event.delta_y() + event.delta_x();
-        let steps = (self.turned / NOTCH).trunc();
+        self.wheel_remainder += event.delta_y() + event.delta_x();
+        let steps = (self.wheel_remainder / NOTCH).trunc();
         if steps != 0.0 {
-            self.turned -= steps * NOTCH;
+            self.wheel_remainder -= steps * NOTCH;
             let session = self.session.borrow();
             let event = session.visible().playback.event;
             // At both ends of the run it does nothing.

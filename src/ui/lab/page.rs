@@ -22,7 +22,7 @@ pub fn page(session: &Session, words: &Words, drag: &Rc<Drag>, act: &Callback<Se
     let onkeydown = {
         let (screen, act) = (screen.clone(), act.clone());
         Callback::from(move |event: KeyboardEvent| {
-            if let Some(message) = meaning(&screen, &event, is_room) {
+            if let Some(message) = key_message(&screen, &event, is_room) {
                 event.prevent_default();
                 act.emit(message);
             }
@@ -76,7 +76,7 @@ fn message(press: Press) -> Option<SessionMessage> {
 }
 
 /// Message for a key. A button keeps Enter, and a slider its arrows.
-fn meaning(screen: &Screen, event: &KeyboardEvent, is_room: bool) -> Option<SessionMessage> {
+fn key_message(screen: &Screen, event: &KeyboardEvent, is_room: bool) -> Option<SessionMessage> {
     let (key, tag) = (event.key(), event.target_dyn_into::<Element>()?.tag_name());
     let name = match key.as_str() {
         _ if event.alt_key() => return None,

@@ -47,7 +47,7 @@ pub fn names(session: &Shown, act: &Callback<SessionMessage>) -> Html {
             <li>
                 // A gap as wide as the track is long: no style may say so.
                 <svg width={gap} height="1" aria-hidden="true"></svg>
-                <button type="button" class="fork-name" aria-pressed={fork.current.to_string()} title={told(fork)} data-fork={place.branch.to_string()}
+                <button type="button" class="fork-name" aria-pressed={fork.current.to_string()} title={description(fork)} data-fork={place.branch.to_string()}
                     onpointerdown={Callback::from(hold)} onpointerup={dropped(act, place.branch)}
                     onclick={emit(act, BranchMessage::Switch(place.branch))}>
                     if fork.starred { { hued(GlyphKind::Star, Hue::Green) } }
@@ -90,7 +90,7 @@ fn dropped(act: &Callback<SessionMessage>, fork: usize) -> Callback<PointerEvent
 }
 
 /// To the list of all forks; says how many have no track.
-pub fn door(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+pub fn panel_button(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     let (forks, shown) = (session.run.branches.list().len(), session.fork_tracks().len());
     if forks < 2 {
         return html! {};
@@ -106,7 +106,7 @@ pub fn door(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     )
 }
 
-fn told(fork: &BranchView) -> String {
+fn description(fork: &BranchView) -> String {
     let from = fork.from.map_or("the first run".to_owned(), |from| format!("leaves after step {from}"));
     format!("{}: {from}, {} events. Drag it onto another to compare the two.", fork.name, fork.events)
 }
@@ -114,7 +114,7 @@ fn told(fork: &BranchView) -> String {
 /// Every fork, with what can be done with it.
 pub fn panel(session: &Session, act: &Callback<SessionMessage>) -> Html {
     let forks = session.forks();
-    let tend = |message| SessionMessage::Branch(message);
+    let to_session = |message| SessionMessage::Branch(message);
     let longest = forks.iter().map(|fork| fork.events).max().unwrap_or(0).max(1);
     let row = |(index, fork): (usize, &BranchView)| {
         let rename = act.clone();
@@ -138,12 +138,12 @@ pub fn panel(session: &Session, act: &Callback<SessionMessage>) -> Html {
                 <small>{ format!("{left}; {} events", fork.events) }if fork.violated { <>{ " " }{ hued(GlyphKind::Violation, Hue::Red) }{ " a rule is broken" }</> }</small>
                 <span class="fork-acts">
                     <button type="button" aria-pressed={fork.starred.to_string()} aria-label={format!("{star}: {}", fork.name)} title={star}
-                        onclick={emit(act, tend(BranchMessage::Star(index)))}>{ icon(GlyphKind::Star) }</button>
+                        onclick={emit(act, to_session(BranchMessage::Star(index)))}>{ icon(GlyphKind::Star) }</button>
                     if !fork.current {
                         { button(act, Session::compare_with(index), "boxed", &format!("Compare with: {}", fork.name), html! { "Compare" }) }
                     }
                     if index > 0 {
-                        { button(act, tend(BranchMessage::Remove(index)), "", &format!("Remove: {}", fork.name), icon(GlyphKind::IconClose)) }
+                        { button(act, to_session(BranchMessage::Remove(index)), "", &format!("Remove: {}", fork.name), icon(GlyphKind::IconClose)) }
                     }
                 </span>
             </li>
@@ -155,7 +155,7 @@ pub fn panel(session: &Session, act: &Callback<SessionMessage>) -> Html {
             <ul>{ for forks.iter().enumerate().map(row) }</ul>
             <div class="verbs">
                 if let Some(name) = session.removed() {
-                    { text_button(act, tend(BranchMessage::Undo), "boxed", html! { format!("Undo: put “{name}” back") }) }
+                    { text_button(act, to_session(BranchMessage::Undo), "boxed", html! { format!("Undo: put “{name}” back") }) }
                 }
                 { text_button(act, SessionMessage::Panel(PanelMessage::Show(Panel::Share)), "boxed", html! { "Share or save them all" }) }
             </div>
@@ -175,7 +175,7 @@ fn thumbnail(recording: &Recording, from: u32, longest: u32) -> Html {
             <line class="thumb-own" x1={start} x2={end} y1={middle.clone()} y2={middle} />
             for (_, glyph) in marks.iter() {
                 <g transform={format!("translate({} 1)", glyph.centre.x - 8.0)}>
-                    { if let Tone::Hue(family) = glyph.tone { hued(glyph.kind, family) } else { icon(glyph.kind) } }
+                    { if let Tone::Hue(hue) = glyph.tone { hued(glyph.kind, hue) } else { icon(glyph.kind) } }
                 </g>
             }
         </svg>

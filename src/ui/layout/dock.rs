@@ -36,7 +36,7 @@ pub fn minimap(session: &Shown, act: &Callback<SessionMessage>) -> Html {
             centre.emit(SessionMessage::Diagram(DiagramMessage::Centre(event)));
         }
     });
-    let leaf = act.clone();
+    let scroll = act.clone();
     // A step of one event would move nothing that could be seen.
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
         let message = match event.key().as_str() {
@@ -49,7 +49,7 @@ pub fn minimap(session: &Shown, act: &Callback<SessionMessage>) -> Html {
             _ => return,
         };
         event.prevent_default();
-        leaf.emit(message);
+        scroll.emit(message);
     });
     html! {
         <input type="range" class="minimap" min="0" max={span.to_string()} value={from.midpoint(to).to_string()} {oninput} {onkeydown}
@@ -96,7 +96,7 @@ pub fn transport(session: &Shown, act: &Callback<SessionMessage>) -> Html {
                     onclick={emit(act, DiagramMessage::Follow)}>{ "Follow" }</button>
             </span>
             { text_button(act, SessionMessage::View(ViewMessage::ToggleOptions), "", html! { <>{ icon(GlyphKind::IconEye) }<span>{ "View" }</span></> }) }
-            { branches::door(session, act) }
+            { branches::panel_button(session, act) }
             { text_button(act, SessionMessage::Panel(PanelMessage::Show(Panel::Events)), "", html! { <>{ icon(GlyphKind::IconList) }<span>{ "Events" }</span></> }) }
             // Nothing in a record is left to chance.
             if session.recording().plan().recorded.is_none() {

@@ -32,7 +32,7 @@ pub fn text_button(act: &Callback<SessionMessage>, message: SessionMessage, clas
 
 pub fn header(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     let plan = session.recording().plan();
-    let shortfalls = session.shortfalls();
+    let unmet_assumptions = session.shortfalls();
     let variants = session.run.entry.card.variants.iter();
     let rules: Vec<&str> = variants.filter(|variant| session.has_variant(variant.id)).map(|rule| rule.rule).collect();
     let broken = !rules.is_empty();
@@ -49,10 +49,10 @@ pub fn header(session: &Shown, act: &Callback<SessionMessage>) -> Html {
             if broken {
                 <span class="mutant" title={without.clone()}>{ hued(GlyphKind::Violation, Hue::Red) }<span>{ without }</span></span>
             }
-            if !shortfalls.is_empty() {
+            if !unmet_assumptions.is_empty() {
                 <details class="lacks">
                     <summary>{ hued(GlyphKind::LampUnknown, Hue::Amber) }<span>{ "assumptions not met" }</span></summary>
-                    <ul class="plain">for shortfall in shortfalls { <li>{ shortfall }</li> }</ul>
+                    <ul class="plain">for assumption in unmet_assumptions { <li>{ assumption }</li> }</ul>
                 </details>
             }
             if !corrections.is_empty() {
@@ -91,12 +91,12 @@ pub fn theme(session: &Shown, act: &Callback<SessionMessage>) -> Html {
 }
 
 /// The lamps, one for each promise of the algorithm, and the ways to ask about more than what was seen.
-pub fn lamps(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+pub fn properties(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     html! {
         <div key={session.run.opened} class="lamps-row">
             // The row may be wider than the screen; whoever has no pointer scrolls it with the arrow keys.
             <ul class="lamps" aria-label="Properties" tabindex="0">
-                for (place, view) in session.lamps().iter().enumerate() { { lamp(session, place as u8, view, act) } }
+                for (place, view) in session.lamps().iter().enumerate() { { property(session, place as u8, view, act) } }
                 if let Some(process) = session.lens.process { { lens::unjudged(process) } }
             </ul>
             if session.lens.process.is_none() {
@@ -119,7 +119,7 @@ pub fn emit(act: &Callback<SessionMessage>, message: impl Into<SessionMessage>) 
     Callback::from(move |_: MouseEvent| act.emit(message.clone()))
 }
 
-fn lamp(session: &Shown, place: u8, view: &PropertyView, act: &Callback<SessionMessage>) -> Html {
+fn property(session: &Shown, place: u8, view: &PropertyView, act: &Callback<SessionMessage>) -> Html {
     let word = match view.state {
         StatusTone::Holds => "holds",
         StatusTone::Reached => "reached",

@@ -12,7 +12,7 @@ use crate::session::{Panel, PanelMessage, SessionMessage, Shown};
 use crate::ui::widgets::icon::{icon, picture};
 
 /// There is room for so many beside the strip.
-const ROOM: usize = 9;
+const MOST_MARKS: usize = 9;
 
 thread_local! {
     static DRAWN: RefCell<Map<LegendMark, Html>> = RefCell::default();
@@ -31,7 +31,7 @@ pub fn legend(session: &Shown, act: &Callback<SessionMessage>) -> Html {
                 <span class="label">{ "On this screen" }</span>
                 { button(act, SessionMessage::Panel(PanelMessage::Show(Panel::Legend)), "", "What every mark means", icon(GlyphKind::IconList)) }
             </div>
-            <ul class="key">for seen in session.legend().into_iter().take(ROOM) { { entry(seen.mark, seen.words) } }</ul>
+            <ul class="key">for seen in session.legend().into_iter().take(MOST_MARKS) { { entry(seen.mark, seen.words) } }</ul>
         </section>
     }
 }

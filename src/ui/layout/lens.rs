@@ -51,7 +51,7 @@ pub fn unjudged(process: ProcessId) -> Html {
 }
 
 /// Instead of a panel that tells more than the process knows.
-pub fn beyond(session: &Shown, panel: Panel, act: &Callback<SessionMessage>) -> Option<Html> {
+pub fn hidden_notice(session: &Shown, panel: Panel, act: &Callback<SessionMessage>) -> Option<Html> {
     if !session.is_hidden_by_lens(panel) {
         return None;
     }

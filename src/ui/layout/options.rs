@@ -7,7 +7,7 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{OptionView, SessionMessage, Shown, ViewMessage};
 use crate::ui::widgets::icon::icon;
 
-pub fn looks(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+pub fn view_options(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     let choose = |option: &OptionView| {
         let onclick = (!option.chosen).then(|| emit(act, option.message.clone()));
         html! { <button type="button" aria-pressed={option.chosen.to_string()} {onclick}>{ option.name.clone() }</button> }

@@ -85,7 +85,7 @@ pub fn follow_pointer(pointer: &NodeRef, event: &PointerEvent) {
     };
     [0, 1].into_iter().filter_map(part).for_each(|part| put(&part));
     let (next, last_x, last_y) = LAST.get();
-    if (x - last_x).abs().max((y - last_y).abs()) < APART || browser::is_still() {
+    if (x - last_x).abs().max((y - last_y).abs()) < APART || browser::prefers_reduced_motion() {
         return;
     }
     LAST.set(((next + 1) % (2 * TRAIL), x, y));

@@ -46,11 +46,11 @@ pub fn explanation(view: &ExplanationView, act: &Callback<SessionMessage>) -> Ht
 
 /// Icon for the status of a property.
 pub fn status_icon(status: StatusTone) -> Html {
-    let (glyph, family) = match status {
+    let (glyph, hue) = match status {
         StatusTone::Holds | StatusTone::Reached => (GlyphKind::LampOk, Hue::Green),
         StatusTone::Open => (GlyphKind::LampUnknown, Hue::Slate),
         StatusTone::Blocked => (GlyphKind::Pause, Hue::Amber),
         StatusTone::Broken => (GlyphKind::Violation, Hue::Red),
     };
-    hued(glyph, family)
+    hued(glyph, hue)
 }

@@ -22,7 +22,7 @@ pub fn side(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     html! {
         // Of another run nothing is scrolled or unfolded yet.
         <aside key={session.run.opened} class="side" aria-label="Details">
-            if session.view.looks.shown { { options::looks(session, act) } }
+            if session.view.looks.shown { { options::view_options(session, act) } }
             if session.comparison.compare.is_some() {
                 { compare::side(session, act) }
             } else {
@@ -44,7 +44,7 @@ fn narration(session: &Shown) -> Html {
     if let Some(process) = session.lens.process {
         return lens::last_heard(session, process);
     }
-    let (headline, look) = match &session.run.shipped {
+    let (headline, advice) = match &session.run.shipped {
         Some(shipped) => (shipped.headline.to_owned(), shipped.look),
         None if session.recording().algorithm().recorded().is_some() => (
             "What somebody drew or logged, event by event".to_owned(),
@@ -57,10 +57,10 @@ fn narration(session: &Shown) -> Html {
             if headline.ends_with('?') {
                 // Whoever reads a question wants to think first.
                 <h2>{ headline }</h2>
-                <details key={look} class="told-on-demand"><summary>{ "What happens, and where to look" }</summary><p>{ look }</p></details>
+                <details key={advice} class="told-on-demand"><summary>{ "What happens, and where to look" }</summary><p>{ advice }</p></details>
             } else {
                 <h2>{ headline }</h2>
-                <p>{ look }</p>
+                <p>{ advice }</p>
             }
             if session.run.branches.list().len() < 2 {
                 <p class="try by-thumb">{ "Step on below. Or tap a message, drop it, and see what follows." }</p>

@@ -17,9 +17,9 @@ const NEXT_ID: &str = "lesson-next";
 
 /// Phase of the beat when the page was drawn last.
 #[derive(Default)]
-pub struct Led(Option<Phase>);
+pub struct LessonFocus(Option<Phase>);
 
-impl Led {
+impl LessonFocus {
     /// After the page was drawn anew. An act that is done has no button any more: the keyboard goes on at the way to the next
     /// beat.
     pub fn follow(&mut self, whole: &Session) {

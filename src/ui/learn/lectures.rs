@@ -128,16 +128,16 @@ fn step(view: &LectureView, place: u16, step: &LectureStep, is_own: bool, act: &
             act.emit(LectureMessage::Write(field, text).into());
         })
     };
-    let door = |message: LectureMessage, label: String, sign: GlyphKind, disabled: bool| {
+    let icon_button = |message: LectureMessage, label: String, sign: GlyphKind, disabled: bool| {
         html! { <button type="button" class="boxed" {disabled} aria-label={label.clone()} title={label} onclick={emit(act, message)}>{ icon(sign) }</button> }
     };
     html! {
         <li key={place}>
             <b>{ title }</b><small>{ kind }</small>
             <span class="lecture-moves">
-                { door(LectureMessage::Move(place, -1), format!("Move step {number} up"), GlyphKind::IconPrev, place == 0) }
-                { door(LectureMessage::Move(place, 1), format!("Move step {number} down"), GlyphKind::IconNext, place == last) }
-                { door(LectureMessage::Remove(place), format!("Take step {number} out"), GlyphKind::IconClose, last == 0) }
+                { icon_button(LectureMessage::Move(place, -1), format!("Move step {number} up"), GlyphKind::IconPrev, place == 0) }
+                { icon_button(LectureMessage::Move(place, 1), format!("Move step {number} down"), GlyphKind::IconNext, place == last) }
+                { icon_button(LectureMessage::Remove(place), format!("Take step {number} out"), GlyphKind::IconClose, last == 0) }
             </span>
             if matches!(step.show, LectureItem::Run(_)) {
                 <label><span class="label">{ "Ask before it plays" }</span>

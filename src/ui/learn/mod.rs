@@ -6,7 +6,7 @@ mod handed;
 mod lectures;
 mod list;
 
-pub use beat::{Led, answers, strip};
+pub use beat::{LessonFocus, answers, strip};
 
 use yew::html::Scope;
 use yew::prelude::*;

@@ -28,11 +28,11 @@ pub fn fold(session: &Shown, act: &Callback<SessionMessage>) -> Html {
 fn inside(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     let (view, cone) = (&session.causality(), session.view.looks.cone);
     let ask =
-        |name: &'static str, inquiry| text_button(act, SessionMessage::Causality(inquiry), "boxed", html! { name });
-    let keyed = |name: String, key: &'static str, inquiry| {
+        |name: &'static str, message| text_button(act, SessionMessage::Causality(message), "boxed", html! { name });
+    let keyed = |name: String, key: &'static str, message| {
         text_button(
             act,
-            SessionMessage::Causality(inquiry),
+            SessionMessage::Causality(message),
             "boxed",
             html! { <>{ name }<kbd class="kbd">{ key }</kbd></> },
         )

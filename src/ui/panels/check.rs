@@ -189,7 +189,7 @@ fn answer(
         PropertyReply::Nothing(extent) | PropertyReply::Unknown(Some(extent)) => extent.waits.as_str(),
         PropertyReply::Found { .. } | PropertyReply::Unknown(None) => "",
     };
-    let (glyph, family, verdict) = match reply {
+    let (glyph, hue, verdict) = match reply {
         PropertyReply::Found { steps: 0, from, .. } => (
             GlyphKind::Violation,
             Hue::Red,
@@ -242,12 +242,12 @@ fn answer(
             (GlyphKind::LampUnknown, Hue::Slate, format!("{seen}{why}. This is a bounded search, not a proof."))
         }
     };
-    let (glyph, family) = if waits.is_empty() { (glyph, family) } else { (GlyphKind::Pause, Hue::Amber) };
+    let (glyph, hue) = if waits.is_empty() { (glyph, hue) } else { (GlyphKind::Pause, Hue::Amber) };
     let found = matches!(reply, PropertyReply::Found { steps: 1.., .. });
     let open = if is_other(session, check) { "Open it, instead of this run" } else { "Open it as a fork" };
     html! {
         <section class="search-answer">
-            <p><span class="standing">{ hued(glyph, family) }<strong>{ name.to_owned() }</strong></span>{ format!(": {verdict}") }</p>
+            <p><span class="standing">{ hued(glyph, hue) }<strong>{ name.to_owned() }</strong></span>{ format!(": {verdict}") }</p>
             if !waits.is_empty() { <p>{ format!("{MAY_WAIT}: {waits}.") }</p> }
             if let PropertyReply::Found { not_promised, .. } = reply {
                 for why in not_promised { <p>{ format!("Not promised here: {why}.") }</p> }

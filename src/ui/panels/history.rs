@@ -25,17 +25,17 @@ use crate::ui::layout::header::{emit, text_button};
 use crate::ui::widgets::icon::hued;
 
 /// Further than this, px, a press is a drag.
-const SLACK: f32 = 4.0;
+const DRAG_THRESHOLD: f32 = 4.0;
 /// A stop of the zoom.
 const ZOOM: f32 = 1.5;
 
-fn tell(act: &Callback<SessionMessage>, message: HistoryMessage) -> Callback<MouseEvent> {
+fn send(act: &Callback<SessionMessage>, message: HistoryMessage) -> Callback<MouseEvent> {
     emit(act, SessionMessage::History(message))
 }
 
 /// The way to the laboratory, for a history that it can show.
-fn to_laboratory(trial: &JudgedHistory, act: &Callback<SessionMessage>) -> Option<Html> {
-    let link = lab::read::import(&trial.history, trial.model)?.link();
+fn to_laboratory(judged: &JudgedHistory, act: &Callback<SessionMessage>) -> Option<Html> {
+    let link = lab::read::import(&judged.history, judged.model)?.link();
     Some(
         html! { <p><button type="button" class="boxed" onclick={emit(act, LabMessage::Open(link))}>{ "What may a read return?" }</button></p> },
     )
@@ -46,16 +46,16 @@ fn act_button(act: &Callback<SessionMessage>, message: HistoryMessage, name: &st
 }
 
 /// Click handler for a button that cannot be pressed again afterwards: it moves the focus to the element `next`.
-fn once(act: &Callback<SessionMessage>, message: HistoryMessage, next: &'static str) -> Callback<MouseEvent> {
-    let act = tell(act, message);
+fn send_and_focus(act: &Callback<SessionMessage>, message: HistoryMessage, next: &'static str) -> Callback<MouseEvent> {
+    let act = send(act, message);
     Callback::from(move |event: MouseEvent| {
         browser::focus(next);
         act.emit(event);
     })
 }
 
-fn passing(act: &Callback<SessionMessage>, message: HistoryMessage, name: &str) -> Html {
-    html! { <button type="button" class="boxed" onclick={once(act, message, "panel-field")}>{ name.to_owned() }</button> }
+fn vanishing_button(act: &Callback<SessionMessage>, message: HistoryMessage, name: &str) -> Html {
+    html! { <button type="button" class="boxed" onclick={send_and_focus(act, message, "panel-field")}>{ name.to_owned() }</button> }
 }
 
 fn choice(
@@ -116,8 +116,8 @@ pub fn panel(
     (shared, colours): (&SharedSession, &Rc<Colours>),
     act: &Callback<SessionMessage>,
 ) -> Html {
-    let trial = session.workspace.histories.trial.as_ref();
-    let (model, consistency) = trial.map_or((0, session.workspace.histories.consistency), JudgedHistory::asked);
+    let history = session.workspace.histories.trial.as_ref();
+    let (model, consistency) = history.map_or((0, session.workspace.histories.consistency), JudgedHistory::asked);
     let pasted = {
         let act = act.clone();
         Callback::from(move |event: Event| {
@@ -127,15 +127,15 @@ pub fn panel(
             }
         })
     };
-    let file = trial.and_then(|trial| trial.file.as_deref());
+    let file = history.and_then(|history| history.file.as_deref());
     html! {
         <div class="history">
             <div class="history-ask">
                 { choice(act, ("Consistency", Some("panel-field")), consistencies(), consistency, HistoryMessage::Consistency) }
                 if file.is_some() {
                     { choice(act, ("Object", None), models(), model, HistoryMessage::Model) }
-                    { initial(trial.and_then(JudgedHistory::initial), act) }
-                    { passing(act, HistoryMessage::Run, "Back to this run") }
+                    { initial(history.and_then(JudgedHistory::initial), act) }
+                    { vanishing_button(act, HistoryMessage::Run, "Back to this run") }
                 }
                 <details class="finer">
                     <summary>{ "Open a history" }</summary>
@@ -148,16 +148,16 @@ pub fn panel(
                 </details>
             </div>
             if let Some(notice) = &session.feedback.notice { <p class="hint" role="alert">{ notice.text.clone() }</p> }
-            if let Some(trial) = trial {
+            if let Some(history) = history {
                 <h3>{ file.unwrap_or(&session.run.title).to_owned() }</h3>
-                <p class="hint">{ trial.summary() }</p>
-                { standing(trial.verdict(), "status") }
-                if trial.may_take_longer() { { passing(act, HistoryMessage::Longer, "Search ten times as long") } }
-                { to_laboratory(trial, act) }
-                <Picture movable={trial.points.is_some()} session={shared.clone()} colours={colours.clone()} act={act.clone()} />
-                { chosen(trial, act) }
+                <p class="hint">{ history.summary() }</p>
+                { status(history.verdict(), "status") }
+                if history.may_take_longer() { { vanishing_button(act, HistoryMessage::Longer, "Search ten times as long") } }
+                { to_laboratory(history, act) }
+                <Picture movable={history.points.is_some()} session={shared.clone()} colours={colours.clone()} act={act.clone()} />
+                { chosen(history, act) }
                 <div class="history-orders">
-                    for order in trial.orders() { { list(trial, order, act) } }
+                    for order in history.orders() { { list(history, order, act) } }
                 </div>
                 <button type="button" class="boxed" onclick={save(shared, colours)}>{ "Save as SVG" }</button>
             } else {
@@ -169,47 +169,47 @@ pub fn panel(
 }
 
 /// Shape and words, as the lamps have them.
-fn standing((standing, words): (JudgementStatus, String), role: &'static str) -> Html {
-    let (glyph, family) = match standing {
+fn status((status, words): (JudgementStatus, String), role: &'static str) -> Html {
+    let (glyph, hue) = match status {
         JudgementStatus::Fits => (GlyphKind::LampOk, Hue::Green),
         JudgementStatus::Fails => (GlyphKind::Violation, Hue::Red),
         JudgementStatus::Open => (GlyphKind::LampUnknown, Hue::Slate),
     };
-    html! { <p class="history-standing" {role}>{ hued(glyph, family) }<span>{ words }</span></p> }
+    html! { <p class="history-standing" {role}>{ hued(glyph, hue) }<span>{ words }</span></p> }
 }
 
 /// Chosen operation, with its buttons and the verdict on the points.
-fn chosen(trial: &JudgedHistory, act: &Callback<SessionMessage>) -> Html {
-    let movable = trial.points.is_some();
+fn chosen(history: &JudgedHistory, act: &Callback<SessionMessage>) -> Html {
+    let movable = history.points.is_some();
     html! {
         <div class="history-chosen">
-            if let Some(said) = trial.told() { <p aria-live="polite"><strong>{ said }</strong></p> }
+            if let Some(said) = history.told() { <p aria-live="polite"><strong>{ said }</strong></p> }
             <div class="verbs">
                 { act_button(act, HistoryMessage::Next(false), "Previous operation") }
                 { act_button(act, HistoryMessage::Next(true), "Next operation") }
                 if movable {
                     { act_button(act, HistoryMessage::Pass(false), "Earlier") }
                     { act_button(act, HistoryMessage::Pass(true), "Later") }
-                    if trial.is_open() { { act_button(act, HistoryMessage::Toggle, "Takes effect, or not") } }
-                    <button type="button" class="boxed" disabled={!trial.has_moved()} onclick={once(act, HistoryMessage::PutBack, "history-room")}>
-                        { if trial.refusal().is_none() { "Back to the order that was found" } else { "Put the points back" } }
+                    if history.is_open() { { act_button(act, HistoryMessage::Toggle, "Takes effect, or not") } }
+                    <button type="button" class="boxed" disabled={!history.has_moved()} onclick={send_and_focus(act, HistoryMessage::PutBack, "history-room")}>
+                        { if history.refusal().is_none() { "Back to the order that was found" } else { "Put the points back" } }
                     </button>
                 }
-                if trial.is_run() { { act_button(act, HistoryMessage::Jump, "Go to its call in the run") } }
+                if history.is_run() { { act_button(act, HistoryMessage::Jump, "Go to its call in the run") } }
             </div>
-            if let Some(judged) = trial.judged() { { standing(judged, "status") } }
+            if let Some(judged) = history.judged() { { status(judged, "status") } }
         </div>
     }
 }
 
-fn list(trial: &JudgedHistory, OrderView { title, rows, more }: OrderView, act: &Callback<SessionMessage>) -> Html {
+fn list(history: &JudgedHistory, OrderView { title, rows, more }: OrderView, act: &Callback<SessionMessage>) -> Html {
     html! {
         <section>
             <h4>{ title }</h4>
             <ol class="history-order">
                 for (number, said) in rows {
-                    <li><button type="button" aria-current={(trial.chosen == Some(number)).then_some("true")}
-                        onclick={tell(act, HistoryMessage::Choose(number))}>{ said }</button></li>
+                    <li><button type="button" aria-current={(history.chosen == Some(number)).then_some("true")}
+                        onclick={send(act, HistoryMessage::Choose(number))}>{ said }</button></li>
                 }
             </ol>
             if more > 0 { <p class="hint">{ format!("And {more} more.") }</p> }
@@ -221,20 +221,20 @@ fn save(shared: &SharedSession, colours: &Rc<Colours>) -> Callback<MouseEvent> {
     let (shared, colours) = (shared.clone(), colours.clone());
     Callback::from(move |_: MouseEvent| {
         let session = shared.borrow();
-        let Some(trial) = &session.workspace.histories.trial else { return };
-        let title = trial.file.as_deref().unwrap_or(&session.run.title);
-        let (description, background) = (&trial.verdict().1, Some(Tone::Canvas));
+        let Some(history) = &session.workspace.histories.trial else { return };
+        let title = history.file.as_deref().unwrap_or(&session.run.title);
+        let (description, background) = (&history.verdict().1, Some(Tone::Canvas));
         let words = SvgOptions { title, description, background, ..SvgOptions::default() };
         // A browser that allows no download says so itself.
-        let _ = browser::download("history.svg", "image/svg+xml", &svg_in(&trial.figure(), &colours, &words));
+        let _ = browser::download("history.svg", "image/svg+xml", &svg_in(&history.figure(), &colours, &words));
     })
 }
 
 /// The bars, on a canvas as large as its room, which shows the part that was scrolled to.
 struct Picture {
     scrolled: ScrolledCanvas,
-    ruler: Option<HistoryScale>,
-    times: f32,
+    time_scale: Option<HistoryScale>,
+    zoom_factor: f32,
     drag: Option<Drag>,
     /// Place of the chosen operation when it was last scrolled into sight.
     shown: Option<(f32, u32)>,
@@ -263,7 +263,7 @@ impl PartialEq for Props {
     }
 }
 
-enum Hand {
+enum PictureMessage {
     Paint,
     Zoom(f32),
     Press(PointerEvent),
@@ -273,60 +273,64 @@ enum Hand {
 }
 
 impl Component for Picture {
-    type Message = Hand;
+    type Message = PictureMessage;
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
         Picture {
-            scrolled: ScrolledCanvas::new(ctx.link().callback(|()| Hand::Paint)),
-            ruler: None,
-            times: 1.0,
+            scrolled: ScrolledCanvas::new(ctx.link().callback(|()| PictureMessage::Paint)),
+            time_scale: None,
+            zoom_factor: 1.0,
             drag: None,
             shown: None,
         }
     }
 
-    fn update(&mut self, ctx: &Context<Self>, hand: Hand) -> bool {
-        let tell = |message| ctx.props().act.emit(SessionMessage::History(message));
-        match hand {
-            Hand::Paint => {}
-            Hand::Zoom(times) => (self.times, self.shown) = (self.times * times, None),
-            Hand::Press(event) => {
+    fn update(&mut self, ctx: &Context<Self>, message: PictureMessage) -> bool {
+        let send = |message| ctx.props().act.emit(SessionMessage::History(message));
+        match message {
+            PictureMessage::Paint => {}
+            PictureMessage::Zoom(zoom_factor) => {
+                (self.zoom_factor, self.shown) = (self.zoom_factor * zoom_factor, None)
+            }
+            PictureMessage::Press(event) => {
                 let operation = match self.scrolled.hit(&event) {
                     Some(HitTarget::Handle(number)) => Some(number),
                     _ => None,
                 };
                 self.drag = Some(Drag { operation, last: place(&event), moves: false });
                 browser::capture_pointer(&self.scrolled.canvas, &event);
-                operation.into_iter().for_each(|number| tell(HistoryMessage::Choose(number)));
+                operation.into_iter().for_each(|number| send(HistoryMessage::Choose(number)));
                 return false;
             }
-            Hand::Move(event) => {
-                let (at, room) = (place(&event), self.scrolled.viewport.cast::<Element>());
-                let (Some(drag), Some(ruler), Some(room)) = (&mut self.drag, self.ruler, room) else { return false };
+            PictureMessage::Move(event) => {
+                let (at, viewport) = (place(&event), self.scrolled.viewport.cast::<Element>());
+                let (Some(drag), Some(time_scale), Some(viewport)) = (&mut self.drag, self.time_scale, viewport) else {
+                    return false;
+                };
                 let by = (at.0 - drag.last.0, at.1 - drag.last.1);
-                drag.moves |= by.0.abs().max(by.1.abs()) > SLACK;
+                drag.moves |= by.0.abs().max(by.1.abs()) > DRAG_THRESHOLD;
                 if !drag.moves {
                     return false;
                 }
                 match drag.operation {
-                    Some(number) => tell(HistoryMessage::Slide(
+                    Some(number) => send(HistoryMessage::Slide(
                         number,
-                        ruler.place((at.0 + room.scroll_left() as f32) / self.scrolled.scale),
+                        time_scale.place((at.0 + viewport.scroll_left() as f32) / self.scrolled.scale),
                     )),
                     None => {
-                        room.set_scroll_left(room.scroll_left() - by.0 as i32);
-                        room.set_scroll_top(room.scroll_top() - by.1 as i32);
+                        viewport.set_scroll_left(viewport.scroll_left() - by.0 as i32);
+                        viewport.set_scroll_top(viewport.scroll_top() - by.1 as i32);
                         drag.last = at;
                     }
                 }
                 return false;
             }
-            Hand::Release => {
+            PictureMessage::Release => {
                 self.drag = None;
                 return false;
             }
-            Hand::Key(event) => {
+            PictureMessage::Key(event) => {
                 let message = match event.key().as_str() {
                     "ArrowLeft" => HistoryMessage::Pass(false),
                     "ArrowRight" => HistoryMessage::Pass(true),
@@ -336,7 +340,7 @@ impl Component for Picture {
                     _ => return false,
                 };
                 event.prevent_default();
-                tell(message);
+                send(message);
                 return false;
             }
         }
@@ -356,18 +360,18 @@ impl Component for Picture {
                 "Up and down choose an operation in the picture.",
             ),
         };
-        let zoom = |times: f32, name: &'static str| {
-            let onclick = link.callback(move |_: MouseEvent| Hand::Zoom(times));
+        let zoom = |zoom_factor: f32, name: &'static str| {
+            let onclick = link.callback(move |_: MouseEvent| PictureMessage::Zoom(zoom_factor));
             html! { <button type="button" class="boxed" {onclick}>{ name }</button> }
         };
         html! {
             <>
                 <div class="history-room" id="history-room" ref={self.scrolled.viewport.clone()} tabindex="0" role="group" aria-label={label}
-                    onscroll={link.callback(|_| Hand::Paint)} onkeydown={link.callback(Hand::Key)}>
+                    onscroll={link.callback(|_| PictureMessage::Paint)} onkeydown={link.callback(PictureMessage::Key)}>
                     <div class="history-whole" ref={self.scrolled.content.clone()}>
                         <canvas class="history-canvas" ref={self.scrolled.canvas.clone()} role="img" aria-label="The operations as bars"
-                            onpointerdown={link.callback(Hand::Press)} onpointermove={link.callback(Hand::Move)}
-                            onpointerup={link.callback(|_| Hand::Release)} onpointercancel={link.callback(|_| Hand::Release)} />
+                            onpointerdown={link.callback(PictureMessage::Press)} onpointermove={link.callback(PictureMessage::Move)}
+                            onpointerup={link.callback(|_| PictureMessage::Release)} onpointercancel={link.callback(|_| PictureMessage::Release)} />
                     </div>
                 </div>
                 <div class="verbs history-zoom">
@@ -392,27 +396,28 @@ fn place(event: &PointerEvent) -> (f32, f32) {
 impl Picture {
     fn paint(&mut self, props: &Props) -> Option<()> {
         let session = props.session.borrow();
-        let trial = session.workspace.histories.trial.as_ref()?;
-        let room = self.scrolled.viewport.cast::<Element>()?;
+        let history = session.workspace.histories.trial.as_ref()?;
+        let viewport = self.scrolled.viewport.cast::<Element>()?;
         let scale = session.view.looks.theme.enlargement();
         self.scrolled.scale = scale;
         let (width, _) = self.scrolled.viewport_size()?;
-        let ruler = trial.ruler(width, self.times);
-        self.scrolled.set_size(&self.scrolled.content, (ruler.width.max(width), ruler.height))?;
+        let time_scale = history.ruler(width, self.zoom_factor);
+        self.scrolled.set_size(&self.scrolled.content, (time_scale.width.max(width), time_scale.height))?;
         // The viewport has grown with its content by now.
-        let height = self.scrolled.viewport_size()?.1.min(ruler.height);
+        let height = self.scrolled.viewport_size()?.1.min(time_scale.height);
         self.scrolled.set_size(&self.scrolled.canvas, (width, height))?;
-        self.ruler = Some(ruler);
-        let place = trial.chosen_place();
+        self.time_scale = Some(time_scale);
+        let place = history.chosen_place();
         if self.drag.is_none() && place != self.shown {
             self.shown = place;
             if let Some((at, client)) = place {
-                let to = pt(ruler.along(at) * scale, ruler.lane(client) * scale);
-                bring(&room, to, (width * scale, height * scale));
+                let to = pt(time_scale.along(at) * scale, time_scale.lane(client) * scale);
+                scroll_into_view(&viewport, to, (width * scale, height * scale));
             }
         }
-        let seen = Rect::new(room.scroll_left() as f32 / scale, room.scroll_top() as f32 / scale, width, height);
-        self.scrolled.paint(trial.picture(ruler, seen), (width, height), &props.colours)
+        let seen =
+            Rect::new(viewport.scroll_left() as f32 / scale, viewport.scroll_top() as f32 / scale, width, height);
+        self.scrolled.paint(history.picture(time_scale, seen), (width, height), &props.colours)
     }
 }
 
@@ -420,12 +425,12 @@ impl Picture {
 const ABOVE: f32 = 56.0;
 
 /// Scrolls a point of the picture into sight, if it is not.
-fn bring(room: &Element, Point { x, y }: Point, (width, height): (f32, f32)) {
-    let (left, top) = (room.scroll_left() as f32, room.scroll_top() as f32);
+fn scroll_into_view(viewport: &Element, Point { x, y }: Point, (width, height): (f32, f32)) {
+    let (left, top) = (viewport.scroll_left() as f32, viewport.scroll_top() as f32);
     if x < left + width / 5.0 || x > left + width * 0.9 {
-        room.set_scroll_left((x - width / 2.0) as i32);
+        viewport.set_scroll_left((x - width / 2.0) as i32);
     }
     if y < top + ABOVE || y > top + height {
-        room.set_scroll_top((y - height / 2.0) as i32);
+        viewport.set_scroll_top((y - height / 2.0) as i32);
     }
 }

@@ -17,7 +17,7 @@ use crate::ui::{entrance, explore};
 
 impl App {
     /// Message that a key sends here and now, unless the key is not meant for the page.
-    pub(in crate::ui) fn meaning(&self, event: &KeyboardEvent) -> Option<SessionMessage> {
+    pub(in crate::ui) fn key_message(&self, event: &KeyboardEvent) -> Option<SessionMessage> {
         let key = event.key();
         let session = self.session.borrow();
         if session.view.keymap.awaits.is_some()
@@ -52,7 +52,7 @@ impl App {
         }
         // Who types faster than the search opens means its field.
         let searches = SessionMessage::Panel(PanelMessage::Show(Panel::Search));
-        if letter && (session.view.panel == Panel::Search || self.waiting.contains(&searches)) {
+        if letter && (session.view.panel == Panel::Search || self.waiting_for_tools.contains(&searches)) {
             return Some(ExploreMessage::Type(key).into());
         }
         if session.view.panel != Panel::None && key != "Escape" {
@@ -69,7 +69,7 @@ impl App {
             return session.key(&key, event.shift_key()).filter(|message| matches!(message, SessionMessage::Panel(_)));
         }
         match self.is_simple() {
-            true => entrance::meaning(&session, &key, event.shift_key()),
+            true => entrance::key_message(&session, &key, event.shift_key()),
             false => session.key(&key, event.shift_key()),
         }
     }

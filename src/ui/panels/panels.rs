@@ -27,7 +27,7 @@ pub fn panel(
 ) -> Html {
     let visible = session.visible();
     let recorded = visible.recording().algorithm().recorded();
-    let beyond = lens::beyond(visible, session.view.panel, act);
+    let hidden_notice = lens::hidden_notice(visible, session.view.panel, act);
     let (name, inside) = match session.view.panel {
         Panel::None => return html! {},
         Panel::Explore | Panel::Search => {
@@ -39,7 +39,7 @@ pub fn panel(
         Panel::Card | Panel::Setup if recorded.is_some() => {
             ("About this run", recorded.map_or(html! {}, |run| record::panel(session, run, act)))
         }
-        Panel::Forks => ("Forks", beyond.unwrap_or_else(|| branches::panel(session, act))),
+        Panel::Forks => ("Forks", hidden_notice.unwrap_or_else(|| branches::panel(session, act))),
         Panel::Setup => ("Set up this run", setup::setup(visible, act)),
         Panel::Interfere => ("More faults", interfere(visible, act)),
         Panel::Card => ("About this algorithm", card(visible, act)),
@@ -49,12 +49,12 @@ pub fn panel(
         Panel::Picture => ("Pictures, print, film", export::panel(visible, link, film)),
         Panel::Legend => ("What every mark means", legend::panel(visible)),
         Panel::Events => ("Events", events::panel(session, act)),
-        Panel::States => ("Global states", beyond.unwrap_or_else(|| states::states(session, act))),
-        Panel::Why => ("Why it is violated", beyond.unwrap_or_else(|| causality::why(session, act))),
-        Panel::Check => ("Find a bug (model checking)", beyond.unwrap_or_else(|| check::check(session, act))),
-        Panel::History => ("Client history", beyond.unwrap_or_else(|| history::panel(session, painted, act))),
+        Panel::States => ("Global states", hidden_notice.unwrap_or_else(|| states::states(session, act))),
+        Panel::Why => ("Why it is violated", hidden_notice.unwrap_or_else(|| causality::why(session, act))),
+        Panel::Check => ("Find a bug (model checking)", hidden_notice.unwrap_or_else(|| check::check(session, act))),
+        Panel::History => ("Client history", hidden_notice.unwrap_or_else(|| history::panel(session, painted, act))),
         Panel::Learn => ("Learn", learn::panel(session, link, act)),
-        Panel::Sweep => ("Many seeds", beyond.unwrap_or_else(|| sweep::sweep(session, act))),
+        Panel::Sweep => ("Many seeds", hidden_notice.unwrap_or_else(|| sweep::sweep(session, act))),
     };
     let wide = matches!(
         session.view.panel,
@@ -71,7 +71,7 @@ pub fn panel(
             | Panel::Open
     );
     // Nothing in it takes the keyboard, so that it can be scrolled only if it does so itself.
-    let still = session.view.panel == Panel::Legend;
+    let needs_focus = session.view.panel == Panel::Legend;
     html! {
         <div class="veil" onclick={emit(act, PanelMessage::Close)}>
             // Another panel begins at its top.
@@ -83,7 +83,7 @@ pub fn panel(
                         { icon(GlyphKind::IconClose) }
                     </button>
                 </div>
-                <div class="panel-body" tabindex={still.then_some("0")}>{ inside }</div>
+                <div class="panel-body" tabindex={needs_focus.then_some("0")}>{ inside }</div>
             </div>
         </div>
     }
@@ -104,7 +104,7 @@ fn card(session: &Shown, act: &Callback<SessionMessage>) -> Html {
                     { fact("links", card.links.label(), card.links.meaning()) }
                 </dl>
                 { explore::explained(session, act, card.assumes) }
-                { setup::shortfalls(session) }
+                { setup::unmet_assumptions(session) }
                 <h4>{ "Pseudocode, after the paper" }</h4>
                 { code::listing(session) }
                 { as_program(card.id, act) }

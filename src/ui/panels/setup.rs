@@ -16,7 +16,7 @@ pub fn setup(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     let range = card.processes;
     html! {
         <div class="setup">
-            { shortfalls(session) }
+            { unmet_assumptions(session) }
             <p class="hint">{ "Each change starts the run again. The script of a shipped scenario stays; what no longer fits is skipped." }</p>
             <div class="fields">
                 { number(act, "Processes", &format!("{} to {}", range.min, range.max), i64::from(plan.processes), (i64::from(range.min), i64::from(range.max)),
@@ -45,15 +45,15 @@ pub fn setup(session: &Shown, act: &Callback<SessionMessage>) -> Html {
 }
 
 /// Assumptions of the algorithm that this run does not meet.
-pub fn shortfalls(session: &Shown) -> Html {
-    let shortfalls = session.shortfalls();
-    if shortfalls.is_empty() {
+pub fn unmet_assumptions(session: &Shown) -> Html {
+    let unmet_assumptions = session.shortfalls();
+    if unmet_assumptions.is_empty() {
         return html! {};
     }
     html! {
         <div class="shortfalls">
             <b>{ "Assumptions that this run does not meet" }</b>
-            <ul class="plain">for shortfall in shortfalls { <li>{ shortfall }</li> }</ul>
+            <ul class="plain">for assumption in unmet_assumptions { <li>{ assumption }</li> }</ul>
         </div>
     }
 }

@@ -55,7 +55,7 @@ pub fn panel(session: &Session, link: &Scope<App>) -> Html {
             <button type="button" class="boxed" onclick={link.callback(|_: MouseEvent| AppMessage::Save)}>
                 { icon(GlyphKind::IconSave) }{ "Save as a file" }
             </button>
-            { export::door(&act) }
+            { export::panel_button(&act) }
             <hr/>
             { open(link) }
         </div>

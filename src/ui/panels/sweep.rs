@@ -80,19 +80,19 @@ fn time(micros: u64) -> String {
 }
 
 fn properties(sweep: &SweepJob) -> Vec<String> {
-    let behaviour = (sweep.job.entry.behaviour)(&sweep.job.plan);
-    behaviour.properties().iter().map(|info| info.name.to_owned()).collect()
+    let algorithm = (sweep.job.entry.behaviour)(&sweep.job.plan);
+    algorithm.properties().iter().map(|info| info.name.to_owned()).collect()
 }
 
 /// Shape and word, as the lamps have them.
-fn standing(standing: FinalStatus) -> Html {
-    let (glyph, family) = match standing {
+fn status(status: FinalStatus) -> Html {
+    let (glyph, hue) = match status {
         FinalStatus::Holds | FinalStatus::Reached => (GlyphKind::LampOk, Hue::Green),
         FinalStatus::Blocked => (GlyphKind::Pause, Hue::Amber),
         FinalStatus::NotYet => (GlyphKind::LampUnknown, Hue::Slate),
         FinalStatus::Violated => (GlyphKind::Violation, Hue::Red),
     };
-    html! { <span class="standing">{ hued(glyph, family) }{ standing.word() }</span> }
+    html! { <span class="standing">{ hued(glyph, hue) }{ status.word() }</span> }
 }
 
 /// Runs by their worst property, and then property by property where not all runs agree.
@@ -101,7 +101,7 @@ fn endings(sweep: &SweepJob) -> Html {
         let some: Vec<_> = FinalStatus::ALL.into_iter().zip(*counts).filter(|(_, count)| *count > 0).collect();
         html! {
             <tr><th scope="row">{ name.to_owned() }</th>
-                <td>for (each, count) in some { <span class="count">{ standing(each) }{ " " }{ count }</span> }</td>
+                <td>for (each, count) in some { <span class="count">{ status(each) }{ " " }{ count }</span> }</td>
             </tr>
         }
     };
@@ -184,7 +184,7 @@ fn row(outcome: &RunOutcome, act: &Callback<SessionMessage>) -> Html {
         <tr key={outcome.seed}>
             <td><button type="button" class="boxed" aria-label={format!("Open the run with seed {}", outcome.seed)}
                 onclick={send(act, SweepMessage::Open(outcome.seed))}>{ outcome.seed }</button></td>
-            <td>{ standing(outcome.standing()) }</td>
+            <td>{ status(outcome.standing()) }</td>
             <td>{ outcome.messages }</td>
             <td>{ outcome.decided.map_or("–".to_owned(), |moment| time(moment.at.0)) }</td>
             <td>{ outcome.events }{ if outcome.over { "" } else { " +" } }</td>

@@ -34,7 +34,7 @@ pub fn over(whole: &Session, act: &Callback<SessionMessage>) -> Html {
             { slide }
             if let Some(view) = whole.votes_view() { { votes(&view, act) } }
             <div class="room-foot">
-                { doors(act) }
+                { presenter_buttons(act) }
                 if all > 0 { <progress max={all.to_string()} value={place.to_string()} aria-label={format!("{what} {place} of {all}")}></progress> }
             </div>
         </>
@@ -123,20 +123,20 @@ fn votes(view: &VotesView, act: &Callback<SessionMessage>) -> Html {
 }
 
 /// Buttons of the presenter. They appear when the pointer comes near.
-fn doors(act: &Callback<SessionMessage>) -> Html {
-    let door = |message: PresentMessage, title: &'static str, glyph: GlyphKind| {
+fn presenter_buttons(act: &Callback<SessionMessage>) -> Html {
+    let control = |message: PresentMessage, title: &'static str, glyph: GlyphKind| {
         button(act, SessionMessage::Present(message), "", title, icon(glyph))
     };
     html! {
         <div class="band-doors">
-            { door(PresentMessage::Back, "Back one step (Page Up)", GlyphKind::IconPrev) }
-            { door(PresentMessage::On, "On one step (Page Down)", GlyphKind::IconNext) }
-            { door(PresentMessage::Code, "QR code (Y)", GlyphKind::IconShare) }
-            { door(PresentMessage::Votes, "Count the votes (V)", GlyphKind::IconTick) }
-            { door(PresentMessage::Notes, "Your notes, in a window of their own (N)", GlyphKind::IconList) }
-            { door(PresentMessage::Spotlight, "Spotlight (Shift I)", GlyphKind::IconSun) }
-            { door(PresentMessage::Curtain, "Curtain (B)", GlyphKind::IconMoon) }
-            { door(PresentMessage::Toggle, "Leave the presentation (Escape)", GlyphKind::IconClose) }
+            { control(PresentMessage::Back, "Back one step (Page Up)", GlyphKind::IconPrev) }
+            { control(PresentMessage::On, "On one step (Page Down)", GlyphKind::IconNext) }
+            { control(PresentMessage::Code, "QR code (Y)", GlyphKind::IconShare) }
+            { control(PresentMessage::Votes, "Count the votes (V)", GlyphKind::IconTick) }
+            { control(PresentMessage::Notes, "Your notes, in a window of their own (N)", GlyphKind::IconList) }
+            { control(PresentMessage::Spotlight, "Spotlight (Shift I)", GlyphKind::IconSun) }
+            { control(PresentMessage::Curtain, "Curtain (B)", GlyphKind::IconMoon) }
+            { control(PresentMessage::Toggle, "Leave the presentation (Escape)", GlyphKind::IconClose) }
         </div>
     }
 }

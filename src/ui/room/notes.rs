@@ -46,18 +46,18 @@ fn fill(page: &Document, view: Option<SpeakerView>) -> Option<()> {
     let body = page.body()?;
     body.set_text_content(None);
     page.set_title("Notes for the speaker");
-    let look = |element: &HtmlElement, properties: &[(&str, &str)]| {
+    let set_style = |element: &HtmlElement, properties: &[(&str, &str)]| {
         properties.iter().for_each(|(name, value)| _ = element.style().set_property(name, value));
     };
-    look(
+    set_style(
         &body,
         &[("font", "22px/32px system-ui, sans-serif"), ("margin", "24px"), ("color", "#111"), ("background", "#fff")],
     );
     let line = |text: &str, properties: &[(&str, &str)]| -> Option<()> {
         let element: HtmlElement = page.create_element("p").ok()?.dyn_into().ok()?;
         element.set_text_content(Some(text));
-        look(&element, &[("margin", "0 0 16px")]);
-        look(&element, properties);
+        set_style(&element, &[("margin", "0 0 16px")]);
+        set_style(&element, properties);
         body.append_child(&element).ok().map(drop)
     };
     let Some(view) = view else {

@@ -52,7 +52,7 @@ impl Component for Late {
         let onkeydown = {
             let (view, is_room, act) = (view.clone(), *is_room, act.clone());
             Callback::from(move |event: KeyboardEvent| {
-                if let Some(message) = meaning(&view, &event, is_room) {
+                if let Some(message) = key_message(&view, &event, is_room) {
                     event.prevent_default();
                     act.emit(message);
                 }
@@ -93,7 +93,7 @@ fn focus_slider() {
 }
 
 /// Message for a key. The two of a presenter's remote control are enough to guess and to go on.
-fn meaning(view: &LateView, event: &KeyboardEvent, is_room: bool) -> Option<SessionMessage> {
+fn key_message(view: &LateView, event: &KeyboardEvent, is_room: bool) -> Option<SessionMessage> {
     let choice = |place: usize| view.choices.get(place).map(|(_, message)| message.clone());
     match event.key().as_str() {
         _ if event.alt_key() || event.ctrl_key() || event.meta_key() => None,

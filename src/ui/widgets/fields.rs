@@ -35,11 +35,11 @@ pub fn fields(views: &[FieldView], act: &Callback<SessionMessage>) -> Html {
 }
 
 pub fn field(view: &FieldView, act: &Callback<SessionMessage>) -> Html {
-    let (act_on, knob) = (act.clone(), view.knob);
+    let (act_on, id) = (act.clone(), view.knob);
     let control = match &view.control {
         FieldControl::Number { value, fraction } => {
             let onchange = Callback::from(move |event: Event| {
-                act_on.emit(SessionMessage::Field(knob, browser::field_text(&event)));
+                act_on.emit(SessionMessage::Field(id, browser::field_text(&event)));
             });
             let step = if *fraction { "any" } else { "1" };
             html! { <input class="field" type="number" {step} value={value.clone()} {onchange} /> }
@@ -47,7 +47,7 @@ pub fn field(view: &FieldView, act: &Callback<SessionMessage>) -> Html {
         FieldControl::Choice { options, chosen } => {
             let onchange = Callback::from(move |event: Event| {
                 if let Some(select) = event.target_dyn_into::<HtmlSelectElement>() {
-                    act_on.emit(SessionMessage::Field(knob, select.value()));
+                    act_on.emit(SessionMessage::Field(id, select.value()));
                 }
             });
             html! {
@@ -59,7 +59,7 @@ pub fn field(view: &FieldView, act: &Callback<SessionMessage>) -> Html {
             }
         }
         FieldControl::Many(processes) => {
-            let message = |process| match knob {
+            let message = |process| match id {
                 FieldId::To => SessionMessage::Field(FieldId::Receiver(process), "1".to_owned()),
                 _ => SessionMessage::Select(SelectionMessage::ToggleGroup(process)),
             };

@@ -17,8 +17,8 @@ pub fn icon(kind: GlyphKind) -> Html {
 }
 
 /// A mark in the hue of its family.
-pub fn hued(kind: GlyphKind, family: Hue) -> Html {
-    sized(kind, 16, hue(family))
+pub fn hued(kind: GlyphKind, hue: Hue) -> Html {
+    sized(kind, 16, hue_class(hue))
 }
 
 pub fn sized(kind: GlyphKind, size: u32, class: &'static str) -> Html {
@@ -48,8 +48,8 @@ fn draw(kind: GlyphKind, size: u32, class: &'static str) -> Html {
     }
 }
 
-fn hue(family: Hue) -> &'static str {
-    match family {
+fn hue_class(hue: Hue) -> &'static str {
+    match hue {
         Hue::Blue => "hue-blue",
         Hue::Amber => "hue-amber",
         Hue::Green => "hue-green",

@@ -22,13 +22,13 @@ pub struct Props {
     act: Callback<SessionMessage>,
     draw: DrawFn,
     /// Another one each time that the words may have changed.
-    told: u32,
+    words_version: u32,
 }
 
 /// The session is the same one always, and the callback a new one each time that does the same.
 impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {
-        self.told == other.told
+        self.words_version == other.words_version
     }
 }
 
@@ -46,9 +46,9 @@ impl Component for Memo {
     }
 }
 
-/// Part of the page that `draw` makes of the session. It is drawn again only when `told` has changed.
-pub fn memo(session: &SharedSession, act: &Callback<SessionMessage>, told: u32, draw: DrawFn) -> Html {
-    html! { <Memo session={session.clone()} act={act.clone()} {draw} {told} /> }
+/// Part of the page that `draw` makes of the session. It is drawn again only when `words_version` has changed.
+pub fn memo(session: &SharedSession, act: &Callback<SessionMessage>, words_version: u32, draw: DrawFn) -> Html {
+    html! { <Memo session={session.clone()} act={act.clone()} {draw} {words_version} /> }
 }
 
 /// Does an act only change how much of the run the diagram shows, and which part of it? No word stands on that.
@@ -57,6 +57,6 @@ pub fn is_diagram_only(message: &SessionMessage) -> bool {
 }
 
 /// Is the run played so fast that the words, which followed so many milliseconds ago, need not follow each frame?
-pub fn is_rushing(session: &Shown, since: f64) -> bool {
+pub fn is_too_fast_to_read(session: &Shown, since: f64) -> bool {
     session.playback.playing && SPEEDS[session.view.speed] > LEGIBLE && since < WORDS_MS
 }

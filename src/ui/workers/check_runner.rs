@@ -11,127 +11,127 @@ use crate::session::{CheckJob, CheckMessage, CheckProgress, CheckTask, RunningCh
 use crate::ui::browser::browser;
 
 /// A search tells how far it is about so often, in milliseconds.
-const NEWS: f64 = 150.0;
+const REPORT_MS: f64 = 150.0;
 /// The page's own slices last so many milliseconds: half a frame.
-const SLICE: f64 = 8.0;
+const SLICE_MS: f64 = 8.0;
 
 thread_local! {
-    static ERRAND: RefCell<Option<RunningCheck>> = const { RefCell::new(None) };
+    static RUNNING: RefCell<Option<RunningCheck>> = const { RefCell::new(None) };
 }
 
 /// In a worker: what is to be searched. Returns whether that could be read.
 pub fn prepare(task: &str) -> bool {
-    let errand = CheckTask::begin(task).ok();
-    ERRAND.set(errand);
-    ERRAND.with_borrow(Option::is_some)
+    let running = CheckTask::begin(task).ok();
+    RUNNING.set(running);
+    RUNNING.with_borrow(Option::is_some)
 }
 
 /// In a worker: goes on for so many milliseconds. How it stands then, in JSON; nothing if there is nothing to do.
 pub fn work(millis: f64) -> String {
-    let news = ERRAND.with_borrow_mut(|errand| Some(errand.as_mut()?.work(millis, browser::now)));
-    news.and_then(|news| serde_json::to_string(&news).ok()).unwrap_or_default()
+    let progress = RUNNING.with_borrow_mut(|running| Some(running.as_mut()?.work(millis, browser::now)));
+    progress.and_then(|progress| serde_json::to_string(&progress).ok()).unwrap_or_default()
 }
 
 /// Runs one search. To drop it is to stop it.
 pub struct CheckRunner {
     pub number: u32,
-    _hand: Rc<Hand>,
+    _search: Rc<Search>,
 }
 
-struct Hand {
+struct Search {
     number: u32,
     task: String,
     act: Callback<SessionMessage>,
     worker: RefCell<Option<WebWorker>>,
-    own: RefCell<(Option<RunningCheck>, Option<Timeout>)>,
+    in_page: RefCell<(Option<RunningCheck>, Option<Timeout>)>,
     /// Time of the last report, when the page itself does the search.
-    told: Cell<f64>,
+    reported_at: Cell<f64>,
 }
 
 impl CheckRunner {
     pub fn start(check: &CheckJob, act: Callback<SessionMessage>) -> CheckRunner {
         let (number, task) = (check.number, check.task.to_text());
-        let hand = Rc::new(Hand {
+        let search = Rc::new(Search {
             number,
             task,
             act,
             worker: RefCell::default(),
-            own: RefCell::default(),
-            told: Cell::default(),
+            in_page: RefCell::default(),
+            reported_at: Cell::default(),
         });
-        let worker = hand.hire();
+        let worker = search.start_worker();
         match worker {
             Some(worker) => {
-                *hand.worker.borrow_mut() = Some(worker);
-                hand.ask();
+                *search.worker.borrow_mut() = Some(worker);
+                search.ask();
             }
-            None => hand.work_alone(),
+            None => search.work_in_page(),
         }
-        CheckRunner { number, _hand: hand }
+        CheckRunner { number, _search: search }
     }
 }
 
-impl Hand {
-    fn hire(self: &Rc<Self>) -> Option<WebWorker> {
-        let hand = Rc::downgrade(self);
+impl Search {
+    fn start_worker(self: &Rc<Self>) -> Option<WebWorker> {
+        let search = Rc::downgrade(self);
         WebWorker::new(&[self.task.clone().into()], move |answer| {
-            if let Some(hand) = hand.upgrade() {
-                hand.hear(answer.get(0).as_string());
+            if let Some(search) = search.upgrade() {
+                search.receive(answer.get(0).as_string());
             }
         })
     }
 
     fn ask(&self) {
         if let Some(worker) = &*self.worker.borrow() {
-            worker.ask(&[NEWS]);
+            worker.ask(&[REPORT_MS]);
         }
     }
 
-    fn hear(self: &Rc<Self>, answer: Option<String>) {
-        let news: Option<CheckProgress> = answer.and_then(|text| serde_json::from_str(&text).ok());
-        let Some(news) = news else { return self.work_alone() };
-        let over = news.over;
-        self.act.emit(SessionMessage::Check(CheckMessage::News(self.number, news)));
+    fn receive(self: &Rc<Self>, answer: Option<String>) {
+        let progress: Option<CheckProgress> = answer.and_then(|text| serde_json::from_str(&text).ok());
+        let Some(progress) = progress else { return self.work_in_page() };
+        let over = progress.over;
+        self.act.emit(SessionMessage::Check(CheckMessage::News(self.number, progress)));
         if !over {
             self.ask();
         }
     }
 
     /// Without a worker, from the beginning. This closure may be the worker's own, so that ends a little later.
-    fn work_alone(self: &Rc<Self>) {
-        self.later(|hand| {
-            hand.worker.borrow_mut().take();
-            match CheckTask::begin(&hand.task) {
-                Ok(errand) => {
-                    hand.own.borrow_mut().0 = Some(errand);
-                    hand.slice();
+    fn work_in_page(self: &Rc<Self>) {
+        self.later(|search| {
+            search.worker.borrow_mut().take();
+            match CheckTask::begin(&search.task) {
+                Ok(running) => {
+                    search.in_page.borrow_mut().0 = Some(running);
+                    search.slice();
                 }
-                Err(_) => hand.act.emit(SessionMessage::Check(CheckMessage::Failed(hand.number))),
+                Err(_) => search.act.emit(SessionMessage::Check(CheckMessage::Failed(search.number))),
             }
         });
     }
 
     fn slice(self: Rc<Self>) {
-        let Some(mut errand) = self.own.borrow_mut().0.take() else { return };
-        let news = errand.work(SLICE, browser::now);
-        self.own.borrow_mut().0 = Some(errand);
-        if !news.over {
-            self.later(Hand::slice);
-            if browser::now() - self.told.get() < NEWS {
+        let Some(mut running) = self.in_page.borrow_mut().0.take() else { return };
+        let progress = running.work(SLICE_MS, browser::now);
+        self.in_page.borrow_mut().0 = Some(running);
+        if !progress.over {
+            self.later(Search::slice);
+            if browser::now() - self.reported_at.get() < REPORT_MS {
                 return;
             }
         }
-        self.told.set(browser::now());
-        self.act.emit(SessionMessage::Check(CheckMessage::News(self.number, news)));
+        self.reported_at.set(browser::now());
+        self.act.emit(SessionMessage::Check(CheckMessage::News(self.number, progress)));
     }
 
-    fn later(self: &Rc<Self>, work: impl FnOnce(Rc<Hand>) + 'static) {
-        let hand: Weak<Hand> = Rc::downgrade(self);
+    fn later(self: &Rc<Self>, work: impl FnOnce(Rc<Search>) + 'static) {
+        let search: Weak<Search> = Rc::downgrade(self);
         let timer = Timeout::new(0, move || {
-            if let Some(hand) = hand.upgrade() {
-                work(hand);
+            if let Some(search) = search.upgrade() {
+                work(search);
             }
         });
-        self.own.borrow_mut().1 = Some(timer);
+        self.in_page.borrow_mut().1 = Some(timer);
     }
 }

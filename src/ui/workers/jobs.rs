@@ -24,27 +24,27 @@ pub struct BackgroundJobs {
     work: Work,
     /// The next slice of the run that is being opened, and how many milliseconds all of them have taken.
     slice: Option<Timeout>,
-    spent: Rc<Cell<f64>>,
+    spent_ms: Rc<Cell<f64>>,
     /// Text of the notice, and the timer that removes it.
-    told: Option<(String, Timeout)>,
+    notice: Option<(String, Timeout)>,
     files: Files,
 }
 
 /// The sweep and the search that are under way.
 #[derive(Default)]
 pub struct Work {
-    sweeper: Option<SweepRunner>,
-    searcher: Option<CheckRunner>,
+    sweep_runner: Option<SweepRunner>,
+    check_runner: Option<CheckRunner>,
     /// Number of changes to the person's programs and lectures that the browser has kept.
-    noted: (u32, u32),
+    stored_changes: (u32, u32),
     /// The run is presented to a room.
-    presents: bool,
+    is_presenting: bool,
 }
 
 /// So long what was merely told stays, in milliseconds. A refusal stays until the next act.
-const TOLD: u32 = 8_000;
+const NOTICE_MS: u32 = 8_000;
 /// So many milliseconds a run is made again between two frames.
-const SLICE: f64 = 30.0;
+const SLICE_MS: f64 = 30.0;
 
 impl BackgroundJobs {
     /// Starts what the session wants, and stops what it does not want any more.
@@ -53,34 +53,34 @@ impl BackgroundJobs {
             (tools.work)(&mut self.work, session, &act);
         }
         let wanted = session.borrow();
-        let told = wanted.feedback.notice.as_ref().filter(|notice| !notice.bad).map(|notice| &notice.text);
-        if self.told.as_ref().map(|(text, _)| text) != told {
+        let notice = wanted.feedback.notice.as_ref().filter(|notice| !notice.bad).map(|notice| &notice.text);
+        if self.notice.as_ref().map(|(text, _)| text) != notice {
             let act = act.clone();
-            let timer = move || Timeout::new(TOLD, move || act.emit(SessionMessage::Panel(PanelMessage::Dismiss)));
-            self.told = told.map(|text| (text.clone(), timer()));
+            let timer = move || Timeout::new(NOTICE_MS, move || act.emit(SessionMessage::Panel(PanelMessage::Dismiss)));
+            self.notice = notice.map(|text| (text.clone(), timer()));
         }
         self.files.fetch(&wanted, &act);
         if wanted.opening.is_some() {
             self.slice = Some(self.next_slice(session.clone(), act.clone()));
         } else {
             self.slice = None;
-            self.spent.set(0.0);
+            self.spent_ms.set(0.0);
         }
     }
 
     /// Timer for the next slice of the run that is being opened. The last message of a slice goes through the page,
     /// which shows the progress and plans the next slice.
     fn next_slice(&self, session: SharedSession, act: Callback<SessionMessage>) -> Timeout {
-        let spent = self.spent.clone();
+        let spent_ms = self.spent_ms.clone();
         Timeout::new(0, move || {
-            let (before, began) = (spent.get(), browser::now());
+            let (before, began) = (spent_ms.get(), browser::now());
             let mut worked = 0.0;
-            while session.borrow().opening.is_some() && worked < SLICE {
+            while session.borrow().opening.is_some() && worked < SLICE_MS {
                 session.borrow_mut().update(RunMessage::Opening(OpenMessage::Go((before + worked) as u32)));
                 worked = browser::now() - began;
             }
-            spent.set(before + worked);
-            act.emit(SessionMessage::Run(RunMessage::Opening(OpenMessage::Go(spent.get() as u32))));
+            spent_ms.set(before + worked);
+            act.emit(SessionMessage::Run(RunMessage::Opening(OpenMessage::Go(spent_ms.get() as u32))));
         })
     }
 }
@@ -98,26 +98,26 @@ fn load_all(act: Callback<SessionMessage>) {
 
 /// Starts the sweep and the search that the session wants, and stops what it does not want any more.
 pub fn work(work: &mut Work, session: &SharedSession, act: &Callback<SessionMessage>) {
-    check_api::tell(session);
+    check_api::notify(session);
     let wanted = session.borrow();
     let (programs, lectures) = (&wanted.workspace.writing.kept, &wanted.workspace.lectures);
-    if std::mem::replace(&mut work.noted.0, programs.noted) != programs.noted {
+    if std::mem::replace(&mut work.stored_changes.0, programs.noted) != programs.noted {
         browser::keep_programs(&programs.write());
     }
-    if std::mem::replace(&mut work.noted.1, lectures.noted) != lectures.noted {
+    if std::mem::replace(&mut work.stored_changes.1, lectures.noted) != lectures.noted {
         browser::keep_lectures(&lectures.write());
     }
     notes::follow(&wanted);
-    let presents = wanted.view.presenting.is_some();
-    if !std::mem::replace(&mut work.presents, presents) && presents {
+    let is_presenting = wanted.view.presenting.is_some();
+    if !std::mem::replace(&mut work.is_presenting, is_presenting) && is_presenting {
         load_all(act.clone());
     }
     let search = wanted.workspace.checks.last.as_ref().filter(|check| check.running);
-    if work.searcher.as_ref().map(|searcher| searcher.number) != search.map(|check| check.number) {
-        work.searcher = search.map(|check| CheckRunner::start(check, act.clone()));
+    if work.check_runner.as_ref().map(|check_runner| check_runner.number) != search.map(|check| check.number) {
+        work.check_runner = search.map(|check| CheckRunner::start(check, act.clone()));
     }
     let sweep = wanted.workspace.sweeps.last.as_ref().filter(|sweep| sweep.running);
-    if work.sweeper.as_ref().map(|sweeper| sweeper.number) != sweep.map(|sweep| sweep.number) {
-        work.sweeper = sweep.map(|sweep| SweepRunner::start(sweep, session.clone(), act.clone()));
+    if work.sweep_runner.as_ref().map(|sweep_runner| sweep_runner.number) != sweep.map(|sweep| sweep.number) {
+        work.sweep_runner = sweep.map(|sweep| SweepRunner::start(sweep, session.clone(), act.clone()));
     }
 }

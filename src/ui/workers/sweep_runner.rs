@@ -18,13 +18,13 @@ use crate::ui::app::SharedSession;
 use crate::ui::browser::browser;
 
 /// A worker answers about so often, in milliseconds: often enough to be seen, rarely enough to cost little.
-const ANSWER: f64 = 60.0;
+const BATCH_MS: f64 = 60.0;
 /// No worker is given more seeds than this at a time.
-const MOST: u32 = 200;
+const LARGEST_BATCH: u32 = 200;
 /// The page's own slices last so many milliseconds: half a frame.
-const SLICE: f64 = 8.0;
+const SLICE_MS: f64 = 8.0;
 /// A slice looks at the clock after so many events.
-const EVENTS: u32 = 200;
+const EVENTS_BETWEEN_CLOCK_READS: u32 = 200;
 
 thread_local! {
     static JOB: RefCell<Option<SweepPlan>> = const { RefCell::new(None) };
@@ -55,23 +55,23 @@ struct Pool {
     number: u32,
     job: SweepPlan,
     last: u32,
-    next: Cell<u32>,
+    next_seed: Cell<u32>,
     workers: Cell<u32>,
     session: SharedSession,
     act: Callback<SessionMessage>,
-    hands: RefCell<Vec<Hand>>,
-    own: RefCell<Own>,
+    members: RefCell<Vec<PoolWorker>>,
+    in_page: RefCell<WorkInPage>,
 }
 
 /// Worker.
-struct Hand {
+struct PoolWorker {
     worker: WebWorker,
-    seeds: u32,
+    batch_size: u32,
 }
 
 /// The page's own work.
 #[derive(Default)]
-struct Own {
+struct WorkInPage {
     /// Seeds that workers had finished before the workers failed.
     done: Set<u32>,
     run: Option<SeedRun>,
@@ -81,81 +81,82 @@ struct Own {
 impl SweepRunner {
     pub fn start(sweep: &SweepJob, session: SharedSession, act: Callback<SessionMessage>) -> SweepRunner {
         let (number, job, last) = (sweep.number, sweep.job.clone(), sweep.wanted);
-        let (next, workers, hands, own) = (Cell::new(1), Cell::new(0), RefCell::default(), RefCell::default());
-        let pool = Rc::new(Pool { number, job, last, next, workers, session, act, hands, own });
+        let (next_seed, workers, members, in_page) =
+            (Cell::new(1), Cell::new(0), RefCell::default(), RefCell::default());
+        let pool = Rc::new(Pool { number, job, last, next_seed, workers, session, act, members, in_page });
         for _ in 0..browser::cores().min(last) {
-            match pool.hire() {
-                Some(hand) => pool.hands.borrow_mut().push(hand),
+            match pool.start_worker() {
+                Some(member) => pool.members.borrow_mut().push(member),
                 None => break,
             }
         }
-        let workers = pool.hands.borrow().len();
+        let workers = pool.members.borrow().len();
         pool.workers.set(workers as u32);
         if workers == 0 {
-            pool.work_alone();
+            pool.work_in_page();
         } else {
-            pool.tell(SweepMessage::Workers { number, workers: workers as u32 });
-            (0..workers).for_each(|hand| pool.ask(hand));
+            pool.send(SweepMessage::Workers { number, workers: workers as u32 });
+            (0..workers).for_each(|member| pool.ask(member));
         }
         SweepRunner { number, _pool: pool }
     }
 }
 
 impl Pool {
-    fn tell(&self, message: SweepMessage) {
+    fn send(&self, message: SweepMessage) {
         self.act.emit(SessionMessage::Sweep(message));
     }
 
     /// A worker that has been told what to run.
-    fn hire(self: &Rc<Self>) -> Option<Hand> {
-        let index = self.hands.borrow().len();
+    fn start_worker(self: &Rc<Self>) -> Option<PoolWorker> {
+        let index = self.members.borrow().len();
         let document = self.job.document().to_json().ok()?;
         let pool = Rc::downgrade(self);
         let worker = WebWorker::new(&[document.into(), self.job.events.into()], move |answer| {
             if let Some(pool) = pool.upgrade() {
-                pool.hear(index, &answer.get(0).as_string().unwrap_or_default(), answer.get(1).as_f64());
+                pool.receive(index, &answer.get(0).as_string().unwrap_or_default(), answer.get(1).as_f64());
             }
         })?;
-        Some(Hand { worker, seeds: 1 })
+        Some(PoolWorker { worker, batch_size: 1 })
     }
 
     /// Gives a worker its next seeds, if any are left.
     fn ask(&self, index: usize) {
-        let first = self.next.get();
-        let mut hands = self.hands.borrow_mut();
-        let Some(hand) = hands.get_mut(index).filter(|_| first <= self.last) else { return };
+        let first = self.next_seed.get();
+        let mut members = self.members.borrow_mut();
+        let Some(member) = members.get_mut(index).filter(|_| first <= self.last) else { return };
         // The last seeds are shared out, so that nobody waits for one worker at the end.
         let share = (self.last - first + 1).div_ceil(self.workers.get().max(1));
-        let count = hand.seeds.min(share);
-        self.next.set(first + count);
-        hand.worker.ask(&[first.into(), count.into()]);
+        let count = member.batch_size.min(share);
+        self.next_seed.set(first + count);
+        member.worker.ask(&[first.into(), count.into()]);
     }
 
     /// An answer, and how long the worker worked for it.
-    fn hear(self: &Rc<Self>, index: usize, answer: &str, worked: Option<f64>) {
+    fn receive(self: &Rc<Self>, index: usize, answer: &str, worked: Option<f64>) {
         let rows: Option<Vec<Vec<u64>>> = serde_json::from_str(answer).ok();
         let outcomes = rows.and_then(|rows| rows.iter().map(|row| RunOutcome::of_row(row)).collect::<Option<Vec<_>>>());
-        let Some(outcomes) = outcomes.filter(|outcomes| !outcomes.is_empty()) else { return self.work_alone() };
-        if let Some(hand) = self.hands.borrow_mut().get_mut(index) {
+        let Some(outcomes) = outcomes.filter(|outcomes| !outcomes.is_empty()) else { return self.work_in_page() };
+        if let Some(member) = self.members.borrow_mut().get_mut(index) {
             // Eight times as many at a time is as far as one measurement is trusted.
-            let wanted = f64::from(hand.seeds) * (ANSWER / worked.unwrap_or(ANSWER).max(0.1)).min(8.0);
-            hand.seeds = (wanted as u32).clamp(1, MOST);
+            let wanted = f64::from(member.batch_size) * (BATCH_MS / worked.unwrap_or(BATCH_MS).max(0.1)).min(8.0);
+            member.batch_size = (wanted as u32).clamp(1, LARGEST_BATCH);
         }
         self.ask(index);
-        self.tell(SweepMessage::Came { number: self.number, outcomes });
+        self.send(SweepMessage::Came { number: self.number, outcomes });
     }
 
     /// Without workers, from the start or from now on. This closure may be one of theirs, so they end a little later.
-    fn work_alone(self: &Rc<Self>) {
+    fn work_in_page(self: &Rc<Self>) {
         if let Some(sweep) = &self.session.borrow().workspace.sweeps.last {
-            self.own.borrow_mut().done = sweep.outcomes.iter().map(|outcome| outcome.seed as u32).collect();
+            self.in_page.borrow_mut().done = sweep.outcomes.iter().map(|outcome| outcome.seed as u32).collect();
         }
-        self.next.set(1);
+        self.next_seed.set(1);
         let pool = Rc::downgrade(self);
         self.later(
             move |pool| {
-                pool.hands.borrow_mut().clear();
-                pool.tell(SweepMessage::Workers { number: pool.number, workers: 0 });
+                pool.members.borrow_mut().clear();
+                pool.send(SweepMessage::Workers { number: pool.number, workers: 0 });
                 pool.slice();
             },
             pool,
@@ -168,19 +169,19 @@ impl Pool {
                 work(pool);
             }
         });
-        self.own.borrow_mut().timer = Some(timer);
+        self.in_page.borrow_mut().timer = Some(timer);
     }
 
     /// A little of the work, and then the next little.
     fn slice(self: Rc<Self>) {
-        let until = browser::now() + SLICE;
+        let until = browser::now() + SLICE_MS;
         let mut outcomes = Vec::new();
-        let mut run = self.own.borrow_mut().run.take();
+        let mut run = self.in_page.borrow_mut().run.take();
         while browser::now() < until {
             match run.take().or_else(|| self.next_run()) {
                 None => break,
                 Some(mut going) => {
-                    if going.advance(EVENTS) {
+                    if going.advance(EVENTS_BETWEEN_CLOCK_READS) {
                         outcomes.push(going.outcome());
                     } else {
                         run = Some(going);
@@ -188,10 +189,10 @@ impl Pool {
                 }
             }
         }
-        let more = run.is_some() || self.next.get() <= self.last;
-        self.own.borrow_mut().run = run;
+        let more = run.is_some() || self.next_seed.get() <= self.last;
+        self.in_page.borrow_mut().run = run;
         if !outcomes.is_empty() {
-            self.tell(SweepMessage::Came { number: self.number, outcomes });
+            self.send(SweepMessage::Came { number: self.number, outcomes });
         }
         if more {
             self.later(Pool::slice, Rc::downgrade(&self));
@@ -199,11 +200,11 @@ impl Pool {
     }
 
     fn next_run(&self) -> Option<SeedRun> {
-        let mut next = self.next.get();
-        while self.own.borrow().done.contains(&next) {
-            next += 1;
+        let mut next_seed = self.next_seed.get();
+        while self.in_page.borrow().done.contains(&next_seed) {
+            next_seed += 1;
         }
-        self.next.set(next.saturating_add(1));
-        (next <= self.last).then(|| self.job.start(next.into()))
+        self.next_seed.set(next_seed.saturating_add(1));
+        (next_seed <= self.last).then(|| self.job.start(next_seed.into()))
     }
 }

@@ -12,18 +12,18 @@ pub struct WebWorker {
 }
 
 impl WebWorker {
-    /// Starts a worker with these orders. `hear` gets its answers, and an empty array when it fails.
-    pub fn new(orders: &[JsValue], hear: impl Fn(Array) + Clone + 'static) -> Option<WebWorker> {
+    /// Starts a worker with these orders. `on_answer` gets its answers, and an empty array when it fails.
+    pub fn new(arguments: &[JsValue], on_answer: impl Fn(Array) + Clone + 'static) -> Option<WebWorker> {
         let options = web_sys::WorkerOptions::new();
         options.set_type(web_sys::WorkerType::Module);
         let worker = web_sys::Worker::new_with_options("worker.js", &options).ok()?;
-        let hearing = hear.clone();
-        let answer = Closure::new(move |event: web_sys::MessageEvent| hearing(Array::from(&event.data())));
-        let failure = Closure::new(move |_: JsValue| hear(Array::new()));
+        let on_message = on_answer.clone();
+        let answer = Closure::new(move |event: web_sys::MessageEvent| on_message(Array::from(&event.data())));
+        let failure = Closure::new(move |_: JsValue| on_answer(Array::new()));
         worker.set_onmessage(Some(answer.as_ref().unchecked_ref()));
         worker.set_onerror(Some(failure.as_ref().unchecked_ref()));
         let all = Array::of2(&browser::program()?.into(), &wasm_bindgen::module());
-        orders.iter().for_each(|order| _ = all.push(order));
+        arguments.iter().for_each(|argument| _ = all.push(argument));
         worker.post_message(&all).ok()?;
         Some(WebWorker { worker, _answer: answer, _failure: failure })
     }

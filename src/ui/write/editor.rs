@@ -10,12 +10,12 @@ use crate::ui::browser::browser;
 use crate::ui::layout::header::emit;
 
 /// Characters of a line and its value that are surely in sight. A value that needs more stands behind its line, not over it.
-const ROOM: usize = 60;
+const VISIBLE_COLUMNS: usize = 60;
 
 /// The text field.
 pub const PROGRAM_ID: &str = "program";
 /// So many milliseconds after the last letter the text is read.
-const READ_AFTER: u32 = 400;
+const READ_AFTER_MS: u32 = 400;
 /// Spaces of one level.
 const INDENT: &str = "    ";
 
@@ -33,12 +33,12 @@ impl PartialEq for Props {
 }
 
 pub struct Editor {
-    room: NodeRef,
+    viewport: NodeRef,
     area: NodeRef,
     /// The text as it stands in the field.
     text: String,
     /// What was typed waits to be read.
-    due: Option<Timeout>,
+    read_timer: Option<Timeout>,
     /// Line that was brought into sight last.
     shown: Option<u16>,
 }
@@ -56,13 +56,13 @@ impl Component for Editor {
 
     fn create(ctx: &Context<Self>) -> Self {
         let text = ctx.props().view.text.clone();
-        Editor { room: NodeRef::default(), area: NodeRef::default(), text, due: None, shown: None }
+        Editor { viewport: NodeRef::default(), area: NodeRef::default(), text, read_timer: None, shown: None }
     }
 
     fn changed(&mut self, ctx: &Context<Self>, before: &Props) -> bool {
         let text = &ctx.props().view.text;
         // What somebody types right now is newer.
-        if self.due.is_none() && *text != before.view.text {
+        if self.read_timer.is_none() && *text != before.view.text {
             self.text.clone_from(text);
         }
         true
@@ -75,11 +75,11 @@ impl Component for Editor {
                     self.text = area.value();
                 }
                 let link = ctx.link().clone();
-                self.due = Some(Timeout::new(READ_AFTER, move || link.send_message(Message::Read)));
+                self.read_timer = Some(Timeout::new(READ_AFTER_MS, move || link.send_message(Message::Read)));
                 true
             }
             Message::Read => {
-                if self.due.take().is_some() {
+                if self.read_timer.take().is_some() {
                     ctx.props().act.emit(WriteMessage::Type(self.text.clone()).into());
                 }
                 false
@@ -93,11 +93,12 @@ impl Component for Editor {
 
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
         let first = ctx.props().view.lines.iter().find(|view| view.tone == LineTone::Lit).map(|view| view.line);
-        let Some(room) = self.room.cast::<Element>().filter(|_| first != self.shown && !self.has_caret()) else {
+        let Some(viewport) = self.viewport.cast::<Element>().filter(|_| first != self.shown && !self.has_caret())
+        else {
             return;
         };
         self.shown = first;
-        browser::reveal_lit_line(&room, 0.5);
+        browser::reveal_lit_line(&viewport, 0.5);
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
@@ -109,7 +110,7 @@ impl Component for Editor {
             self.text.split('\n').zip(1..).map(|(text, line)| self.line(ctx, (line, text), marked(line), &shift));
         let label = format!("Program, {} lines. Escape leaves it.", self.text.lines().count());
         html! {
-            <div class="script-room" ref={self.room.clone()}>
+            <div class="script-room" ref={self.viewport.clone()}>
                 <div class="script-page">
                     <ol>{ for lines }</ol>
                     <textarea id={PROGRAM_ID} ref={self.area.clone()} aria-label={label} spellcheck="false" autocomplete="off"
@@ -151,7 +152,7 @@ impl Editor {
         });
         let value = mark.map(|mark| {
             html! {
-                <output class={(text.chars().count() + mark.value.chars().count() > ROOM).then_some("is-behind")} title={mark.value.clone()}>
+                <output class={(text.chars().count() + mark.value.chars().count() > VISIBLE_COLUMNS).then_some("is-behind")} title={mark.value.clone()}>
                     <span>{ mark.value.clone() }</span>
                     for number in mark.numbers.iter() { <em>{ number.to_string() }</em> }
                 </output>
