@@ -43,6 +43,7 @@ pub type SharedSession = Rc<RefCell<Session>>;
 /// Canvases of the workbench, while it is on the page.
 pub type SharedCanvases = Rc<RefCell<Option<Canvases>>>;
 
+/// Root component: the session, and the state of the page that is no part of it.
 pub struct App {
     pub(super) session: SharedSession,
     pub(super) canvases: SharedCanvases,
@@ -54,7 +55,7 @@ pub struct App {
     pub(super) diagram: NodeRef,
     pub(super) strip: NodeRef,
     pub(super) tooltip: NodeRef,
-    /// Dragging along the time axis.
+    /// Whether the playhead is being dragged along the time axis.
     pub(super) is_scrubbing: bool,
     /// The process that was pressed in the arena.
     pub(super) process_drag: Option<ProcessDrag>,
@@ -65,12 +66,15 @@ pub struct App {
     pub(super) gesture: Gesture,
     /// Pull at the paper of a watched run.
     pub(super) pull: Option<Pull>,
-    /// Way of the wheel over it that is not a whole step yet.
+    /// Distance that the wheel has turned over the simple view since its last whole step, px.
     pub(super) wheel_remainder: f64,
+    /// Whether single letters act as commands.
     pub(super) single_keys: bool,
+    /// Whether the sheet of keys lists all commands.
     pub(super) all_keys: bool,
     /// The colours of the canvases.
     pub(super) palette: CanvasColours,
+    /// Element with the ring and the spotlight that follow the pointer in a presentation.
     pub(super) pointer_marks: NodeRef,
     pub(super) embed: Option<Embed>,
     pub(super) film: Option<Film>,
@@ -82,7 +86,7 @@ pub struct App {
     address: Address,
     /// Time at which the elements last followed the session, in the browser's milliseconds.
     pub(super) rendered_at: f64,
-    /// Another one each time that the words beside the pictures may have changed.
+    /// Counter that goes up whenever the words beside the pictures may have changed.
     pub(super) words_version: u32,
     /// What waits until the tools have loaded: the last message, and what was typed after it.
     pub(super) waiting_for_tools: Vec<SessionMessage>,
@@ -499,7 +503,7 @@ impl App {
         }
     }
 
-    /// Tells the stage what changed and asks for a frame.
+    /// Tells the canvases what changed and asks for a frame.
     pub(super) fn refresh(&mut self) {
         let theme = self.session.borrow().view.looks.theme;
         if theme != browser::theme() {

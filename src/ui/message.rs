@@ -14,19 +14,17 @@ pub enum AppMessage {
     Key(KeyboardEvent),
     PointerMove(CanvasId, PointerEvent),
     PointerLeave,
-    /// On the picture of the simple view.
+    /// The pointer moves over the sheet, which is the picture of the simple view.
     SheetMove(PointerEvent),
     SheetClick(MouseEvent),
-    /// The pointer takes hold of the picture of the simple view.
     SheetPress(PointerEvent),
-    /// The wheel over it.
     SheetWheel(WheelEvent),
     Press(CanvasId, PointerEvent),
     Release(PointerEvent),
     DoubleClick(CanvasId, MouseEvent),
     Wheel(WheelEvent),
     Resize,
-    /// The memory of a canvas is new.
+    /// A canvas has lost its contents, or the fonts have arrived.
     RepaintAll,
     /// The system has become dark or light.
     ColourScheme,

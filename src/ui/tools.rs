@@ -151,25 +151,25 @@ fn all() -> &'static Tools {
     }
 }
 
-/// In a worker: what is to be run. Returns whether that could be read.
+/// In a worker: takes the document of a sweep. Returns whether it could be read.
 #[wasm_bindgen(js_name = sweepPrepare)]
 pub fn sweep_prepare(document: &str, events: u32) -> bool {
     loaded().is_some_and(|tools| (tools.sweep_prepare)(document, events))
 }
 
-/// In a worker: the outcomes of so many seeds, as rows of numbers in JSON.
+/// In a worker: the outcomes of `count` seeds from `first` on, as rows of numbers in JSON.
 #[wasm_bindgen(js_name = sweepRun)]
 pub fn sweep_run(first: u32, count: u32) -> String {
     loaded().map_or(String::new(), |tools| (tools.sweep_run)(first, count))
 }
 
-/// In a worker: what is to be searched. Returns whether that could be read.
+/// In a worker: takes the task of a search. Returns whether it could be read.
 #[wasm_bindgen(js_name = checkPrepare)]
 pub fn check_prepare(task: &str) -> bool {
     loaded().is_some_and(|tools| (tools.check_prepare)(task))
 }
 
-/// In a worker: goes on for so many milliseconds. How it stands then, in JSON; nothing if there is nothing to do.
+/// In a worker: searches for `millis` milliseconds. Returns the progress as JSON; empty if there is nothing to do.
 #[wasm_bindgen(js_name = checkWork)]
 pub fn check_work(millis: f64) -> String {
     loaded().map_or(String::new(), |tools| (tools.check_work)(millis))

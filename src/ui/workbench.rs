@@ -19,7 +19,7 @@ use crate::scene::draw::hit::HitTarget;
 use crate::scene::input::scene_input::Selection;
 use crate::session::{ActMessage, PanelMessage, SelectionMessage, SessionMessage, Shown};
 
-/// While a film is made, its progress is shown so often.
+/// Time between two updates of a film's progress bar, ms.
 const PROGRESS_MS: f64 = 200.0;
 
 /// Strip above the page: an open lesson, or a question among all tools.

@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { DIST, open, painted, start } from "./harness.mjs";
 
-/** So many pages share the questions. */
+/** Number of pages that share the questions. */
 const PAGES = 2;
 /** A page that takes longer than this to come to the next state has stopped. */
 const PATIENCE_MS = 20_000;

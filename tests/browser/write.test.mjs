@@ -23,7 +23,7 @@ const button = async (page, name) => {
 const heading = (page) => page.locator(".ask h1").innerText();
 const lit = (page) => page.locator(".script .is-lit > button").allInnerTexts();
 
-/** Goes so many steps on from the start, with the keyboard beside the program. */
+/** Goes this number of steps on from the start, with the keyboard beside the program. */
 async function step(page, steps) {
   await page.evaluate(() => document.activeElement.blur());
   await press(page, "Home", ...Array(steps).fill("ArrowRight"));

@@ -70,7 +70,7 @@ pub(in crate::ui) fn value(given: &impl Serialize) -> Result<JsValue, String> {
     given.serialize(&Serializer::json_compatible()).map_err(|error| error.to_string())
 }
 
-/// Does it, and turns what the user would read as a refusal into an error.
+/// Applies a message, and turns what the user would read as a refusal into an error.
 ///
 /// The session is changed here and now: the component takes its messages later, and the caller would be told of the
 /// state before.
@@ -109,7 +109,7 @@ impl Orrery {
         }
     }
 
-    /// So many events forward, or back when negative.
+    /// Moves the playhead by this number of events; back if it is negative.
     pub fn step(&self, events: JsValue) -> Result<u32, JsValue> {
         perform(SessionMessage::Playback(PlaybackMessage::Step(
             arguments::number("step", &events)?.unwrap_or(1.0) as i32
@@ -259,7 +259,7 @@ impl Orrery {
         page(|session, _| Ok(session.borrow().fragment()))
     }
 
-    /// Records until there are so many events, and measures it: milliseconds.
+    /// Records until the run has this number of events. Returns the time that it took, ms.
     pub fn record(&self, events: JsValue) -> Result<f64, JsValue> {
         let events = arguments::count("record", &events)?.unwrap_or(0);
         page(|session, changed| {

@@ -10,7 +10,7 @@ use super::arguments;
 use crate::session::{CheckJob, Session};
 use crate::ui::app::SharedSession;
 
-/// A promise that a search will keep.
+/// Promise that is settled when the search with this number ends.
 struct PendingPromise {
     number: u32,
     resolve: Function,
@@ -109,7 +109,7 @@ fn due_calls(session: &Session) -> Vec<(Function, JsValue)> {
     calls
 }
 
-/// With the run that was searched, and what was found as a fork of it.
+/// Report of a search, with the run that was searched and what was found as a fork of it.
 fn report(check: &CheckJob) -> Result<JsValue, String> {
     let report = value(&check.report())?;
     if let Some(text) = check.best().and_then(|goal| check.document(goal)) {

@@ -18,7 +18,7 @@ const PROGRAMS_KEY: &str = "orrery.programs";
 const LECTURES_KEY: &str = "orrery.lectures";
 const CODE_KEY: &str = "orrery.code";
 const VIEW_KEY: &str = "orrery.view";
-/// The names of the two views, there and in the address.
+/// Name of the simple view, in the storage and in the address.
 const SIMPLE: &str = "simple";
 /// View of a run that is watched, as links name it.
 const WATCH: &str = "watch";
@@ -42,7 +42,7 @@ pub fn matches(query: &str) -> bool {
     media(query).is_some_and(|list| list.matches())
 }
 
-/// Does the person want no motion?
+/// Whether the person's system asks for reduced motion.
 pub fn prefers_reduced_motion() -> bool {
     matches("(prefers-reduced-motion: reduce)")
 }

@@ -26,12 +26,12 @@ pub struct Focus {
 }
 
 impl Focus {
-    /// Before an act of the person.
+    /// Notes which element has the focus, before a message is applied.
     pub fn note(&mut self) {
         self.last = browser::focused().and_then(|element| element.dyn_into().ok());
     }
 
-    /// After the page was drawn anew.
+    /// Moves the focus into what has opened, or back from what has closed, after the page was drawn.
     pub fn follow(&mut self, session: &Shown) {
         let open = [session.view.panel != Panel::None, session.view.looks.shown, session.view.looks.tracks];
         let another = std::mem::replace(&mut self.panel, session.view.panel) != session.view.panel;

@@ -34,7 +34,7 @@ impl PreferenceChanges {
 
     pub fn after(self, session: &Session) {
         let presenting = session.view.presenting.is_some();
-        // The theme of the hall is none of the desk's.
+        // A theme chosen for a presentation is not stored.
         if self.sets_theme && !presenting {
             browser::keep_theme(session.view.looks.theme);
         }
@@ -44,7 +44,7 @@ impl PreferenceChanges {
         if session.workspace.learning.noted != self.lesson_changes {
             browser::keep_lessons(&session.workspace.learning.progress.write());
         }
-        // So is how much of the page a room sees.
+        // Nor is the view that a presentation shows.
         if entrance::is_simple(session) != self.was_simple
             && !presenting
             && !self.was_presenting

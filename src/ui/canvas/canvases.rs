@@ -26,7 +26,7 @@ use crate::session::outside::{self, MarkRecord};
 use crate::session::{Session, Shown};
 use crate::ui::browser::browser;
 
-/// While a run is presented it grows with the screen, from this width on.
+/// Width of a presented diagram that has the scale 1, px. It grows with the screen.
 const ROOM_WIDTH: f32 = 960.0;
 
 /// Canvas that the pointer can act on.
@@ -50,7 +50,7 @@ pub struct Canvases {
     geometry: Option<DiagramGeometry>,
     /// Whether time ran down in the last picture, and its size.
     last_orientation: Option<(bool, (f32, f32))>,
-    /// For how long the diagram has been turning.
+    /// Time for which the diagram has been turning, ms.
     turning: Option<f32>,
 }
 

@@ -25,7 +25,7 @@ use crate::ui::panels::share;
 use crate::ui::widgets::fields;
 use crate::ui::widgets::icon::icon;
 
-/// A longer address fills a page and cannot be typed from it.
+/// Greatest length of a printed address, in characters: nobody could type a longer one.
 const LONGEST_ADDRESS: usize = 400;
 
 /// Kind of export.
@@ -189,7 +189,7 @@ pub fn save_file(session: &Session) -> Option<String> {
     saved.err()
 }
 
-/// Does it. What there is to say afterwards is for the notice line.
+/// Carries out an export. Returns the text of a notice, if there is one.
 pub fn perform(
     command: ExportCommand,
     session: &SharedSession,
@@ -284,7 +284,7 @@ pub fn panel(session: &Shown, link: &Scope<App>, film: Option<f64>) -> Html {
     }
 }
 
-/// The door to the panel, for other panels.
+/// Button that opens this panel, for other panels.
 pub fn panel_button(act: &Callback<SessionMessage>) -> Html {
     text_button(
         act,

@@ -24,9 +24,9 @@ use crate::ui::input::listeners::Listener;
 
 /// Milliseconds from one picture of a film to the next.
 const FRAME_MS: u32 = 33;
-/// One in so many pictures can be shown without the others, so that the film can be wound.
+/// Number of frames from one keyframe to the next. A player seeks to keyframes.
 const KEYFRAME_EVERY: u32 = 60;
-/// No more pictures wait to be encoded.
+/// Greatest number of frames that wait for the encoder.
 const MOST_QUEUED: f64 = 3.0;
 const BITS_A_SECOND: u32 = 8_000_000;
 const UNABLE: &str = "This browser cannot record films. Save single pictures, or try another browser.";
@@ -42,7 +42,7 @@ pub struct Film {
     is_calm: bool,
     from: f64,
     to: f64,
-    /// In milliseconds.
+    /// Length of the film, ms.
     length: u32,
     pub name: String,
     /// Whether the film has ended, so that nothing more is painted.
@@ -94,7 +94,7 @@ impl Film {
         Ok(film)
     }
 
-    /// Paints the run as it is so many milliseconds after the film's beginning.
+    /// Paints the run as it is `at` milliseconds after the film's beginning.
     fn paint(&mut self, session: &Shown, at: u32) {
         let moment = self.from + f64::from(at) / 1000.0 * f64::from(self.figure.pace) / 100.0;
         let draw = if self.is_calm { Shown::calm_frame } else { Shown::figure };

@@ -2,7 +2,7 @@
 
 use crate::session::{Phase, Shown};
 
-/// Milliseconds for which a token flies when a person steps by hand.
+/// Duration of a step that a person takes by hand, ms.
 const STEP_MS: f32 = 600.0;
 
 /// A step under way: from one event to the next.
@@ -18,7 +18,7 @@ pub struct Motion {
     /// The event, the branch and the jump count that were last shown.
     shown: (u32, usize, u32),
     step: Option<AnimatedStep>,
-    /// Events still owed to a running playback.
+    /// Fraction of an event by which playback has yet to go on.
     events_due: f32,
 }
 
@@ -42,7 +42,7 @@ impl Motion {
         self.shown = now;
     }
 
-    /// So many milliseconds later. Returns how many events playback wants to go on.
+    /// Advances by `elapsed` milliseconds. Returns how many events playback wants to go on.
     pub fn advance(&mut self, session: &Shown, pace: f32, elapsed: f32) -> u32 {
         if let Some(step) = &mut self.step {
             step.elapsed += elapsed;
@@ -69,7 +69,7 @@ impl Motion {
         self.step.is_some()
     }
 
-    /// The moment to be shown, between two events while a step is flown.
+    /// The moment to be shown, between two events while a step is animated.
     pub fn moment(&self, session: &Shown) -> f32 {
         match self.step {
             Some(step) => {

@@ -24,7 +24,7 @@ impl Surface {
         Some(Surface { canvas, painter, list: DisplayList::new(0.0, 0.0), painted: None })
     }
 
-    /// In pixels of the page.
+    /// Width and height, in pixels of the page.
     pub fn size(&self) -> (f32, f32) {
         (self.canvas.client_width() as f32, self.canvas.client_height() as f32)
     }

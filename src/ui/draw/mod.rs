@@ -116,7 +116,7 @@ fn verbs(panel: &DrawingPanel, act: &Callback<SessionMessage>) -> Html {
 
 /// The text, which redraws the picture while one writes, with its mistakes.
 fn text(panel: &DrawingPanel, act: &Callback<SessionMessage>) -> Html {
-    /// More mistakes are not read.
+    /// Greatest number of mistakes that are listed.
     const MOST: usize = 4;
     let act = act.clone();
     let oninput = Callback::from(move |event: InputEvent| {

@@ -20,7 +20,7 @@ use crate::ui::browser::browser;
 use crate::ui::canvas::scrolled::ScrolledCanvas;
 use crate::ui::input::listeners::Listener;
 
-/// Further than this, px, a press is a drag.
+/// Distance from which a press is a drag, px.
 const DRAG_THRESHOLD: f32 = 6.0;
 
 /// Field of a worksheet, which lies on the chosen box.
@@ -33,7 +33,7 @@ pub struct Props {
     pub act: Callback<crate::session::SessionMessage>,
 }
 
-/// The session is the same one always, and has changed.
+/// Never equal: the session changes behind its shared pointer.
 impl PartialEq for Props {
     fn eq(&self, _: &Props) -> bool {
         false

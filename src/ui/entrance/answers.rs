@@ -11,7 +11,7 @@ use crate::ui::browser::browser;
 use crate::ui::layout::header::emit;
 use crate::ui::widgets::icon::{icon, sized};
 
-/// Longer words are set smaller: each answer has the same room.
+/// Lengths of an answer, in characters, beyond which its type gets smaller: each answer has the same room.
 const LONG: usize = 18;
 const VERY_LONG: usize = 36;
 

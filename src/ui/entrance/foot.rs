@@ -16,7 +16,7 @@ pub const NEXT_ID: &str = "next-question";
 pub fn foot(session: &Shown, question: Option<&QuestionView>, act: &Callback<SessionMessage>) -> Html {
     html! {
         <footer class="foot">
-            // Who goes from one to the next comes here first after the answers.
+            // In the order of the Tab key this follows the answers.
             <div class="foot-next">
                 if let Some(question) = question {
                     { lens_button(session, question, act) }
@@ -81,7 +81,7 @@ fn hint(session: &Shown, question: Option<&QuestionView>) -> &'static str {
     }
 }
 
-/// Only what the process knows whom the question is about.
+/// Button that limits the picture to what the process in question knows.
 fn lens_button(session: &Shown, question: &QuestionView, act: &Callback<SessionMessage>) -> Html {
     let seen = session.lens.process;
     let Some(process) = seen.or(question.about.filter(|_| question.phase == Phase::Open)) else { return html! {} };

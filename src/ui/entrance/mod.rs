@@ -99,7 +99,7 @@ pub fn is_simple(session: &Shown) -> bool {
     session.view.density == Density::Simple
 }
 
-/// Is there something to be seen of this only among all tools?
+/// Whether the effect of this message shows only in the workbench.
 pub fn needs_tools(message: &SessionMessage) -> bool {
     match message {
         SessionMessage::View(message) => {

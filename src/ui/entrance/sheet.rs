@@ -17,10 +17,10 @@ use crate::ui::canvas::motion::Motion;
 use crate::ui::canvas::surface::Surface;
 use crate::ui::tools;
 
-/// Up to this width time runs down. `static/entrance.css` has the same.
+/// Media query for windows in which time runs down. `static/entrance.css` has the same.
 const NARROW: &str = "(max-width: 720px)";
 
-/// There is no room for answers in the picture: they stand above it. `static/entrance.css` has the same.
+/// Media query for windows in which the answers stand above the picture. `static/entrance.css` has the same.
 const LOW: &str = "(max-width: 720px) and (max-height: 460px)";
 
 /// The size of a handle's element, in pixels.

@@ -43,7 +43,7 @@ fn places(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     }
 }
 
-/// What is done with the run as a whole.
+/// Buttons that give the run to others.
 fn share_and_present(act: &Callback<SessionMessage>) -> Html {
     html! {
         <>

@@ -36,7 +36,7 @@ pub struct Props {
     pub act: Callback<SessionMessage>,
 }
 
-/// The session is the same one always, and may have changed.
+/// The session changes behind its shared pointer, so it never counts as equal.
 impl PartialEq for Props {
     fn eq(&self, _: &Props) -> bool {
         false

@@ -9,7 +9,7 @@ use crate::session::{ExploreMessage, SessionMessage};
 use crate::ui::browser::texts;
 
 thread_local! {
-    /// They are on their way.
+    /// Whether the texts are being fetched.
     static FETCHING: Cell<bool> = const { Cell::new(false) };
 }
 

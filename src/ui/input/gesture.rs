@@ -5,7 +5,7 @@ use web_sys::{Element, WheelEvent};
 use crate::scene::draw::path::{Point, pt};
 use crate::session::{DiagramMessage, SessionMessage};
 
-/// Further than this a press is a drag.
+/// Distance from which a press is a drag, px.
 const DRAG_THRESHOLD: f32 = 4.0;
 /// One notch of a wheel, or what a pad sends at a time, zooms no more than this many halvings or doublings.
 const NOTCH: f32 = 0.5;

@@ -21,7 +21,7 @@ use crate::ui::tools;
 /// Listener to events of the browser, until it is dropped.
 pub type Listener = EventListener;
 
-/// Listeners on the document, the window and the system's wishes. They are dropped with the component, never before.
+/// Listeners on the document, the window and the system's preferences. They are dropped with the component, never before.
 pub fn add_listeners(link: &Scope<App>, session: &SharedSession) -> Vec<Listener> {
     let mut listeners = Vec::new();
     if let Some(document) = browser::document() {
@@ -120,7 +120,7 @@ impl App {
         }
     }
 
-    /// Gives life to the canvases that the page has: those of the workbench, or that of the simple view.
+    /// Attaches painters and a size observer to the canvases that the page has: those of the workbench, or that of the simple view.
     pub(in crate::ui) fn attach_canvases(&mut self, ctx: &Context<Self>) {
         if let Some((observer, _)) = self.size_observer.take() {
             // What it calls is dropped with it.

@@ -20,7 +20,7 @@ use crate::ui::entrance;
 use crate::ui::layout::presentation;
 use crate::ui::widgets::tooltip;
 
-/// A line is at least so long, px: a click is none.
+/// Least length of a line that splits the network, px; anything shorter is a click.
 const SHORTEST_SPLIT_LINE: f32 = 24.0;
 
 impl App {

@@ -7,11 +7,11 @@ use crate::session::{PlaybackMessage, SessionMessage};
 use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::browser;
 
-/// Way of the pointer that is one step, px.
+/// Distance of the pointer that is one step, px.
 const STEP: f32 = 56.0;
 /// Breadth on both sides of the line of now in which it is taken hold of, px.
 const HANDLE: f32 = 28.0;
-/// The same way for a wheel or a touchpad: one notch.
+/// Distance of a wheel or a touchpad that is one step, px: one notch.
 const NOTCH: f64 = 80.0;
 
 /// Pull that is under way.

@@ -47,7 +47,7 @@ struct Props {
     act: Callback<SessionMessage>,
 }
 
-/// The session is the same one always, and may have changed.
+/// The session changes behind its shared pointer, so it never counts as equal.
 impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {
         self.session.is_none() && other.session.is_none()

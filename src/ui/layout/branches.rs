@@ -89,7 +89,7 @@ fn dropped(act: &Callback<SessionMessage>, fork: usize) -> Callback<PointerEvent
     })
 }
 
-/// To the list of all forks; says how many have no track.
+/// Button that opens the list of all forks; it says how many have no track.
 pub fn panel_button(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     let (forks, shown) = (session.run.branches.list().len(), session.fork_tracks().len());
     if forks < 2 {

@@ -27,7 +27,7 @@ pub fn fold(session: &Shown) -> Html {
     }
 }
 
-/// All of it, always in sight while one steps.
+/// Docked pane with the whole pseudocode, or the source.
 pub fn pane(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     let event = session.executed();
     let who = session.recording().row(event).and_then(|row| row.at_process());

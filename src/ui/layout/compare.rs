@@ -94,7 +94,7 @@ fn choose(session: &Shown, view: &CompareView, act: &Callback<SessionMessage>) -
     }
 }
 
-/// Only what differs.
+/// Table of the variables that differ.
 fn table(view: &CompareView) -> Html {
     if view.differences.is_empty() {
         return html! { <p class="hint">{ "Here every variable of every process has the same value in both." }</p> };

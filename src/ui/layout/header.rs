@@ -1,4 +1,4 @@
-//! The top line: what runs, whether its promises hold, and the doors to everything else.
+//! The top line: what runs, whether its promises hold, and the buttons that lead to everything else.
 
 use yew::prelude::*;
 
@@ -90,7 +90,7 @@ pub fn theme(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     button(act, SessionMessage::View(ViewMessage::NextTheme), "", name, icon(glyph))
 }
 
-/// The lamps, one for each promise of the algorithm, and the ways to ask about more than what was seen.
+/// Row with the status of each property, and the buttons of the checker and of histories.
 pub fn properties(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     html! {
         <div key={session.run.opened} class="lamps-row">

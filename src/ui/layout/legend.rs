@@ -11,7 +11,7 @@ use crate::scene::overview::legend::LegendMark;
 use crate::session::{Panel, PanelMessage, SessionMessage, Shown};
 use crate::ui::widgets::icon::{icon, picture};
 
-/// There is room for so many beside the strip.
+/// Greatest number of marks beside the strip.
 const MOST_MARKS: usize = 9;
 
 thread_local! {

@@ -1,4 +1,4 @@
-//! The lens: through whose eyes the run is seen, and what that process has heard.
+//! The lens: as which process the run is seen, and what that process has heard.
 
 use yew::prelude::*;
 
@@ -7,7 +7,7 @@ use crate::model::ProcessId;
 use crate::session::{LensMessage, Panel, QuestionMessage, SessionMessage, Shown};
 use crate::ui::widgets::process_list::{self, ProcessList};
 
-/// Above so many processes there is a list instead of buttons.
+/// Greatest number of processes that get a button each; more get a list.
 const BUTTONS: u16 = 9;
 
 /// "See as" in the header.
@@ -30,7 +30,7 @@ pub fn choice(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     }
 }
 
-/// In the place of the narration: how far the eyes reach, and what was heard of whom.
+/// In the place of the narration: how far the knowledge of the process reaches, and what was heard of whom.
 pub fn last_heard(session: &Shown, process: ProcessId) -> Html {
     html! {
         <section class="say is-lens" aria-label="What is known">
@@ -45,12 +45,12 @@ pub fn last_heard(session: &Shown, process: ProcessId) -> Html {
     }
 }
 
-/// Instead of the lamps.
+/// Note in place of the properties, which one process cannot judge.
 pub fn unjudged(process: ProcessId) -> Html {
     html! { <li class="lamp is-open">{ format!("Whether the properties hold, {process} alone cannot judge.") }</li> }
 }
 
-/// Instead of a panel that tells more than the process knows.
+/// Notice in place of a panel that tells more than the process knows.
 pub fn hidden_notice(session: &Shown, panel: Panel, act: &Callback<SessionMessage>) -> Option<Html> {
     if !session.is_hidden_by_lens(panel) {
         return None;

@@ -49,9 +49,9 @@ pub fn curtain(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     }
 }
 
-/// So many dots are a second of the way that the pointer came.
+/// Number of dots in the trail of the pointer: about a second of its way.
 const TRAIL: u32 = 14;
-/// Pixels from one of them to the next.
+/// Distance between two dots of the trail, px.
 const APART: f64 = 18.0;
 
 /// Marks that show a room where the pointer is: a spotlight if it is on, a ring, and a trail of dots that fade.

@@ -8,7 +8,7 @@ use crate::scene::input::scene_input::Selection;
 use crate::session::{SelectionMessage, SessionMessage, Shown};
 use crate::ui::widgets::icon::icon;
 
-/// More have no room on a telephone.
+/// Greatest number of buttons that fit on a phone.
 const MOST: usize = 4;
 
 pub fn bar(session: &Shown, act: &Callback<SessionMessage>) -> Html {

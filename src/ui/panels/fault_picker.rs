@@ -11,7 +11,7 @@ pub struct FaultPicker {
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// Of the list, by which the form finds it.
+    /// Id of the list's element, by which the form finds it.
     pub id: &'static str,
     /// Each group with its name and the names of what is in it.
     pub groups: Vec<(&'static str, Vec<String>)>,

@@ -24,9 +24,9 @@ use crate::ui::canvas::scrolled::ScrolledCanvas;
 use crate::ui::layout::header::{emit, text_button};
 use crate::ui::widgets::icon::hued;
 
-/// Further than this, px, a press is a drag.
+/// Distance from which a press is a drag, px.
 const DRAG_THRESHOLD: f32 = 4.0;
-/// A stop of the zoom.
+/// Factor of one step of the zoom.
 const ZOOM: f32 = 1.5;
 
 fn send(act: &Callback<SessionMessage>, message: HistoryMessage) -> Callback<MouseEvent> {
@@ -168,7 +168,7 @@ pub fn panel(
     }
 }
 
-/// Shape and words, as the lamps have them.
+/// Verdict as icon and words, like the status of a property.
 fn status((status, words): (JudgementStatus, String), role: &'static str) -> Html {
     let (glyph, hue) = match status {
         JudgementStatus::Fits => (GlyphKind::LampOk, Hue::Green),
@@ -249,14 +249,14 @@ struct Drag {
 
 #[derive(Properties)]
 struct Props {
-    /// Are there points?
+    /// Whether the operations have linearization points that can be moved.
     movable: bool,
     session: SharedSession,
     colours: Rc<Colours>,
     act: Callback<SessionMessage>,
 }
 
-/// The session is the same one always, and has changed.
+/// Never equal: the session changes behind its shared pointer.
 impl PartialEq for Props {
     fn eq(&self, _: &Props) -> bool {
         false

@@ -16,7 +16,7 @@ use crate::ui::entrance::is_simple;
 use crate::ui::layout::header::text_button;
 use crate::ui::widgets::icon::icon;
 
-/// So many letters of a link stand in a line of its field.
+/// Number of characters of a link in a line of its field.
 const LINE: usize = 60;
 
 /// Usual size of a frame in another page, px.

@@ -84,7 +84,7 @@ fn properties(sweep: &SweepJob) -> Vec<String> {
     algorithm.properties().iter().map(|info| info.name.to_owned()).collect()
 }
 
-/// Shape and word, as the lamps have them.
+/// Final status as icon and word.
 fn status(status: FinalStatus) -> Html {
     let (glyph, hue) = match status {
         FinalStatus::Holds | FinalStatus::Reached => (GlyphKind::LampOk, Hue::Green),

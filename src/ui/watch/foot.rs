@@ -95,7 +95,7 @@ pub fn story(view: &WatchView, act: &Callback<SessionMessage>) -> Html {
     }
 }
 
-/// What concerns the whole run, by name.
+/// Menu of the changes that concern the whole run.
 fn what_if(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     let list = |(name, choices): (&'static str, Vec<TouchChoice>)| {
         html! {

@@ -11,7 +11,7 @@ pub const TOUCHED_ID: &str = "touched";
 
 /// Width that the buttons right of now need, px.
 const ACTS: f32 = 296.0;
-/// Here is no room for buttons beside what the processes wait for. `static/entrance.css` has the same.
+/// Media query for windows without room for buttons in the picture. `static/entrance.css` has the same.
 const SMALL: &str = "(max-width: 900px)";
 /// Height of the buttons under now on a phone, px.
 const ACTS_ON_A_PHONE: f32 = 84.0;

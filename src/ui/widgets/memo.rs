@@ -5,9 +5,9 @@ use yew::prelude::*;
 use crate::session::{SPEEDS, SessionMessage, Shown};
 use crate::ui::app::SharedSession;
 
-/// Above so many events a second nobody reads what stands beside the pictures.
+/// Greatest speed at which the words beside the pictures can be read, events a second.
 const LEGIBLE: f32 = 50.0;
-/// While playing faster, the words follow after so many milliseconds.
+/// Time between two updates of the words at a higher speed, ms.
 const WORDS_MS: f64 = 120.0;
 
 /// Function that draws a part of the page.
@@ -21,7 +21,7 @@ pub struct Props {
     session: SharedSession,
     act: Callback<SessionMessage>,
     draw: DrawFn,
-    /// Another one each time that the words may have changed.
+    /// Counter that goes up whenever the words may have changed.
     words_version: u32,
 }
 
@@ -56,7 +56,7 @@ pub fn is_diagram_only(message: &SessionMessage) -> bool {
     matches!(message, SessionMessage::Diagram(_))
 }
 
-/// Is the run played so fast that the words, which followed so many milliseconds ago, need not follow each frame?
+/// Whether the words may skip this frame. `since`: time since their last update, ms.
 pub fn is_too_fast_to_read(session: &Shown, since: f64) -> bool {
     session.playback.playing && SPEEDS[session.view.speed] > LEGIBLE && since < WORDS_MS
 }

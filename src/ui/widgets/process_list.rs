@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::model::ProcessId;
 
-/// Above so many letters the names of all processes leave no room beside them.
+/// Greatest number of characters of all process names together that fit on buttons.
 const LETTERS: usize = 28;
 
 /// Is there to be a list, because buttons for all processes would take too much room?

@@ -5,8 +5,9 @@ use web_sys::{HtmlElement, MouseEvent};
 
 use crate::session::{PanelMessage, SelectionMessage, SessionMessage};
 
-/// So far from the edges of the window, and so far from the pointer, in CSS pixels.
+/// Least distance from the edges of the window, px.
 const EDGE: f64 = 8.0;
+/// Offset from the pointer, px.
 const BESIDE: (f64, f64) = (14.0, 18.0);
 
 /// Shows this text where the pointer is, or nothing at all: what is not shown is not there to be read either.
@@ -29,7 +30,7 @@ pub fn show(tooltip: &HtmlElement, text: &str, event: Option<&MouseEvent>) {
     set("visibility", "visible");
 }
 
-/// Is what the pointer was on still there after this, whatever it is?
+/// Whether the mark under the pointer stays where it is after this message.
 pub fn outlives(message: &SessionMessage) -> bool {
     matches!(
         message,

@@ -1,4 +1,4 @@
-//! A search's hands: a worker that loads the same program as the page, or the page itself in slices where there is none.
+//! Runs a search in a worker that loads the same program as the page, or in the page itself in slices where there is none.
 
 use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
@@ -10,23 +10,23 @@ use super::web_worker::WebWorker;
 use crate::session::{CheckJob, CheckMessage, CheckProgress, CheckTask, RunningCheck, SessionMessage};
 use crate::ui::browser::browser;
 
-/// A search tells how far it is about so often, in milliseconds.
+/// Time between two reports of progress, ms.
 const REPORT_MS: f64 = 150.0;
-/// The page's own slices last so many milliseconds: half a frame.
+/// Length of a slice of work in the page's own thread, ms: half a frame.
 const SLICE_MS: f64 = 8.0;
 
 thread_local! {
     static RUNNING: RefCell<Option<RunningCheck>> = const { RefCell::new(None) };
 }
 
-/// In a worker: what is to be searched. Returns whether that could be read.
+/// In a worker: takes the task of a search. Returns whether it could be read.
 pub fn prepare(task: &str) -> bool {
     let running = CheckTask::begin(task).ok();
     RUNNING.set(running);
     RUNNING.with_borrow(Option::is_some)
 }
 
-/// In a worker: goes on for so many milliseconds. How it stands then, in JSON; nothing if there is nothing to do.
+/// In a worker: searches for `millis` milliseconds. Returns the progress as JSON; empty if there is nothing to do.
 pub fn work(millis: f64) -> String {
     let progress = RUNNING.with_borrow_mut(|running| Some(running.as_mut()?.work(millis, browser::now)));
     progress.and_then(|progress| serde_json::to_string(&progress).ok()).unwrap_or_default()
@@ -97,7 +97,7 @@ impl Search {
         }
     }
 
-    /// Without a worker, from the beginning. This closure may be the worker's own, so that ends a little later.
+    /// Starts again without a worker. It is dropped in a later task, because the caller may be its callback.
     fn work_in_page(self: &Rc<Self>) {
         self.later(|search| {
             search.worker.borrow_mut().take();

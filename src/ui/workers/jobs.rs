@@ -18,7 +18,7 @@ use crate::ui::browser::texts;
 use crate::ui::room::notes;
 use crate::ui::tools;
 
-/// To drop one is to stop it.
+/// Jobs that are under way. Dropping one stops it.
 #[derive(Default)]
 pub struct BackgroundJobs {
     work: Work,
@@ -41,9 +41,9 @@ pub struct Work {
     is_presenting: bool,
 }
 
-/// So long what was merely told stays, in milliseconds. A refusal stays until the next act.
+/// Time for which a notice stays, ms. A refusal stays until the next act.
 const NOTICE_MS: u32 = 8_000;
-/// So many milliseconds a run is made again between two frames.
+/// Time spent between two frames on replaying a run that is being opened, ms.
 const SLICE_MS: f64 = 30.0;
 
 impl BackgroundJobs {

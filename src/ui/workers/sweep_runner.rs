@@ -17,27 +17,27 @@ use crate::sweep::{FOREVER, RunOutcome, SeedRun, SweepPlan};
 use crate::ui::app::SharedSession;
 use crate::ui::browser::browser;
 
-/// A worker answers about so often, in milliseconds: often enough to be seen, rarely enough to cost little.
+/// Time that a worker's batch of seeds should take, ms: short enough to show progress, long enough to cost little.
 const BATCH_MS: f64 = 60.0;
 /// No worker is given more seeds than this at a time.
 const LARGEST_BATCH: u32 = 200;
-/// The page's own slices last so many milliseconds: half a frame.
+/// Length of a slice of work in the page's own thread, ms: half a frame.
 const SLICE_MS: f64 = 8.0;
-/// A slice looks at the clock after so many events.
+/// Number of events after which a slice checks whether its time is up.
 const EVENTS_BETWEEN_CLOCK_READS: u32 = 200;
 
 thread_local! {
     static JOB: RefCell<Option<SweepPlan>> = const { RefCell::new(None) };
 }
 
-/// In a worker: what is to be run. Returns whether that could be read.
+/// In a worker: takes the document of a sweep. Returns whether it could be read.
 pub fn prepare(document: &str, events: u32) -> bool {
     let job = document::open(document).and_then(|opened| SweepPlan::new(&opened.document, events, FOREVER));
     JOB.set(job.ok());
     JOB.with_borrow(Option::is_some)
 }
 
-/// In a worker: the outcomes of so many seeds, as rows of numbers in JSON.
+/// In a worker: the outcomes of `count` seeds from `first` on, as rows of numbers in JSON.
 pub fn run(first: u32, count: u32) -> String {
     let row = |job: &SweepPlan, seed: u32| job.run(seed.into()).row();
     let rows: Vec<Vec<u64>> =
@@ -63,7 +63,7 @@ struct Pool {
     in_page: RefCell<WorkInPage>,
 }
 
-/// Worker.
+/// Worker, with the number of seeds that it gets at a time.
 struct PoolWorker {
     worker: WebWorker,
     batch_size: u32,
@@ -132,7 +132,7 @@ impl Pool {
         member.worker.ask(&[first.into(), count.into()]);
     }
 
-    /// An answer, and how long the worker worked for it.
+    /// Takes a worker's answer. `worked`: time that it took, ms.
     fn receive(self: &Rc<Self>, index: usize, answer: &str, worked: Option<f64>) {
         let rows: Option<Vec<Vec<u64>>> = serde_json::from_str(answer).ok();
         let outcomes = rows.and_then(|rows| rows.iter().map(|row| RunOutcome::of_row(row)).collect::<Option<Vec<_>>>());
@@ -146,7 +146,7 @@ impl Pool {
         self.send(SweepMessage::Came { number: self.number, outcomes });
     }
 
-    /// Without workers, from the start or from now on. This closure may be one of theirs, so they end a little later.
+    /// Goes on without workers. They are dropped in a later task, because the caller may be one of their callbacks.
     fn work_in_page(self: &Rc<Self>) {
         if let Some(sweep) = &self.session.borrow().workspace.sweeps.last {
             self.in_page.borrow_mut().done = sweep.outcomes.iter().map(|outcome| outcome.seed as u32).collect();
@@ -172,7 +172,7 @@ impl Pool {
         self.in_page.borrow_mut().timer = Some(timer);
     }
 
-    /// A little of the work, and then the next little.
+    /// Does one slice of the sweep in the page's thread, and schedules the next.
     fn slice(self: Rc<Self>) {
         let until = browser::now() + SLICE_MS;
         let mut outcomes = Vec::new();

@@ -12,7 +12,7 @@ pub struct WebWorker {
 }
 
 impl WebWorker {
-    /// Starts a worker with these orders. `on_answer` gets its answers, and an empty array when it fails.
+    /// Starts a worker with these arguments. `on_answer` gets its answers, and an empty array when it fails.
     pub fn new(arguments: &[JsValue], on_answer: impl Fn(Array) + Clone + 'static) -> Option<WebWorker> {
         let options = web_sys::WorkerOptions::new();
         options.set_type(web_sys::WorkerType::Module);

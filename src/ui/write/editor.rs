@@ -14,7 +14,7 @@ const VISIBLE_COLUMNS: usize = 60;
 
 /// The text field.
 pub const PROGRAM_ID: &str = "program";
-/// So many milliseconds after the last letter the text is read.
+/// Time from the last keystroke until the text is read, ms.
 const READ_AFTER_MS: u32 = 400;
 /// Spaces of one level.
 const INDENT: &str = "    ";
