@@ -18,15 +18,19 @@ const PROGRAMS_KEY: &str = "orrery.programs";
 const LECTURES_KEY: &str = "orrery.lectures";
 const CODE_KEY: &str = "orrery.code";
 const VIEW_KEY: &str = "orrery.view";
-/// The names of the two views, there and in the address.
+/// Name of the simple view, in the storage and in the address.
 const SIMPLE: &str = "simple";
 /// View of a run that is watched, as links name it.
 const WATCH: &str = "watch";
 const VIEW_WATCH: &str = "view=watch";
 const TOOLS: &str = "tools";
 
-pub fn document_root() -> Option<Element> {
-    web_sys::window()?.document()?.document_element()
+pub fn document() -> Option<web_sys::Document> {
+    web_sys::window()?.document()
+}
+
+fn document_root() -> Option<Element> {
+    document()?.document_element()
 }
 
 /// The browser's answer to a media query, to ask and to listen to.
@@ -38,8 +42,8 @@ pub fn matches(query: &str) -> bool {
     media(query).is_some_and(|list| list.matches())
 }
 
-/// Does the person want no motion?
-pub fn is_still() -> bool {
+/// Whether the person's system asks for reduced motion.
+pub fn prefers_reduced_motion() -> bool {
     matches("(prefers-reduced-motion: reduce)")
 }
 
@@ -113,13 +117,11 @@ pub fn keep_lectures(text: &str) {
 
 /// Is the run presented? This outlives a reload of the page and no more.
 pub fn is_presenting() -> bool {
-    let storage = web_sys::window().and_then(|window| window.session_storage().ok().flatten());
-    storage.is_some_and(|storage| matches!(storage.get_item(PRESENT_KEY), Ok(Some(_))))
+    tab_storage().is_some_and(|storage| matches!(storage.get_item(PRESENT_KEY), Ok(Some(_))))
 }
 
 pub fn keep_presenting(on: bool) {
-    let storage = web_sys::window().and_then(|window| window.session_storage().ok().flatten());
-    if let Some(storage) = storage.filter(|_| !is_embedded()) {
+    if let Some(storage) = tab_storage().filter(|_| !is_embedded()) {
         // Without it a reload merely ends the presentation.
         let _ = if on { storage.set_item(PRESENT_KEY, "on") } else { storage.remove_item(PRESENT_KEY) };
     }
@@ -135,8 +137,7 @@ pub fn opens_simple(has_run: bool) -> bool {
         Some(TOOLS) => return false,
         _ => {}
     }
-    let tab = web_sys::window().and_then(|window| window.session_storage().ok().flatten());
-    let here = tab.and_then(|storage| storage.get_item(VIEW_KEY).ok().flatten());
+    let here = tab_storage().and_then(|storage| storage.get_item(VIEW_KEY).ok().flatten());
     let kept = if has_run { here } else { Some(recall(VIEW_KEY).unwrap_or_else(|| SIMPLE.to_owned())) };
     !is_embedded() && kept.as_deref() == Some(SIMPLE)
 }
@@ -145,8 +146,7 @@ pub fn opens_simple(has_run: bool) -> bool {
 pub fn keep_view(simple: bool) {
     let name = if simple { SIMPLE } else { TOOLS };
     remember(VIEW_KEY, name);
-    let tab = web_sys::window().and_then(|window| window.session_storage().ok().flatten());
-    if let Some(storage) = tab.filter(|_| !is_embedded()) {
+    if let Some(storage) = tab_storage().filter(|_| !is_embedded()) {
         // Without it a reload merely opens all tools.
         let _ = storage.set_item(VIEW_KEY, name);
     }
@@ -154,7 +154,7 @@ pub fn keep_view(simple: bool) {
 
 /// Does the page fill the whole screen?
 pub fn is_full_screen() -> bool {
-    let document = web_sys::window().and_then(|window| window.document());
+    let document = document();
     document.is_some_and(|document| document.fullscreen_element().is_some())
 }
 
@@ -184,16 +184,25 @@ pub fn set_code_docked(docked: bool) {
 
 /// Brings the first lit line of the docked pseudocode into sight, and moves nothing else.
 pub fn reveal_code() {
-    let room =
-        web_sys::window().and_then(|window| window.document()).and_then(|page| page.get_element_by_id("code-room"));
-    let Some(room) = room else { return };
-    let lit = room.query_selector(".is-lit").ok().flatten();
-    if let Some(lit) = lit {
-        let (line, view) = (lit.get_bounding_client_rect(), room.get_bounding_client_rect());
+    if let Some(viewport) = element("code-room") {
+        reveal_lit_line(&viewport, 1.0 / 3.0);
+    }
+}
+
+/// Scrolls the first lit line of a listing into sight if it is not, to this fraction of the height.
+pub fn reveal_lit_line(viewport: &Element, fraction: f64) {
+    if let Ok(Some(lit)) = viewport.query_selector(".is-lit") {
+        let (line, view) = (lit.get_bounding_client_rect(), viewport.get_bounding_client_rect());
         if line.top() < view.top() || line.bottom() > view.bottom() {
-            room.set_scroll_top(room.scroll_top() + (line.top() - view.top() - view.height() / 3.0) as i32);
+            viewport
+                .set_scroll_top(viewport.scroll_top() + (line.top() - view.top() - fraction * view.height()) as i32);
         }
     }
+}
+
+/// Storage of this tab: it outlives a reload and no more.
+fn tab_storage() -> Option<web_sys::Storage> {
+    web_sys::window()?.session_storage().ok().flatten()
 }
 
 fn storage() -> Option<web_sys::Storage> {
@@ -217,7 +226,7 @@ fn recall(key: &str) -> Option<String> {
 }
 
 /// The run that the address names: its fragment, or the file that is kept beside an address for a run that no link holds.
-pub fn run_here() -> String {
+pub fn addressed_run() -> String {
     let fragment = fragment();
     if fragment.len() > 1 {
         return fragment;
@@ -233,8 +242,7 @@ pub fn fragment() -> String {
 
 /// Is the page longer than its window?
 pub fn can_scroll() -> bool {
-    let root = web_sys::window().and_then(|window| window.document()).and_then(|page| page.document_element());
-    root.is_some_and(|root| root.scroll_height() > root.client_height() + 1)
+    document_root().is_some_and(|root| root.scroll_height() > root.client_height() + 1)
 }
 
 /// The address of the page without its fragment.
@@ -253,24 +261,6 @@ pub fn with_view(fragment: &str, is_watched: bool) -> String {
     // Without a query the address needs its path: an empty one would keep the query that it has.
     let path = web_sys::window().and_then(|window| window.location().pathname().ok()).unwrap_or_default();
     if all.is_empty() { format!("{path}{fragment}") } else { format!("{path}?{}{fragment}", all.join("&")) }
-}
-
-/// Writes the fragment without adding to the history.
-pub fn set_fragment(fragment: &str) {
-    keep_run(fragment, None, false);
-}
-
-/// Writes the fragment, and beside it the file of a run that no link holds. `new`: Back leads to what was there before.
-pub fn keep_run(fragment: &str, file: Option<String>, new: bool) {
-    let Some(history) = web_sys::window().and_then(|window| window.history().ok()) else { return };
-    let file = file.map_or(JsValue::NULL, JsValue::from);
-    // An empty address would leave the last fragment where it is.
-    let address = if fragment.is_empty() { address() } else { fragment.to_owned() };
-    // Some browsers refuse when it is called too often, or for a large file; the next call will do.
-    let _ = match new {
-        true => history.push_state_with_url(&file, "", Some(&address)),
-        false => history.replace_state_with_url(&file, "", Some(&address)),
-    };
 }
 
 /// Puts text on the clipboard; `done` hears whether that worked.
@@ -297,7 +287,7 @@ pub fn download(name: &str, kind: &str, text: &str) -> Option<()> {
 /// Saves bytes as a file on the person's machine.
 pub fn download_blob(name: &str, blob: &web_sys::Blob) -> Option<()> {
     let url = web_sys::Url::create_object_url_with_blob(blob).ok()?;
-    let document = web_sys::window()?.document()?;
+    let document = document()?;
     let anchor: HtmlAnchorElement = document.create_element("a").ok()?.dyn_into().ok()?;
     anchor.set_href(&url);
     anchor.set_download(name);
@@ -327,13 +317,13 @@ pub fn takes_keys(element: Option<Element>, key: &str) -> bool {
 
 /// The title of the page: what it is about, if that has words of its own.
 pub fn set_title(about: Option<&str>) {
-    if let Some(document) = web_sys::window().and_then(|window| window.document()) {
+    if let Some(document) = document() {
         document.set_title(&about.map_or("Orrery".to_owned(), |about| format!("{about} · Orrery")));
     }
 }
 
-fn element(id: &str) -> Option<Element> {
-    web_sys::window()?.document()?.get_element_by_id(id)
+pub fn element(id: &str) -> Option<Element> {
+    document()?.get_element_by_id(id)
 }
 
 /// Writes the text of the element with this id, if there is one. Only for elements that are drawn without any.
@@ -351,10 +341,14 @@ pub fn set_style(id: &str, properties: &[(&str, String)]) {
     }
 }
 
+/// Element that has the keyboard focus.
+pub fn focused() -> Option<Element> {
+    document()?.active_element()
+}
+
 /// Did the element that had the keyboard focus go, or has none had it yet?
 pub fn has_lost_focus() -> bool {
-    let active = web_sys::window().and_then(|window| window.document()).and_then(|page| page.active_element());
-    active.is_none_or(|element| element.tag_name() == "BODY")
+    focused().is_none_or(|element| element.tag_name() == "BODY")
 }
 
 /// Moves the keyboard focus to the element with this id, if there is one.
@@ -366,8 +360,8 @@ pub fn focus(id: &str) -> bool {
 
 /// Sets every choice that names its value to it. A browser stops listening to `selected` on an option that somebody once
 /// chose, so what was refused would go on showing.
-pub fn settle_choices() {
-    let page = web_sys::window().and_then(|window| window.document());
+pub fn sync_selects() {
+    let page = document();
     let Some(found) = page.and_then(|page| page.query_selector_all("select[data-now]").ok()) else { return };
     for index in 0..found.length() {
         let select = found.item(index).and_then(|node| node.dyn_into::<web_sys::HtmlSelectElement>().ok());
@@ -383,7 +377,7 @@ pub fn cores() -> u32 {
 
 /// The address of the program's own script, which a worker loads too.
 pub fn program() -> Option<String> {
-    let page = web_sys::window()?.document()?;
+    let page = document()?;
     let named = page.query_selector("meta[name=\"orrery:program\"]").ok()??.get_attribute("content")?;
     let base = page.base_uri().ok()??;
     Some(web_sys::Url::new_with_base(&named, &base).ok()?.href())
@@ -438,7 +432,7 @@ pub fn object(fields: &[(&str, JsValue)]) -> js_sys::Object {
 }
 
 /// Number of screen pixels in a pixel of the page.
-pub fn sharpness() -> f64 {
+pub fn pixel_ratio() -> f64 {
     web_sys::window().map_or(1.0, |window| window.device_pixel_ratio())
 }
 
@@ -453,4 +447,22 @@ pub async fn text_of(file: &web_sys::File) -> Result<String, String> {
     let bytes = wasm_bindgen_futures::JsFuture::from(file.array_buffer()).await;
     let bytes = bytes.map_err(|_| "the browser could not read the file".to_owned())?;
     file_text(js_sys::Uint8Array::new(&bytes).to_vec()).map_err(|error| error.to_string())
+}
+
+/// Sends all further events of this pointer to a canvas. If the browser refuses, a drag ends at its edge.
+pub fn capture_pointer(canvas: &yew::NodeRef, event: &web_sys::PointerEvent) {
+    if let Some(canvas) = canvas.cast::<Element>() {
+        let _ = canvas.set_pointer_capture(event.pointer_id());
+    }
+}
+
+/// Value of the input, text area or selection in which this event happened.
+pub fn field_text(event: &web_sys::Event) -> String {
+    let value = event.target().and_then(|field| js_sys::Reflect::get(&field, &"value".into()).ok());
+    value.and_then(|value| value.as_string()).unwrap_or_default()
+}
+
+/// [`field_text`] as a number, if it is one.
+pub fn field_number<Number: std::str::FromStr>(event: &web_sys::Event) -> Option<Number> {
+    field_text(event).parse().ok()
 }

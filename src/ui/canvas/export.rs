@@ -25,7 +25,7 @@ use crate::ui::panels::share;
 use crate::ui::widgets::fields;
 use crate::ui::widgets::icon::icon;
 
-/// A longer address fills a page and cannot be typed from it.
+/// Greatest length of a printed address, in characters: nobody could type a longer one.
 const LONGEST_ADDRESS: usize = 400;
 
 /// Kind of export.
@@ -87,8 +87,8 @@ fn calmly<T>(session: &mut Session, draw: impl FnOnce(&Session) -> T) -> T {
 }
 
 /// A canvas of its own, outside the page, and what paints on it.
-pub fn easel(figure: &ExportOptions) -> Option<(HtmlCanvasElement, CanvasPainter)> {
-    let document = web_sys::window()?.document()?;
+pub fn offscreen_canvas(figure: &ExportOptions) -> Option<(HtmlCanvasElement, CanvasPainter)> {
+    let document = browser::document()?;
     let canvas: HtmlCanvasElement = document.create_element("canvas").ok()?.dyn_into().ok()?;
     let mut painter = CanvasPainter::new(canvas.clone(), !figure.clear).ok()?;
     painter.resize(figure.width as f32, figure.height as f32, f64::from(figure.sharpness));
@@ -103,7 +103,7 @@ pub fn png(session: &Shown, figure: &ExportOptions) -> Result<Promise, String> {
 /// A promise of any picture as a PNG.
 pub fn png_of(list: &DisplayList, figure: &ExportOptions) -> Result<Promise, String> {
     let refused = || "The browser gave no canvas of this size; choose a smaller one.".to_owned();
-    let (canvas, mut painter) = easel(figure).ok_or_else(refused)?;
+    let (canvas, mut painter) = offscreen_canvas(figure).ok_or_else(refused)?;
     painter.paint(list, &Rc::new(colours(figure)), ground(figure)).map_err(|error| format!("Not painted: {error}."))?;
     Ok(blob_of(&canvas))
 }
@@ -129,12 +129,12 @@ pub fn blob_of(canvas: &HtmlCanvasElement) -> Promise {
 pub fn node(list: &DisplayList, colours: &Colours, options: &SvgOptions<'_>) -> Option<web_sys::Node> {
     let text = element(list, colours, options);
     let parsed = web_sys::DomParser::new().ok()?.parse_from_string(&text, web_sys::SupportedType::ImageSvgXml).ok()?;
-    web_sys::window()?.document()?.import_node_with_deep(parsed.document_element()?.unchecked_ref(), true).ok()
+    browser::document()?.import_node_with_deep(parsed.document_element()?.unchecked_ref(), true).ok()
 }
 
 /// Puts the picture with its words on the sheet that only a printer sees. Text from outside is set as text.
 pub fn fill_paper(whole: &Session) -> Option<()> {
-    let document = web_sys::window()?.document()?;
+    let document = browser::document()?;
     clear_paper();
     if whole.view.panel == Panel::Draw {
         // The session that is shown while a question is open has no drawing.
@@ -167,14 +167,14 @@ pub fn fill_paper(whole: &Session) -> Option<()> {
     }
     paper.append_child(&picture).ok()?;
     let address = if words { share::address(whole) } else { format!("{}{}", browser::address(), session.fragment()) };
-    let told = if address.len() <= LONGEST_ADDRESS { address } else { browser::address() };
-    line("p", &told)?;
+    let printed = if address.len() <= LONGEST_ADDRESS { address } else { browser::address() };
+    line("p", &printed)?;
     document.body()?.append_child(&paper).ok().map(drop)
 }
 
 /// Takes the sheet away again.
 pub fn clear_paper() {
-    let page = web_sys::window().and_then(|window| window.document());
+    let page = browser::document();
     if let Some(paper) = page.and_then(|page| page.query_selector(".paper").ok().flatten()) {
         paper.remove();
     }
@@ -189,9 +189,9 @@ pub fn save_file(session: &Session) -> Option<String> {
     saved.err()
 }
 
-/// Does it. What there is to say afterwards is for the notice line.
+/// Carries out an export. Returns the text of a notice, if there is one.
 pub fn perform(
-    output: ExportCommand,
+    command: ExportCommand,
     session: &SharedSession,
     film: &mut Option<Film>,
     link: &Scope<App>,
@@ -201,7 +201,7 @@ pub fn perform(
     let session = whole.visible();
     let figure = &session.view.picture;
     let name = |ending: &str| format!("{}.{ending}", session.figure_name(figure));
-    match output {
+    match command {
         ExportCommand::Svg => {
             let text = svg(&whole, figure);
             browser::download(&name("svg"), "image/svg+xml", &text).is_none().then(|| refused.to_owned())
@@ -256,8 +256,8 @@ pub fn perform(
 /// The panel in which pictures are chosen and saved.
 pub fn panel(session: &Shown, link: &Scope<App>, film: Option<f64>) -> Html {
     let act = link.callback(AppMessage::Do);
-    let button = |output: fn() -> ExportCommand, name: &'static str, glyph: GlyphKind| {
-        let onclick = link.callback(move |_: MouseEvent| AppMessage::Output(output()));
+    let button = |command: fn() -> ExportCommand, name: &'static str, glyph: GlyphKind| {
+        let onclick = link.callback(move |_: MouseEvent| AppMessage::Export(command()));
         html! { <button type="button" class="boxed" disabled={film.is_some()} {onclick}>{ icon(glyph) }{ name }</button> }
     };
     html! {
@@ -276,7 +276,7 @@ pub fn panel(session: &Shown, link: &Scope<App>, film: Option<f64>) -> Html {
                 <label class="film"><span>{ "Recording; it is quickest while this page is in front" }</span>
                     <progress max="1" value={shown.to_string()}></progress>
                 </label>
-                <button type="button" class="boxed" onclick={link.callback(|_: MouseEvent| AppMessage::Output(ExportCommand::Cancel))}>{ icon(GlyphKind::IconClose) }{ "Cancel" }</button>
+                <button type="button" class="boxed" onclick={link.callback(|_: MouseEvent| AppMessage::Export(ExportCommand::Cancel))}>{ icon(GlyphKind::IconClose) }{ "Cancel" }</button>
             } else {
                 { button(|| ExportCommand::Film, "Record a film (WebM)", GlyphKind::IconPlay) }
             }
@@ -284,8 +284,8 @@ pub fn panel(session: &Shown, link: &Scope<App>, film: Option<f64>) -> Html {
     }
 }
 
-/// The door to the panel, for other panels.
-pub fn door(act: &Callback<SessionMessage>) -> Html {
+/// Button that opens this panel, for other panels.
+pub fn panel_button(act: &Callback<SessionMessage>) -> Html {
     text_button(
         act,
         SessionMessage::Panel(PanelMessage::Show(Panel::Picture)),

@@ -4,24 +4,24 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlCanvasElement, HtmlElement, HtmlInputElement, KeyboardEvent, PointerEvent};
+use web_sys::{Element, HtmlInputElement, KeyboardEvent, PointerEvent};
 use yew::prelude::*;
 
 use crate::model::ProcessId;
-use crate::paint::canvas::CanvasPainter;
 use crate::paint::colours::Colours;
 use crate::recorded::Edit;
-use crate::scene::draw::display_list::{Dash, DisplayList, HitShape, HitTarget, Stroke, TARGET, TOUCH_TARGET};
-use crate::scene::draw::path::{Point, pt};
+use crate::scene::draw::display_list::{Dash, HitShape, HitTarget, Stroke};
+use crate::scene::draw::path::Point;
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::drawing::{Blanks, DrawingLayout};
 use crate::session::{DrawMessage, DrawingPanel};
 use crate::ui::app::SharedSession;
 use crate::ui::browser::browser;
+use crate::ui::canvas::scrolled::ScrolledCanvas;
 use crate::ui::input::listeners::Listener;
 
-/// Further than this, px, a press is a drag.
-const SLACK: f32 = 6.0;
+/// Distance from which a press is a drag, px.
+const DRAG_THRESHOLD: f32 = 6.0;
 
 /// Field of a worksheet, which lies on the chosen box.
 const ANSWER_ID: &str = "draw-answer";
@@ -33,7 +33,7 @@ pub struct Props {
     pub act: Callback<crate::session::SessionMessage>,
 }
 
-/// The session is the same one always, and has changed.
+/// Never equal: the session changes behind its shared pointer.
 impl PartialEq for Props {
     fn eq(&self, _: &Props) -> bool {
         false
@@ -41,28 +41,21 @@ impl PartialEq for Props {
 }
 
 pub struct Picture {
-    room: NodeRef,
-    whole: NodeRef,
-    canvas: NodeRef,
-    painter: Option<CanvasPainter>,
-    list: DisplayList,
+    scrolled: ScrolledCanvas,
     layout: DrawingLayout,
-    /// Number of page pixels in a pixel of the picture.
-    scale: f32,
     /// Event from which a message is dragged, and where the pointer is.
     drag: Option<(u32, Point, Point)>,
     /// Whether the pointer draws a message: then a finger does not scroll.
-    draws: Rc<Cell<bool>>,
+    is_drawing_message: Rc<Cell<bool>>,
     /// Place that is pressed, and counts only if that becomes a click: a finger may want to scroll.
     pressed: Option<Place>,
     field: NodeRef,
     /// Event and answer with which the field was filled last.
-    written: Option<(u32, String)>,
-    touched: Option<Listener>,
-    _resized: Option<Listener>,
+    field_content: Option<(u32, String)>,
+    touch_listener: Option<Listener>,
 }
 
-pub enum Hand {
+pub enum PictureMessage {
     Paint,
     Press(PointerEvent),
     Move(PointerEvent),
@@ -82,91 +75,79 @@ enum Place {
 }
 
 impl Component for Picture {
-    type Message = Hand;
+    type Message = PictureMessage;
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let link = ctx.link().clone();
-        let window = web_sys::window();
-        let resized = window.map(|window| browser::listen(&window, "resize", move |_| link.send_message(Hand::Paint)));
         Picture {
-            room: NodeRef::default(),
-            whole: NodeRef::default(),
-            canvas: NodeRef::default(),
-            painter: None,
-            list: DisplayList::new(0.0, 0.0),
+            scrolled: ScrolledCanvas::new(ctx.link().callback(|()| PictureMessage::Paint)),
             layout: DrawingLayout::default(),
-            scale: 1.0,
             drag: None,
-            draws: Rc::default(),
+            is_drawing_message: Rc::default(),
             pressed: None,
             field: NodeRef::default(),
-            written: None,
-            touched: None,
-            _resized: resized,
+            field_content: None,
+            touch_listener: None,
         }
     }
 
-    fn update(&mut self, ctx: &Context<Self>, hand: Hand) -> bool {
-        let tell = |message: DrawMessage| ctx.props().act.emit(message.into());
-        match hand {
-            Hand::Paint => return true,
-            Hand::Press(event) => {
-                let at = self.point(&event);
+    fn update(&mut self, ctx: &Context<Self>, message: PictureMessage) -> bool {
+        let send = |message: DrawMessage| ctx.props().act.emit(message.into());
+        match message {
+            PictureMessage::Paint => return true,
+            PictureMessage::Press(event) => {
+                let at = self.scrolled.point(&event);
                 let session = ctx.props().session.borrow();
-                let place = self.place(&session.workspace.drawing, at, event.pointer_type() == "touch");
-                let fills = session.workspace.drawing.blanks != Blanks::None;
+                let place = self.place(&session.workspace.drawing, &event);
+                let is_worksheet = session.workspace.drawing.blanks != Blanks::None;
                 drop(session);
-                self.draws.set(false);
+                self.is_drawing_message.set(false);
                 self.pressed = place;
                 if let Some(Place::Event(from)) =
-                    self.pressed.take_if(|place| !fills && matches!(place, Place::Event(_)))
+                    self.pressed.take_if(|place| !is_worksheet && matches!(place, Place::Event(_)))
                 {
-                    self.draws.set(true);
+                    self.is_drawing_message.set(true);
                     self.press(ctx, &Place::Event(from));
                     self.drag = Some((from, at, at));
-                    if let Some(canvas) = self.canvas.cast::<Element>() {
-                        // Without capture a drag merely ends at the edge of the canvas.
-                        let _ = canvas.set_pointer_capture(event.pointer_id());
-                    }
+                    browser::capture_pointer(&self.scrolled.canvas, &event);
                 }
             }
-            Hand::Click => self.pressed.take().into_iter().for_each(|place| self.press(ctx, &place)),
-            Hand::Answer => {
-                if let (Some((event, _)), Some(field)) = (&self.written, self.field.cast::<HtmlInputElement>()) {
-                    tell(DrawMessage::Answer(*event, field.value()));
+            PictureMessage::Click => self.pressed.take().into_iter().for_each(|place| self.press(ctx, &place)),
+            PictureMessage::Answer => {
+                if let (Some((event, _)), Some(field)) = (&self.field_content, self.field.cast::<HtmlInputElement>()) {
+                    send(DrawMessage::Answer(*event, field.value()));
                 }
             }
-            Hand::Move(event) => {
-                let at = self.point(&event);
+            PictureMessage::Move(event) => {
+                let at = self.scrolled.point(&event);
                 if let Some((_, _, here)) = &mut self.drag {
                     *here = at;
                     let _ = self.paint(ctx.props());
                 }
             }
-            Hand::Release(event) => {
+            PictureMessage::Release(event) => {
                 let Some((from, start, _)) = self.drag.take() else { return false };
-                let at = self.point(&event);
+                let at = self.scrolled.point(&event);
                 let session = ctx.props().session.borrow();
                 let panel = &session.workspace.drawing;
-                let is_drawn = panel.blanks == Blanks::None && start.distance(at) > SLACK;
-                let place = self.place(panel, at, event.pointer_type() == "touch").filter(|_| is_drawn);
+                let is_drawn = panel.blanks == Blanks::None && start.distance(at) > DRAG_THRESHOLD;
+                let place = self.place(panel, &event).filter(|_| is_drawn);
                 let sender = panel.run.event(from).map(|event| event.process);
                 drop(session);
                 match place {
-                    Some(Place::Event(to)) if to != from => tell(DrawMessage::Do(Edit::Connect { from, to })),
+                    Some(Place::Event(to)) if to != from => send(DrawMessage::Do(Edit::Connect { from, to })),
                     Some(Place::Lane(to, after)) if Some(to) != sender => {
-                        tell(DrawMessage::Do(Edit::Send { from, to, after }))
+                        send(DrawMessage::Do(Edit::Send { from, to, after }))
                     }
                     _ => _ = self.paint(ctx.props()),
                 }
             }
-            Hand::Cancel => {
+            PictureMessage::Cancel => {
                 (self.drag, self.pressed) = (None, None);
                 return true;
             }
-            Hand::Key(event) if event.target_dyn_into::<HtmlInputElement>().is_some() => {}
-            Hand::Key(event) => {
+            PictureMessage::Key(event) if event.target_dyn_into::<HtmlInputElement>().is_some() => {}
+            PictureMessage::Key(event) => {
                 let held = event.ctrl_key() || event.meta_key();
                 let message = match event.key().as_str() {
                     "z" | "Z" if held && event.shift_key() => DrawMessage::Redo,
@@ -177,8 +158,8 @@ impl Component for Picture {
                     "ArrowUp" => DrawMessage::Move { along: 0, across: -1 },
                     "ArrowDown" => DrawMessage::Move { along: 0, across: 1 },
                     "Enter" | " " => {
-                        let fills = ctx.props().session.borrow().workspace.drawing.blanks != Blanks::None;
-                        if fills {
+                        let is_worksheet = ctx.props().session.borrow().workspace.drawing.blanks != Blanks::None;
+                        if is_worksheet {
                             event.prevent_default();
                             browser::focus(ANSWER_ID);
                             return false;
@@ -195,7 +176,7 @@ impl Component for Picture {
                     _ => return false,
                 };
                 event.prevent_default();
-                tell(message);
+                send(message);
             }
         }
         false
@@ -207,15 +188,15 @@ impl Component for Picture {
         let label = "The drawing. Arrow keys choose a place, Enter adds an event, M begins a message and Enter ends it, Delete removes the \
             event. The text below says the same.";
         html! {
-            <div class="draw-room" id="draw-room" ref={self.room.clone()} tabindex="0" role="group" aria-label={label}
-                onkeydown={link.callback(Hand::Key)}>
-                <div class="draw-whole" ref={self.whole.clone()}>
-                    <canvas class="draw-canvas" ref={self.canvas.clone()} role="img" aria-label="Processes as lanes, with their events and messages"
-                        onpointerdown={link.callback(Hand::Press)} onpointermove={link.callback(Hand::Move)}
-                        onpointerup={link.callback(Hand::Release)} onpointercancel={link.callback(|_| Hand::Cancel)}
-                        onclick={link.callback(|_| Hand::Click)} />
+            <div class="draw-room" id="draw-room" ref={self.scrolled.viewport.clone()} tabindex="0" role="group" aria-label={label}
+                onkeydown={link.callback(PictureMessage::Key)}>
+                <div class="draw-whole" ref={self.scrolled.content.clone()}>
+                    <canvas class="draw-canvas" ref={self.scrolled.canvas.clone()} role="img" aria-label="Processes as lanes, with their events and messages"
+                        onpointerdown={link.callback(PictureMessage::Press)} onpointermove={link.callback(PictureMessage::Move)}
+                        onpointerup={link.callback(PictureMessage::Release)} onpointercancel={link.callback(|_| PictureMessage::Cancel)}
+                        onclick={link.callback(|_| PictureMessage::Click)} />
                     <input id={ANSWER_ID} ref={self.field.clone()} class="draw-answer" type="text" autocomplete="off" enterkeyhint="enter"
-                        aria-label={asked} onchange={link.callback(|_| Hand::Answer)} />
+                        aria-label={asked} onchange={link.callback(|_| PictureMessage::Answer)} />
                 </div>
             </div>
         }
@@ -225,10 +206,10 @@ impl Component for Picture {
         // Without a canvas there is still the text.
         let _ = self.paint(ctx.props());
         self.follow_blank(ctx.props());
-        if let (None, Some(canvas)) = (&self.touched, self.canvas.cast::<Element>()) {
-            let draws = self.draws.clone();
-            self.touched = Some(browser::listen(&canvas, "touchmove", move |event| {
-                if draws.get() {
+        if let (None, Some(canvas)) = (&self.touch_listener, self.scrolled.canvas.cast::<Element>()) {
+            let is_drawing_message = self.is_drawing_message.clone();
+            self.touch_listener = Some(browser::listen(&canvas, "touchmove", move |event| {
+                if is_drawing_message.get() {
                     event.unchecked_into::<Event>().prevent_default();
                 }
             }));
@@ -245,10 +226,10 @@ impl Picture {
         let blank = panel.chosen().filter(|event| panel.blanks.has(&panel.run, *event));
         let now = blank.map(|event| (event, panel.answers.get(&event).cloned().unwrap_or_default()));
         drop(session);
-        let before = std::mem::replace(&mut self.written, now);
-        let Some((event, text)) = &self.written else { return field.set_hidden(true) };
+        let before = std::mem::replace(&mut self.field_content, now);
+        let Some((event, text)) = &self.field_content else { return field.set_hidden(true) };
         self.lay_on(&field, *event);
-        if before != self.written {
+        if before != self.field_content {
             field.set_value(text);
             if field.matches(":focus") == Ok(true) || browser::has_lost_focus() {
                 // A field that gets the keyboard anew is scrolled into view.
@@ -261,24 +242,19 @@ impl Picture {
     /// Lays the field on the box of an event, or on the event where its box has found no room.
     fn lay_on(&self, field: &HtmlInputElement, event: u32) {
         field.set_hidden(false);
-        let hits = self.list.hits.iter().filter(|hit| hit.id == HitTarget::Event(event));
+        let hits = self.scrolled.list.hits.iter().filter(|hit| hit.id == HitTarget::Event(event));
         let Some(hit) = hits.max_by_key(|hit| matches!(hit.shape, HitShape::Rect(_))) else { return };
         let area = hit.shape.bounds().inflate(1.0);
         let (width, height) = (area.right() - area.x, area.bottom() - area.y);
         for (name, value) in [("left", area.x), ("top", area.y), ("width", width), ("height", height)] {
             // Fails only for a property that cannot be set.
-            let _ = field.style().set_property(name, &format!("{}px", value * self.scale));
+            let _ = field.style().set_property(name, &format!("{}px", value * self.scrolled.scale));
         }
     }
 
-    fn point(&self, event: &PointerEvent) -> Point {
-        pt(event.offset_x() as f32 / self.scale, event.offset_y() as f32 / self.scale)
-    }
-
-    fn place(&self, panel: &DrawingPanel, at: Point, is_touch: bool) -> Option<Place> {
-        let target = if is_touch { TOUCH_TARGET } else { TARGET };
-        let hit = self.list.hit_at(at, target).map(|hit| hit.id);
-        match hit {
+    fn place(&self, panel: &DrawingPanel, event: &PointerEvent) -> Option<Place> {
+        let at = self.scrolled.point(event);
+        match self.scrolled.hit(event) {
             Some(HitTarget::Event(event)) => Some(Place::Event(event)),
             Some(HitTarget::Process(_)) => None,
             _ => {
@@ -290,20 +266,20 @@ impl Picture {
 
     /// A click: chooses an event, adds one to a lane, or ends a message.
     fn press(&self, ctx: &Context<Self>, place: &Place) {
-        let tell = |message: DrawMessage| ctx.props().act.emit(message.into());
+        let send = |message: DrawMessage| ctx.props().act.emit(message.into());
         let session = ctx.props().session.borrow();
         let panel = &session.workspace.drawing;
-        let (begun, fills) = (panel.begun, panel.blanks != Blanks::None);
+        let (begun, is_worksheet) = (panel.begun, panel.blanks != Blanks::None);
         match *place {
             Place::Event(event) => {
                 let Some(process) = panel.run.event(event).map(|event| event.process) else { return };
                 let nth = panel.run.lane(process).partition_point(|other| *other < event) as u32;
                 let is_blank = panel.blanks.has(&panel.run, event);
                 drop(session);
-                tell(DrawMessage::Choose(process, nth));
+                send(DrawMessage::Choose(process, nth));
                 if begun.is_some_and(|from| from != event) {
-                    tell(DrawMessage::Add);
-                } else if fills {
+                    send(DrawMessage::Add);
+                } else if is_worksheet {
                     // At once: a phone shows its keyboard only in answer to a tap.
                     if let Some(field) = self.field.cast::<HtmlInputElement>().filter(|_| is_blank) {
                         self.lay_on(&field, event);
@@ -315,13 +291,13 @@ impl Picture {
                 drop(session);
                 match begun {
                     Some(from) => {
-                        tell(DrawMessage::Begin);
-                        tell(DrawMessage::Do(Edit::Send { from, to: process, after }));
+                        send(DrawMessage::Begin);
+                        send(DrawMessage::Do(Edit::Send { from, to: process, after }));
                     }
-                    None if fills => {}
+                    None if is_worksheet => {}
                     None => {
-                        tell(DrawMessage::Do(Edit::AddEvent { process, after }));
-                        tell(DrawMessage::Choose(process, after));
+                        send(DrawMessage::Do(Edit::AddEvent { process, after }));
+                        send(DrawMessage::Choose(process, after));
                     }
                 }
             }
@@ -331,27 +307,15 @@ impl Picture {
     fn paint(&mut self, props: &Props) -> Option<()> {
         let session = props.session.borrow();
         let panel = &session.workspace.drawing;
-        let (room, whole) = (self.room.cast::<Element>()?, self.whole.cast::<HtmlElement>()?);
-        let canvas = self.canvas.cast::<HtmlCanvasElement>()?;
-        let scale = session.view.looks.theme.enlargement();
-        let size = (room.client_width() as f32 / scale, room.client_height() as f32 / scale);
-        let (mut list, layout) = panel.picture(size);
-        if let Some((_, from, to)) = self.drag.filter(|(_, from, to)| from.distance(*to) > SLACK) {
+        self.scrolled.scale = session.view.looks.theme.enlargement();
+        let (mut list, layout) = panel.picture(self.scrolled.viewport_size()?);
+        self.layout = layout;
+        if let Some((_, from, to)) = self.drag.filter(|(_, from, to)| from.distance(*to) > DRAG_THRESHOLD) {
             list.line(from, to, Stroke::new(Tone::Hue(Hue::Blue), 2.0).dash(Dash::Of(6.0, 4.0)));
         }
-        for element in [whole.unchecked_ref::<HtmlElement>(), canvas.unchecked_ref()] {
-            for (name, value) in [("width", list.width * scale), ("height", list.height * scale)] {
-                // Fails only for a property that cannot be set.
-                let _ = element.style().set_property(name, &format!("{value}px"));
-            }
-        }
-        (self.list, self.layout, self.scale) = (list, layout, scale);
-        let painter = match &mut self.painter {
-            Some(painter) => painter,
-            none => none.insert(CanvasPainter::new(canvas, true).ok()?),
-        };
-        let ratio = web_sys::window().map_or(1.0, |window| window.device_pixel_ratio());
-        painter.resize(self.list.width, self.list.height, ratio * f64::from(scale));
-        painter.paint(&self.list, &props.colours, Some(Tone::Canvas)).ok()
+        let size = (list.width, list.height);
+        self.scrolled.set_size(&self.scrolled.content, size)?;
+        self.scrolled.set_size(&self.scrolled.canvas, size)?;
+        self.scrolled.paint(list, size, &props.colours)
     }
 }

@@ -16,10 +16,10 @@ pub const NEXT_ID: &str = "next-question";
 pub fn foot(session: &Shown, question: Option<&QuestionView>, act: &Callback<SessionMessage>) -> Html {
     html! {
         <footer class="foot">
-            // Who goes from one to the next comes here first after the answers.
+            // In the order of the Tab key this follows the answers.
             <div class="foot-next">
                 if let Some(question) = question {
-                    { eyes(session, question, act) }
+                    { lens_button(session, question, act) }
                     { why_not(question) }
                     if question.phase == Phase::Told && question.has_next {
                         <button key="next" type="button" id={NEXT_ID} class="wide boxed" onclick={emit(act, QuestionMessage::Next)}>{ "Next question" }</button>
@@ -36,23 +36,33 @@ pub fn foot(session: &Shown, question: Option<&QuestionView>, act: &Callback<Ses
     }
 }
 
+/// Button of the transport, with an icon in place of its label.
+pub fn playback_button(
+    act: &Callback<SessionMessage>,
+    message: PlaybackMessage,
+    class: &'static str,
+    label: &'static str,
+    disabled: bool,
+    glyph: GlyphKind,
+) -> Html {
+    html! {
+        <button type="button" {class} {disabled} aria-label={label} title={label} onclick={emit(act, message)}>{ sized(glyph, 18, "") }</button>
+    }
+}
+
 fn transport(session: &Shown, question: Option<&QuestionView>, act: &Callback<SessionMessage>) -> Html {
     let playing = session.playback.playing;
     // An open question is not passed by waiting.
     let waits =
         question.is_some_and(|question| question.phase == Phase::Open && session.playback.event >= question.stop);
-    let go = |message: PlaybackMessage, class: &'static str, label: &'static str, disabled: bool, inside: Html| {
-        html! {
-            <button type="button" {class} {disabled} aria-label={label} title={label} onclick={emit(act, message)}>{ inside }</button>
-        }
-    };
+    let go = |message, class, label, disabled, glyph| playback_button(act, message, class, label, disabled, glyph);
     let play = if playing { (GlyphKind::IconPause, "Pause") } else { (GlyphKind::IconPlay, "Play") };
     html! {
         <>
-            { go(PlaybackMessage::Start, "go only-wide", "To the start", session.playback.event == 0, sized(GlyphKind::IconStart, 18, "")) }
-            { go(PlaybackMessage::Step(-1), "go", "Back one event", session.playback.event == 0, sized(GlyphKind::IconPrev, 18, "")) }
-            { go(PlaybackMessage::TogglePlay, "go boxed", play.1, waits, sized(play.0, 18, "")) }
-            { go(PlaybackMessage::Step(1), "go", "Forward one event", waits, sized(GlyphKind::IconNext, 18, "")) }
+            { go(PlaybackMessage::Start, "go only-wide", "To the start", session.playback.event == 0, GlyphKind::IconStart) }
+            { go(PlaybackMessage::Step(-1), "go", "Back one event", session.playback.event == 0, GlyphKind::IconPrev) }
+            { go(PlaybackMessage::TogglePlay, "go boxed", play.1, waits, play.0) }
+            { go(PlaybackMessage::Step(1), "go", "Forward one event", waits, GlyphKind::IconNext) }
         </>
     }
 }
@@ -71,8 +81,8 @@ fn hint(session: &Shown, question: Option<&QuestionView>) -> &'static str {
     }
 }
 
-/// Only what the process knows whom the question is about.
-fn eyes(session: &Shown, question: &QuestionView, act: &Callback<SessionMessage>) -> Html {
+/// Button that limits the picture to what the process in question knows.
+fn lens_button(session: &Shown, question: &QuestionView, act: &Callback<SessionMessage>) -> Html {
     let seen = session.lens.process;
     let Some(process) = seen.or(question.about.filter(|_| question.phase == Phase::Open)) else { return html! {} };
     let (act, message) = (act.clone(), LensMessage::SeeAs(if seen.is_some() { None } else { Some(process) }));

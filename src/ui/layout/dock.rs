@@ -9,14 +9,14 @@ use crate::scene::overview::scrubber::span;
 use crate::session::{
     DiagramMessage, Panel, PanelMessage, PlaybackMessage, SPEEDS, SessionMessage, Shown, ViewMessage, Zoom,
 };
+use crate::ui::browser::browser;
 use crate::ui::widgets::icon::{icon, sized};
 
 /// The playhead as an ordinary slider over the strip's line.
 pub fn scrubber(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     let act = act.clone();
     let oninput = Callback::from(move |event: InputEvent| {
-        let input = event.target_dyn_into::<web_sys::HtmlInputElement>();
-        if let Some(event) = input.and_then(|input| input.value().parse().ok()) {
+        if let Some(event) = browser::field_number(&event) {
             act.emit(SessionMessage::Playback(PlaybackMessage::Seek(event)));
         }
     });
@@ -32,12 +32,11 @@ pub fn minimap(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     let ((from, to), last, span) = (session.window(), session.recording().last(), span(session.strip_tracks()));
     let centre = act.clone();
     let oninput = Callback::from(move |event: InputEvent| {
-        let input = event.target_dyn_into::<web_sys::HtmlInputElement>();
-        if let Some(event) = input.and_then(|input| input.value().parse().ok()) {
+        if let Some(event) = browser::field_number(&event) {
             centre.emit(SessionMessage::Diagram(DiagramMessage::Centre(event)));
         }
     });
-    let leaf = act.clone();
+    let scroll = act.clone();
     // A step of one event would move nothing that could be seen.
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
         let message = match event.key().as_str() {
@@ -50,7 +49,7 @@ pub fn minimap(session: &Shown, act: &Callback<SessionMessage>) -> Html {
             _ => return,
         };
         event.prevent_default();
-        leaf.emit(message);
+        scroll.emit(message);
     });
     html! {
         <input type="range" class="minimap" min="0" max={span.to_string()} value={from.midpoint(to).to_string()} {oninput} {onkeydown}
@@ -63,8 +62,7 @@ pub fn transport(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     let play = if session.playback.playing { (GlyphKind::IconPause, "Pause") } else { (GlyphKind::IconPlay, "Play") };
     let choose = act.clone();
     let onchange = Callback::from(move |event: Event| {
-        let select = event.target_dyn_into::<web_sys::HtmlSelectElement>();
-        if let Some(speed) = select.and_then(|select| select.value().parse().ok()) {
+        if let Some(speed) = browser::field_number(&event) {
             choose.emit(SessionMessage::Playback(PlaybackMessage::SetSpeed(speed)));
         }
     });
@@ -98,7 +96,7 @@ pub fn transport(session: &Shown, act: &Callback<SessionMessage>) -> Html {
                     onclick={emit(act, DiagramMessage::Follow)}>{ "Follow" }</button>
             </span>
             { text_button(act, SessionMessage::View(ViewMessage::ToggleOptions), "", html! { <>{ icon(GlyphKind::IconEye) }<span>{ "View" }</span></> }) }
-            { branches::door(session, act) }
+            { branches::panel_button(session, act) }
             { text_button(act, SessionMessage::Panel(PanelMessage::Show(Panel::Events)), "", html! { <>{ icon(GlyphKind::IconList) }<span>{ "Events" }</span></> }) }
             // Nothing in a record is left to chance.
             if session.recording().plan().recorded.is_none() {

@@ -1,8 +1,9 @@
-//! The top line: what runs, whether its promises hold, and the doors to everything else.
+//! The top line: what runs, whether its promises hold, and the buttons that lead to everything else.
 
 use yew::prelude::*;
 
 use super::lens;
+use super::property::status_icon;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::{Hue, Theme};
 use crate::session::{
@@ -19,21 +20,19 @@ pub fn button(
     label: &str,
     inside: Html,
 ) -> Html {
-    let act = act.clone();
-    let onclick = Callback::from(move |_: MouseEvent| act.emit(message.clone()));
+    let onclick = emit(act, message);
     html! { <button type="button" {class} {onclick} aria-label={label.to_owned()} title={label.to_owned()}>{ inside }</button> }
 }
 
 /// A button whose text is its name.
 pub fn text_button(act: &Callback<SessionMessage>, message: SessionMessage, class: &'static str, inside: Html) -> Html {
-    let act = act.clone();
-    let onclick = Callback::from(move |_: MouseEvent| act.emit(message.clone()));
+    let onclick = emit(act, message);
     html! { <button type="button" {class} {onclick}>{ inside }</button> }
 }
 
 pub fn header(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     let plan = session.recording().plan();
-    let shortfalls = session.unmet_assumptions();
+    let unmet_assumptions = session.unmet_assumptions();
     let variants = session.run.entry.card.variants.iter();
     let rules: Vec<&str> = variants.filter(|variant| session.has_variant(variant.id)).map(|rule| rule.rule).collect();
     let broken = !rules.is_empty();
@@ -50,10 +49,10 @@ pub fn header(session: &Shown, act: &Callback<SessionMessage>) -> Html {
             if broken {
                 <span class="mutant" title={without.clone()}>{ hued(GlyphKind::Violation, Hue::Red) }<span>{ without }</span></span>
             }
-            if !shortfalls.is_empty() {
+            if !unmet_assumptions.is_empty() {
                 <details class="lacks">
                     <summary>{ hued(GlyphKind::LampUnknown, Hue::Amber) }<span>{ "assumptions not met" }</span></summary>
-                    <ul class="plain">for shortfall in shortfalls { <li>{ shortfall }</li> }</ul>
+                    <ul class="plain">for assumption in unmet_assumptions { <li>{ assumption }</li> }</ul>
                 </details>
             }
             if !corrections.is_empty() {
@@ -91,13 +90,13 @@ pub fn theme(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     button(act, SessionMessage::View(ViewMessage::NextTheme), "", name, icon(glyph))
 }
 
-/// The lamps, one for each promise of the algorithm, and the ways to ask about more than what was seen.
-pub fn lamps(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+/// Row with the status of each property, and the buttons of the checker and of histories.
+pub fn properties(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     html! {
         <div key={session.run.opened} class="lamps-row">
             // The row may be wider than the screen; whoever has no pointer scrolls it with the arrow keys.
             <ul class="lamps" aria-label="Properties" tabindex="0">
-                for (place, view) in session.property_views().iter().enumerate() { { lamp(session, place as u8, view, act) } }
+                for (place, view) in session.property_views().iter().enumerate() { { property(session, place as u8, view, act) } }
                 if let Some(process) = session.lens.process { { lens::unjudged(process) } }
             </ul>
             if session.lens.process.is_none() {
@@ -120,13 +119,13 @@ pub fn emit(act: &Callback<SessionMessage>, message: impl Into<SessionMessage>) 
     Callback::from(move |_: MouseEvent| act.emit(message.clone()))
 }
 
-fn lamp(session: &Shown, place: u8, view: &PropertyView, act: &Callback<SessionMessage>) -> Html {
-    let (glyph, family, word) = match view.state {
-        StatusTone::Holds => (GlyphKind::LampOk, Hue::Green, "holds"),
-        StatusTone::Reached => (GlyphKind::LampOk, Hue::Green, "reached"),
-        StatusTone::Open => (GlyphKind::LampUnknown, Hue::Slate, "open"),
-        StatusTone::Blocked => (GlyphKind::Pause, Hue::Amber, "blocked"),
-        StatusTone::Broken => (GlyphKind::Violation, Hue::Red, "violated"),
+fn property(session: &Shown, place: u8, view: &PropertyView, act: &Callback<SessionMessage>) -> Html {
+    let word = match view.state {
+        StatusTone::Holds => "holds",
+        StatusTone::Reached => "reached",
+        StatusTone::Open => "open",
+        StatusTone::Blocked => "blocked",
+        StatusTone::Broken => "violated",
     };
     let mut name = view.name.to_owned();
     if let Some(first) = name.get_mut(..1) {
@@ -134,7 +133,7 @@ fn lamp(session: &Shown, place: u8, view: &PropertyView, act: &Callback<SessionM
     }
     let title = format!("{} {}", view.promise, view.sentence);
     let class = classes!("lamp", format!("is-{word}"));
-    let inside = html! { <>{ hued(glyph, family) }<span>{ name }</span><span class="unseen">{ format!(": {word}. {}", view.sentence) }</span></> };
+    let inside = html! { <>{ status_icon(view.state) }<span>{ name }</span><span class="unseen">{ format!(": {word}. {}", view.sentence) }</span></> };
     let open = session.causality.explained == Some(place);
     html! {
         <li {class}><button type="button" {title} aria-expanded={open.to_string()} onclick={emit(act, CausalityMessage::Explain(place))}>{ inside }</button></li>

@@ -49,9 +49,9 @@ pub fn curtain(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     }
 }
 
-/// So many dots are a second of the way that the pointer came.
+/// Number of dots in the trail of the pointer: about a second of its way.
 const TRAIL: u32 = 14;
-/// Pixels from one of them to the next.
+/// Distance between two dots of the trail, px.
 const APART: f64 = 18.0;
 
 /// Marks that show a room where the pointer is: a spotlight if it is on, a ring, and a trail of dots that fade.
@@ -85,7 +85,7 @@ pub fn follow_pointer(pointer: &NodeRef, event: &PointerEvent) {
     };
     [0, 1].into_iter().filter_map(part).for_each(|part| put(&part));
     let (next, last_x, last_y) = LAST.get();
-    if (x - last_x).abs().max((y - last_y).abs()) < APART || browser::is_still() {
+    if (x - last_x).abs().max((y - last_y).abs()) < APART || browser::prefers_reduced_motion() {
         return;
     }
     LAST.set(((next + 1) % (2 * TRAIL), x, y));
@@ -98,16 +98,14 @@ pub fn follow_pointer(pointer: &NodeRef, event: &PointerEvent) {
 
 /// Asks for the whole screen, or gives it back. A browser may refuse; then the page fills its window.
 pub fn fill_screen(on: bool) {
-    let Some(document) = web_sys::window().and_then(|window| window.document()) else { return };
+    let Some(document) = browser::document() else { return };
     let target: Option<(wasm_bindgen::JsValue, &str)> = if on {
         document.document_element().map(|root| (root.into(), "requestFullscreen"))
     } else {
         browser::is_full_screen().then(|| (document.into(), "exitFullscreen"))
     };
     let Some((owner, name)) = target else { return };
-    let Ok(method) = js_sys::Reflect::get(&owner, &name.into()) else { return };
-    let Some(method) = method.dyn_ref::<js_sys::Function>() else { return };
-    if let Ok(promise) = method.call0(&owner) {
+    if let Ok(promise) = browser::call(&owner, name, &[]) {
         // A refusal would otherwise be reported as an error that nobody handled.
         let promise = js_sys::Promise::resolve(&promise);
         wasm_bindgen_futures::spawn_local(async move {

@@ -12,6 +12,7 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{
     FaultTrackView, NewEntryForm, PanelMessage, ScriptEntryView, ScriptMessage, SessionMessage, Shown, ViewMessage,
 };
+use crate::ui::browser::browser;
 use crate::ui::panels::fault_picker::FaultPicker;
 use crate::ui::widgets::icon::icon;
 
@@ -90,8 +91,7 @@ fn slider(act: &Callback<SessionMessage>, entry: &ScriptEntryView, last: u32) ->
     let (Some(_), Some(event)) = (entry.at, entry.event) else { return html! {} };
     let (act, cue) = (act.clone(), entry.cue);
     let onchange = Callback::from(move |event: Event| {
-        let input = event.target_dyn_into::<HtmlInputElement>();
-        if let Some(event) = input.and_then(|input| input.value().parse().ok()) {
+        if let Some(event) = browser::field_number(&event) {
             act.emit(SessionMessage::Script(ScriptMessage::Move { cue, event }));
         }
     });
@@ -117,8 +117,7 @@ const LATER: &str = "script-later";
 
 /// Value of a field of the form.
 fn field(id: &str) -> String {
-    let element = web_sys::window().and_then(|window| window.document()).and_then(|page| page.get_element_by_id(id));
-    let Some(element) = element else { return String::new() };
+    let Some(element) = browser::element(id) else { return String::new() };
     match element.dyn_into::<HtmlSelectElement>() {
         Ok(select) => select.value(),
         Err(element) => element.dyn_into::<HtmlInputElement>().map(|input| input.value()).unwrap_or_default(),

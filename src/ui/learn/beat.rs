@@ -1,6 +1,5 @@
 //! The open beat above the pictures: one sentence, and what to do.
 
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::question::Given;
@@ -18,9 +17,9 @@ const NEXT_ID: &str = "lesson-next";
 
 /// Phase of the beat when the page was drawn last.
 #[derive(Default)]
-pub struct Led(Option<Phase>);
+pub struct LessonFocus(Option<Phase>);
 
-impl Led {
+impl LessonFocus {
     /// After the page was drawn anew. An act that is done has no button any more: the keyboard goes on at the way to the next
     /// beat.
     pub fn follow(&mut self, whole: &Session) {
@@ -167,7 +166,7 @@ fn fill(blanks: &[BlankView], is_open: bool, act: &Callback<SessionMessage>) -> 
     let blank = |(place, blank): (u16, &BlankView)| {
         let write = act.clone();
         let oninput = Callback::from(move |event: InputEvent| {
-            let text = event.target_dyn_into::<HtmlInputElement>().map(|input| input.value()).unwrap_or_default();
+            let text = browser::field_text(&event);
             write.emit(LessonMessage::Fill(place, text).into());
         });
         let enter = act.clone();

@@ -1,6 +1,5 @@
 //! Lectures in the panel *Learn*: the list, and the steps of the one that is looked at.
 
-use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::html::Scope;
 use yew::prelude::*;
 
@@ -125,20 +124,20 @@ fn step(view: &LectureView, place: u16, step: &LectureStep, is_own: bool, act: &
     let write = |field: LectureField| {
         let act = act.clone();
         Callback::from(move |event: Event| {
-            let text = event.target_dyn_into::<HtmlTextAreaElement>().map(|area| area.value()).unwrap_or_default();
+            let text = browser::field_text(&event);
             act.emit(LectureMessage::Write(field, text).into());
         })
     };
-    let door = |message: LectureMessage, label: String, sign: GlyphKind, disabled: bool| {
+    let icon_button = |message: LectureMessage, label: String, sign: GlyphKind, disabled: bool| {
         html! { <button type="button" class="boxed" {disabled} aria-label={label.clone()} title={label} onclick={emit(act, message)}>{ icon(sign) }</button> }
     };
     html! {
         <li key={place}>
             <b>{ title }</b><small>{ kind }</small>
             <span class="lecture-moves">
-                { door(LectureMessage::Move(place, -1), format!("Move step {number} up"), GlyphKind::IconPrev, place == 0) }
-                { door(LectureMessage::Move(place, 1), format!("Move step {number} down"), GlyphKind::IconNext, place == last) }
-                { door(LectureMessage::Remove(place), format!("Take step {number} out"), GlyphKind::IconClose, last == 0) }
+                { icon_button(LectureMessage::Move(place, -1), format!("Move step {number} up"), GlyphKind::IconPrev, place == 0) }
+                { icon_button(LectureMessage::Move(place, 1), format!("Move step {number} down"), GlyphKind::IconNext, place == last) }
+                { icon_button(LectureMessage::Remove(place), format!("Take step {number} out"), GlyphKind::IconClose, last == 0) }
             </span>
             if matches!(step.show, LectureItem::Run(_)) {
                 <label><span class="label">{ "Ask before it plays" }</span>
@@ -159,7 +158,7 @@ fn counted(number: usize, thing: &str) -> String {
 fn written(act: &Callback<SessionMessage>, field: LectureField) -> Callback<Event> {
     let act = act.clone();
     Callback::from(move |event: Event| {
-        let text = event.target_dyn_into::<HtmlInputElement>().map(|input| input.value()).unwrap_or_default();
+        let text = browser::field_text(&event);
         act.emit(LectureMessage::Write(field, text).into());
     })
 }

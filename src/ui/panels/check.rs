@@ -1,6 +1,5 @@
 //! The panel of the checker: what is asked, how far the search has come, and what was found.
 
-use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 use crate::check::SchedulingMode;
@@ -10,13 +9,14 @@ use crate::session::{
     CheckJob, CheckMessage, CheckProgress, CoverageReply, MAY_WAIT, PropertyReply, Session, SessionMessage, Shown,
     budget_words,
 };
+use crate::ui::browser::browser;
 use crate::ui::layout::header::text_button;
 use crate::ui::widgets::icon::hued;
 
 fn typed(act: &Callback<SessionMessage>, message: fn(String) -> CheckMessage) -> Callback<Event> {
     let act = act.clone();
     Callback::from(move |event: Event| {
-        let text = event.target_dyn_into::<HtmlInputElement>().map(|input| input.value()).unwrap_or_default();
+        let text = browser::field_text(&event);
         act.emit(SessionMessage::Check(message(text)));
     })
 }
@@ -24,7 +24,7 @@ fn typed(act: &Callback<SessionMessage>, message: fn(String) -> CheckMessage) ->
 fn chosen(act: &Callback<SessionMessage>, message: impl Fn(&str) -> CheckMessage + 'static) -> Callback<Event> {
     let act = act.clone();
     Callback::from(move |event: Event| {
-        let value = event.target_dyn_into::<HtmlSelectElement>().map(|select| select.value()).unwrap_or_default();
+        let value = browser::field_text(&event);
         act.emit(SessionMessage::Check(message(&value)));
     })
 }
@@ -121,8 +121,8 @@ pub fn check(session: &Session, act: &Callback<SessionMessage>) -> Html {
     }
 }
 
-/// With a comma between thousands.
-fn grouped(number: u64) -> String {
+/// A number with commas between its thousands: “41,000”.
+pub fn thousands(number: u64) -> String {
     let digits = number.to_string();
     let comma = |place: usize| place > 0 && (digits.len() - place).is_multiple_of(3);
     digits.char_indices().fold(String::new(), |mut text, (place, digit)| {
@@ -147,7 +147,7 @@ fn results(session: &Shown, check: &CheckJob, act: &Callback<SessionMessage>) ->
         _ => "Stopped; what was found is kept.",
     };
     let rate =
-        if *millis < 100 { String::new() } else { format!(", {} states a second", grouped(states * 1000 / millis)) };
+        if *millis < 100 { String::new() } else { format!(", {} states a second", thousands(states * 1000 / millis)) };
     let within =
         if budget.is_empty() { "with nothing beyond the plan".to_owned() } else { format!("with at most {budget}") };
     let order = if *free { "in any order" } else { "by the clock" };
@@ -158,9 +158,9 @@ fn results(session: &Shown, check: &CheckJob, act: &Callback<SessionMessage>) ->
             <p class="hint" role="status">{ state }</p>
             if check.news.rounds > 0 {
                 <p class="hint">
-                    { format!("{} states, {} transitions", grouped(*states), grouped(*transitions)) }
+                    { format!("{} states, {} transitions", thousands(*states), thousands(*transitions)) }
                     if check.running {
-                        { format!(", depth {depth}, {} waiting{rate}, {} MB. Round {round} of {rounds}: {order}, {within}.", grouped(*waiting as u64), bytes >> 20) }
+                        { format!(", depth {depth}, {} waiting{rate}, {} MB. Round {round} of {rounds}: {order}, {within}.", thousands(*waiting as u64), bytes >> 20) }
                     } else {
                         { format!(" in {round} of {rounds} rounds{rate}, {} MB.", bytes >> 20) }
                     }
@@ -189,7 +189,7 @@ fn answer(
         PropertyReply::Nothing(extent) | PropertyReply::Unknown(Some(extent)) => extent.waits.as_str(),
         PropertyReply::Found { .. } | PropertyReply::Unknown(None) => "",
     };
-    let (glyph, family, verdict) = match reply {
+    let (glyph, hue, verdict) = match reply {
         PropertyReply::Found { steps: 0, from, .. } => (
             GlyphKind::Violation,
             Hue::Red,
@@ -220,7 +220,7 @@ fn answer(
                 order(*free),
                 at_most(budget),
                 where_silent(silent),
-                grouped(u64::from(*states))
+                thousands(u64::from(*states))
             ),
         ),
         PropertyReply::Unknown(_) if check.running => {
@@ -232,7 +232,7 @@ fn answer(
             let seen = extent.as_ref().map_or("not searched".to_owned(), |extent| {
                 let order = order(extent.free);
                 let at_most = at_most(&extent.budget) + &where_silent(&extent.silent);
-                let (states, depth) = (grouped(u64::from(extent.states)), extent.depth);
+                let (states, depth) = (thousands(u64::from(extent.states)), extent.depth);
                 if extent.whole {
                     format!("no violation {order}{at_most}: all {states} states were seen; what goes beyond them was not searched")
                 } else {
@@ -242,12 +242,12 @@ fn answer(
             (GlyphKind::LampUnknown, Hue::Slate, format!("{seen}{why}. This is a bounded search, not a proof."))
         }
     };
-    let (glyph, family) = if waits.is_empty() { (glyph, family) } else { (GlyphKind::Pause, Hue::Amber) };
+    let (glyph, hue) = if waits.is_empty() { (glyph, hue) } else { (GlyphKind::Pause, Hue::Amber) };
     let found = matches!(reply, PropertyReply::Found { steps: 1.., .. });
     let open = if is_other(session, check) { "Open it, instead of this run" } else { "Open it as a fork" };
     html! {
         <section class="search-answer">
-            <p><span class="standing">{ hued(glyph, family) }<strong>{ name.to_owned() }</strong></span>{ format!(": {verdict}") }</p>
+            <p><span class="standing">{ hued(glyph, hue) }<strong>{ name.to_owned() }</strong></span>{ format!(": {verdict}") }</p>
             if !waits.is_empty() { <p>{ format!("{MAY_WAIT}: {waits}.") }</p> }
             if let PropertyReply::Found { not_promised, .. } = reply {
                 for why in not_promised { <p>{ format!("Not promised here: {why}.") }</p> }

@@ -1,6 +1,5 @@
 //! Setup of a run: processes, links, seed, parameters, rules.
 
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::model::ProcessId;
@@ -8,6 +7,7 @@ use crate::scene::input::scene_input::Selection;
 use crate::session::{
     LinkCellView, Panel, PanelMessage, RunMessage, SelectionMessage, SessionMessage, SetupMessage, Shown,
 };
+use crate::ui::browser::browser;
 use crate::ui::layout::header::{emit, text_button};
 use crate::ui::widgets::fields;
 
@@ -16,7 +16,7 @@ pub fn setup(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     let range = card.processes;
     html! {
         <div class="setup">
-            { shortfalls(session) }
+            { unmet_assumptions(session) }
             <p class="hint">{ "Each change starts the run again. The script of a shipped scenario stays; what no longer fits is skipped." }</p>
             <div class="fields">
                 { number(act, "Processes", &format!("{} to {}", range.min, range.max), i64::from(plan.processes), (i64::from(range.min), i64::from(range.max)),
@@ -45,15 +45,15 @@ pub fn setup(session: &Shown, act: &Callback<SessionMessage>) -> Html {
 }
 
 /// Assumptions of the algorithm that this run does not meet.
-pub fn shortfalls(session: &Shown) -> Html {
-    let shortfalls = session.unmet_assumptions();
-    if shortfalls.is_empty() {
+pub fn unmet_assumptions(session: &Shown) -> Html {
+    let unmet_assumptions = session.unmet_assumptions();
+    if unmet_assumptions.is_empty() {
         return html! {};
     }
     html! {
         <div class="shortfalls">
             <b>{ "Assumptions that this run does not meet" }</b>
-            <ul class="plain">for shortfall in shortfalls { <li>{ shortfall }</li> }</ul>
+            <ul class="plain">for assumption in unmet_assumptions { <li>{ assumption }</li> }</ul>
         </div>
     }
 }
@@ -107,7 +107,7 @@ fn number(
 ) -> Html {
     let (act, named) = (act.clone(), name.to_owned());
     let onchange = Callback::from(move |event: Event| {
-        let typed = event.target_dyn_into::<HtmlInputElement>().map(|input| input.value()).unwrap_or_default();
+        let typed = browser::field_text(&event);
         match typed.trim().parse().ok().and_then(&setting) {
             Some(setting) => act.emit(SessionMessage::Run(RunMessage::Configure(setting))),
             None => act.emit(SessionMessage::Panel(PanelMessage::Say(format!("{named} needs a whole number.")))),

@@ -1,6 +1,6 @@
 //! Giving the run to others: a link, a QR code for a room, code for another page, a file; and taking one from them.
 
-use web_sys::{HtmlInputElement, HtmlTextAreaElement};
+use web_sys::HtmlInputElement;
 use yew::html::Scope;
 use yew::prelude::*;
 
@@ -16,7 +16,7 @@ use crate::ui::entrance::is_simple;
 use crate::ui::layout::header::text_button;
 use crate::ui::widgets::icon::icon;
 
-/// So many letters of a link stand in a line of its field.
+/// Number of characters of a link in a line of its field.
 const LINE: usize = 60;
 
 /// Usual size of a frame in another page, px.
@@ -55,7 +55,7 @@ pub fn panel(session: &Session, link: &Scope<App>) -> Html {
             <button type="button" class="boxed" onclick={link.callback(|_: MouseEvent| AppMessage::Save)}>
                 { icon(GlyphKind::IconSave) }{ "Save as a file" }
             </button>
-            { export::door(&act) }
+            { export::panel_button(&act) }
             <hr/>
             { open(link) }
         </div>
@@ -188,7 +188,7 @@ fn open(link: &Scope<App>) -> Html {
         AppMessage::File(file)
     });
     let pasted = link.callback(|event: Event| {
-        let text = event.target_dyn_into::<HtmlTextAreaElement>().map(|area| area.value()).unwrap_or_default();
+        let text = browser::field_text(&event);
         AppMessage::Do(RunMessage::Open(text).into())
     });
     html! {

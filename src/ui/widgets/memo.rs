@@ -5,9 +5,9 @@ use yew::prelude::*;
 use crate::session::{SPEEDS, SessionMessage, Shown};
 use crate::ui::app::SharedSession;
 
-/// Above so many events a second nobody reads what stands beside the pictures.
+/// Greatest speed at which the words beside the pictures can be read, events a second.
 const LEGIBLE: f32 = 50.0;
-/// While playing faster, the words follow after so many milliseconds.
+/// Time between two updates of the words at a higher speed, ms.
 const WORDS_MS: f64 = 120.0;
 
 /// Function that draws a part of the page.
@@ -21,14 +21,14 @@ pub struct Props {
     session: SharedSession,
     act: Callback<SessionMessage>,
     draw: DrawFn,
-    /// Another one each time that the words may have changed.
-    told: u32,
+    /// Counter that goes up whenever the words may have changed.
+    words_version: u32,
 }
 
 /// The session is the same one always, and the callback a new one each time that does the same.
 impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {
-        self.told == other.told
+        self.words_version == other.words_version
     }
 }
 
@@ -46,9 +46,9 @@ impl Component for Memo {
     }
 }
 
-/// Part of the page that `draw` makes of the session. It is drawn again only when `told` has changed.
-pub fn memo(session: &SharedSession, act: &Callback<SessionMessage>, told: u32, draw: DrawFn) -> Html {
-    html! { <Memo session={session.clone()} act={act.clone()} {draw} {told} /> }
+/// Part of the page that `draw` makes of the session. It is drawn again only when `words_version` has changed.
+pub fn memo(session: &SharedSession, act: &Callback<SessionMessage>, words_version: u32, draw: DrawFn) -> Html {
+    html! { <Memo session={session.clone()} act={act.clone()} {draw} {words_version} /> }
 }
 
 /// Does an act only change how much of the run the diagram shows, and which part of it? No word stands on that.
@@ -56,7 +56,7 @@ pub fn is_diagram_only(message: &SessionMessage) -> bool {
     matches!(message, SessionMessage::Diagram(_))
 }
 
-/// Is the run played so fast that the words, which followed so many milliseconds ago, need not follow each frame?
-pub fn is_rushing(session: &Shown, since: f64) -> bool {
+/// Whether the words may skip this frame. `since`: time since their last update, ms.
+pub fn is_too_fast_to_read(session: &Shown, since: f64) -> bool {
     session.playback.playing && SPEEDS[session.view.speed] > LEGIBLE && since < WORDS_MS
 }
