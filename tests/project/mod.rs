@@ -6,4 +6,5 @@ mod names;
 mod readme;
 mod sentences;
 mod source;
+mod teaching_formats;
 mod tutorial;
