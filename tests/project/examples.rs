@@ -6,6 +6,7 @@
 //!
 //! The Rust code of docs/library.md is that of examples/library.rs, and the `text` after it is what it returns.
 
+use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{env, fs};
@@ -19,12 +20,19 @@ mod library;
 const BEGIN: &str = "```console\n";
 const END: &str = "```";
 
-/// An empty folder with a copy of the data in examples/.
-fn workplace() -> PathBuf {
-    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("examples-of-the-pages");
+/// Empty folder for one test.
+fn empty_folder(name: &str) -> PathBuf {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
     if folder.exists() {
         fs::remove_dir_all(&folder).expect("the folder of the last test can be removed");
     }
+    fs::create_dir_all(&folder).expect("a folder can be made");
+    folder
+}
+
+/// Folder with nothing but a copy of the data in examples/.
+fn folder_with_examples() -> PathBuf {
+    let folder = empty_folder("examples-of-the-pages");
     for data in ["examples", "examples/programs"] {
         let copies = folder.join(data);
         fs::create_dir_all(&copies).expect("a folder can be made");
@@ -69,7 +77,7 @@ fn run(block: &str, folder: &Path) -> String {
 #[cfg(unix)]
 #[test]
 fn every_example_prints_what_its_page_says() {
-    let folder = workplace();
+    let folder = folder_with_examples();
     let mut examples = 0;
     for page in pages() {
         let text = read(&page);
@@ -91,6 +99,34 @@ fn every_example_prints_what_its_page_says() {
         );
     }
     assert!(examples >= 10, "only {examples} examples were found");
+}
+
+#[cfg(unix)]
+#[test]
+fn every_logger_writes_a_run_that_opens() {
+    let page = read("docs/recorded-runs.md");
+    for (file, version_command, command) in [
+        ("logger.py", "python3 --version", "python3 logger.py"),
+        ("logger.go", "go version", "go run logger.go"),
+        ("logger.rs", "rustc --version", "rustc logger.rs && ./logger"),
+        ("Logger.java", "javac -version", "java Logger.java"),
+    ] {
+        assert!(page.contains(&format!("`{command}`")), "docs/recorded-runs.md starts {file} in another way");
+        let folder = empty_folder("loggers");
+        let version = Command::new("sh").args(["-c", version_command]).current_dir(&folder).output();
+        if !version.is_ok_and(|output| output.status.success()) {
+            // What `eprintln!` prints is hidden when the test passes.
+            let note = format!("{file} is not tested: its language is not installed (`{version_command}` fails)\n");
+            io::stderr().write_all(note.as_bytes()).expect("standard error is open");
+            continue;
+        }
+        fs::copy(top().join("examples/loggers").join(file), folder.join(file)).expect("the logger can be copied");
+        let run = printed(&format!("{command} && orrery run client.jsonl server.jsonl"), &folder);
+        for expected in ["looks up \"x\"", "events       6 ", "2 received, 0 lost"] {
+            assert!(run.contains(expected), "{file}: “{expected}” is missing in\n{run}");
+        }
+        assert!(!run.contains("orrery:"), "{file}: the command has a remark on its logs:\n{run}");
+    }
 }
 
 #[test]
