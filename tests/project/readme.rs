@@ -3,6 +3,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use orrery::catalog;
 use orrery::check::BUDGET_NAMES;
 use orrery::faults::{ByzantineStrategy, EventPatternKind, Fault, When};
 use orrery::history::{ConsistencyModel, HistoryFormat, SequentialSpec};
@@ -79,6 +80,28 @@ fn the_tables_of_keys_are_those_of_the_page() {
         return;
     }
     assert!(kept == table, "docs/keys.md has other keys than the page; UPDATE_GOLDEN=1 writes it anew");
+}
+
+#[test]
+fn the_readme_has_the_chapters_and_algorithms_of_the_atlas() {
+    let name = |id: &&str| catalog::find(id).expect("a chapter lists shipped algorithms").card.name;
+    let rows = catalog::CHAPTERS
+        .iter()
+        .map(|(chapter, ids)| format!("| {chapter} | {} |", ids.iter().map(name).collect::<Vec<_>>().join(" · ")));
+    let readme = read("README.md");
+    let mut expected = readme.clone();
+    for (before, text, after) in [
+        ("Orrery runs ", catalog::ALL.len().to_string(), " distributed"),
+        ("| chapter | algorithms |\n|---|---|\n", rows.collect::<Vec<_>>().join("\n"), "\n\n"),
+    ] {
+        let start = expected.find(before).unwrap_or_else(|| panic!("README.md lacks {before:?}")) + before.len();
+        let length = expected[start..].find(after).unwrap_or_else(|| panic!("README.md lacks {after:?}"));
+        expected.replace_range(start..start + length, &text);
+    }
+    if readme != expected && std::env::var_os("UPDATE_GOLDEN").is_some() {
+        return fs::write(top().join("README.md"), expected).expect("README.md can be written");
+    }
+    assert!(readme == expected, "README.md has other algorithms than the atlas; UPDATE_GOLDEN=1 writes them anew");
 }
 
 #[test]
