@@ -36,8 +36,8 @@ pub enum Request {
 
 #[derive(Clone, PartialEq, Eq, Hash, Indication)]
 pub enum Indication {
-    #[indication("complete", Decide, "has met everybody")]
-    Complete,
+    #[indication("complete", Decide, "has met {others} others")]
+    Complete { others: u16 },
 }
 
 #[derive(Clone, Copy, Options)]
@@ -45,13 +45,27 @@ pub struct Options {
     #[option(ms)]
     patience: u64,
     greet_once: bool,
+    #[option(with = other_processes)]
+    answers_needed: u16,
+}
+
+fn other_processes(settings: &PlanSettings<'_>) -> u16 {
+    settings.processes() - 1
 }
 
 pub const CARD: Card = Card {
     id: "greeting",
     name: "Greeting",
     purpose: "Tells who is there.",
+    sources: &["Orrery's manual, Adding an algorithm"],
+    timing: Synchrony::Asynchronous,
+    failures: FailureModel::None,
     links: LinkGuarantee::FairLoss,
+    assumes: "Everybody knows the names of all others.",
+    roles: &[("greeting", "waits for answers"), ("acquainted", "has an answer from everybody")],
+    costs: &[("messages without loss", "2n(n − 1)")],
+    simplified: &["An answer does not say which greeting it is for."],
+    processes: ProcessRange { min: 2, default: 3, max: 9 },
     pseudocode: &[
         line("greet", "upon start, and upon GREET:  missing := others; send HELLO to them"),
         line("answer", "upon HELLO from j:  send WELCOME to j"),
@@ -65,7 +79,6 @@ pub const CARD: Card = Card {
         instead: "Everybody is greeted once.",
         breaks: "everybody meets",
     }],
-    ..Card::BLANK
 };
 
 impl Algorithm for Greeting {
@@ -109,7 +122,14 @@ impl Algorithm for Greeting {
     }
 
     fn properties() -> &'static [Property<Self>] {
-        const { &[Property::eventually("everybody meets", "Everybody gets an answer from everybody.", everybody_meets)] }
+        const {
+            &[
+                Property::eventually("everybody meets", "Everybody gets an answer from everybody.", everybody_meets)
+                    .in_short("all get an answer"),
+                Property::always("only others", "No process waits for its own answer.", only_others)
+                    .in_short("nobody waits for itself"),
+            ]
+        }
     }
 }
 
@@ -134,7 +154,7 @@ impl Greeting {
         ctx.step("welcome");
         if self.missing.is_empty() {
             ctx.cancel_timer(Timer::AnswersDue);
-            ctx.indicate(Indication::Complete);
+            ctx.indicate(Indication::Complete { others: ctx.options().answers_needed });
         }
     }
 }
@@ -148,12 +168,29 @@ fn everybody_meets(all: &GlobalState<'_, Greeting>) -> LivenessProgress {
     }
 }
 
+fn only_others(all: &GlobalState<'_, Greeting>) -> Option<Violation> {
+    let (id, _) = all.touched().filter(|(id, process)| process.missing.contains(id))?;
+    Some(Violation { process: Some(id), variable: "missing", sentence: format!("{id} waits for itself") })
+}
+
 impl Appearance for Greeting {
     fn role(&self) -> Role {
         match self.missing.is_empty() {
             true => Role { name: "acquainted", style: RoleStyle::Informed },
             false => Role { name: "greeting", style: RoleStyle::Candidate },
         }
+    }
+
+    fn held(&self, _: &Own, _: &Options) -> Option<Held> {
+        Some(match self.missing.is_empty() {
+            true => Held::settled("has met all"),
+            false => Held::result("waits for", self.missing.to_value()),
+        })
+    }
+
+    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+        let (me, missing) = (step.me, step.after.missing.to_value());
+        step.did("again").then(|| format!("No answer has come from {missing}: {me} greets again."))
     }
 }
 

@@ -1,4 +1,4 @@
-//! Names of code and paths in ARCHITECTURE.md and docs/library.md are in the source.
+//! Names of code and paths in ARCHITECTURE.md, docs/library.md and the tutorial are in the source.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -111,7 +111,8 @@ fn names(text: &str) -> Vec<String> {
 
 /// The paths between backticks: what has a slash.
 fn paths(text: &str) -> Vec<String> {
-    let quoted = text.split('`').skip(1).step_by(2);
+    // `ID` stands for any algorithm.
+    let quoted = text.split('`').skip(1).step_by(2).filter(|name| !name.contains("ID"));
     let is_path = |name: &&str| name.contains('/') && name.chars().all(|c| c.is_alphanumeric() || "_-./".contains(c));
     quoted.filter(is_path).map(str::to_owned).collect()
 }
@@ -120,7 +121,7 @@ fn paths(text: &str) -> Vec<String> {
 fn what_the_pages_name_is_in_the_source() {
     let index = Index::new();
     let mut found = 0;
-    for page in ["ARCHITECTURE.md", "docs/library.md"] {
+    for page in ["ARCHITECTURE.md", "docs/library.md", "docs/adding-an-algorithm.md"] {
         let text = read(page);
         let names = names(&text);
         found += names.len();

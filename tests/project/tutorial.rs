@@ -1,15 +1,21 @@
 //! The tutorial shows code that compiles: each of its lines stands in a file that the tests build.
 
-use std::fs;
+use orrery::links::Network;
+use orrery::sim::Plan;
 
-fn read(path: &str) -> String {
-    let path = format!("{}/{path}", env!("CARGO_MANIFEST_DIR"));
-    fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}")).replace("\r\n", "\n")
+use super::readme::read;
+use crate::simulator::programs::greeting::ENTRY;
+use crate::support::storm::all_is_well_after_storms;
+
+#[test]
+fn random_runs_keep_every_promise() {
+    let network = Network::preset("reordering").expect("the preset is listed");
+    all_is_well_after_storms(&ENTRY, 100, |_seed| (Plan::new(ENTRY.card).network(network), 0..0));
 }
 
 #[test]
 fn every_line_of_the_tutorial_is_compiled_somewhere() {
-    let built = read("examples/greeting.rs") + &read("tests/simulator/contract.rs");
+    let built = ["examples/greeting.rs", "tests/simulator/contract.rs", "tests/project/tutorial.rs"].map(read).concat();
     let built: Vec<&str> = built.lines().map(str::trim).collect();
     let text = read("docs/adding-an-algorithm.md");
     let blocks = text.split("```rust\n").skip(1).filter_map(|rest| rest.split("```").next());
