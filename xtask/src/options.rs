@@ -49,7 +49,7 @@ impl Options {
         Some(self.rest.remove(at))
     }
 
-    /// Ends the taking: whatever is left is not known.
+    /// Refuses any argument that was not taken.
     pub fn end(self) -> TaskResult {
         match self.rest.first() {
             None => Ok(()),

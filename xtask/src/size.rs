@@ -6,11 +6,11 @@ use std::fs;
 use std::path::Path;
 use std::process::{Command, Stdio};
 
-/// Compressed as most servers do it (gzip), all files together, however many algorithms there are: what the first picture does not
+/// Budget of the first download, in bytes after gzip. It does not grow with the atlas: what the first picture does not
 /// need belongs to the tools, which follow after it (`src/ui/tools.rs`).
 const BUDGET: u64 = 720_000;
 
-/// How the name of the file with all texts begins.
+/// Prefix of the name of the file with all texts.
 const TEXTS: &str = "texts-";
 
 struct Row {
@@ -97,7 +97,7 @@ fn first_files(dist: &Path) -> TaskResult<Vec<String>> {
     Ok(files)
 }
 
-/// Every quoted text, without a leading `./` or `/`: what of it is a file, the folder knows.
+/// Every quoted text, without a leading `./` or `/`. The caller keeps those that name a file.
 fn quoted(text: &str) -> Vec<String> {
     let clean = |piece: &str| piece.trim_start_matches("./").trim_start_matches('/').to_owned();
     let between_quotes = text.split('"').skip(1).step_by(2);

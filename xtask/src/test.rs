@@ -10,7 +10,7 @@ use std::process::Command;
 use std::thread::{self, JoinHandle};
 use std::time::{Duration, Instant};
 
-/// With more files that fail, something is wrong and not slow.
+/// Most files of browser tests that are run a second time. If more fail, something is wrong and not slow.
 const MOST_REPEATED: usize = 4;
 
 /// How long one file of browser tests may take, ms. One whose browser never answers must not use up the time of all others.

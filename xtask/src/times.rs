@@ -11,7 +11,7 @@ use std::time::Duration;
 /// What a test program is asked for beside its other arguments. Stable Rust knows it too, once `RUSTC_BOOTSTRAP` is set.
 const TIMED: [&str; 2] = ["-Zunstable-options", "--report-time"];
 
-/// Number of tests that are told.
+/// Number of slowest tests that are printed.
 const SLOWEST: usize = 10;
 
 /// Kinds of tests, each with a file of its own: a line a test, its milliseconds and its name.
@@ -85,7 +85,7 @@ fn time_in(line: &str) -> Option<(Duration, &str)> {
     Some((Duration::try_from_secs_f64(seconds).ok()?, test.split(" ... ").next()?))
 }
 
-/// The slowest first.
+/// Tests with their times, slowest first.
 fn slowest(text: &str) -> Vec<(Duration, &str)> {
     let test = |line| {
         let (time, name) = str::split_once(line, ' ')?;
