@@ -63,7 +63,7 @@ pub fn search() -> Printed {
 
     let limits = SearchLimits { depth: 1_000, states: 1_000_000, bytes: 1 << 30, cycles: true, sleep: false };
     let goals = vec![(0, SearchGoal::Violation)]; // of the algorithm's first property
-    let wish = CheckRequest {
+    let request = CheckRequest {
         goals,
         pace: None,
         budget: None,
@@ -72,7 +72,7 @@ pub fn search() -> Printed {
         order: SearchOrder::Breadth,
         limits,
     };
-    let mut search = StagedCheck::new(world, wish);
+    let mut search = StagedCheck::new(world, request);
     while !search.run_for(10_000) {}
     Ok(match search.answer(0) {
         PropertyResult::Found(finding) => {
