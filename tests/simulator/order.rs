@@ -9,16 +9,10 @@ use orrery::links::Network;
 use orrery::model::{MessageId, ProcessId};
 use orrery::sim::{Action, Cause, EventKind, PendingEvent, Plan, Step, World};
 
-/// A small generator (SplitMix64), so that a failure names its seed.
-fn next(state: &mut u64) -> u64 {
-    *state = state.wrapping_add(0x9E37_79B9_7F4A_7C15);
-    let z = (*state ^ (*state >> 30)).wrapping_mul(0xBF58_476D_1CE4_E5B9);
-    let z = (z ^ (z >> 27)).wrapping_mul(0x94D0_49BB_1331_11EB);
-    z ^ (z >> 31)
-}
+use crate::support::Dice;
 
 /// Delays, holds, releases, doubles or drops a message that is in flight.
-fn meddle(state: &mut u64, world: &World) -> Option<Action> {
+fn meddle(dice: &mut Dice, world: &World) -> Option<Action> {
     let in_flight: Vec<MessageId> = world
         .pending()
         .iter()
@@ -27,9 +21,9 @@ fn meddle(state: &mut u64, world: &World) -> Option<Action> {
             PendingEvent::Timer { .. } => None,
         })
         .collect();
-    let message = *in_flight.get(next(state) as usize % in_flight.len().max(1))?;
-    Some(match next(state) % 7 {
-        0 | 1 => Action::Fault(Fault::Delay { message, micros: 1 + next(state) % 60_000 }),
+    let message = *dice.pick(&in_flight)?;
+    Some(match dice.next() % 7 {
+        0 | 1 => Action::Fault(Fault::Delay { message, micros: 1 + dice.next() % 60_000 }),
         2 => Action::Fault(Fault::Hold { message }),
         3 | 4 => Action::Fault(Fault::Release { message }),
         5 => Action::Fault(Fault::Duplicate { message }),
@@ -44,14 +38,14 @@ fn what_was_sent_first_arrives_first() {
     assert!(network.fifo);
     let mut arrived = 0;
     for seed in 0..300 {
-        let mut chance = seed;
+        let mut dice = Dice::new(seed);
         let plan = Plan::new(raft.card).network(network).seed(seed);
         let mut step = Step::default();
         let mut world = World::new(raft.algorithm(&plan), Rc::new(plan), &mut step);
         // The serial of the last message that arrived on each link.
         let mut last: BTreeMap<(ProcessId, ProcessId), u32> = BTreeMap::new();
         for event in 0..400 {
-            let meddled = match next(&mut chance).is_multiple_of(4).then(|| meddle(&mut chance, &world)).flatten() {
+            let meddled = match dice.next().is_multiple_of(4).then(|| meddle(&mut dice, &world)).flatten() {
                 Some(action) => world.apply(&action, Cause::User, &mut step).is_ok(),
                 None => false,
             };
