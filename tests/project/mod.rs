@@ -7,4 +7,5 @@ mod readme;
 mod sentences;
 mod source;
 mod teaching_formats;
+mod tidy;
 mod tutorial;
