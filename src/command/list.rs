@@ -96,7 +96,7 @@ pub fn list(names: &[String], json: bool, out: &mut impl Write) -> Result<(), Co
 fn listed(entry: &CatalogEntry) -> Listed {
     let card = entry.card;
     let plan = Plan::new(card);
-    let algorithm = (entry.behaviour)(&plan);
+    let algorithm = entry.algorithm(&plan);
     let range = card.processes;
     let parameter =
         |p: &crate::model::Parameter| Parameter { name: p.name, default: p.default, min: p.min, max: p.max };

@@ -135,8 +135,8 @@ fn framed(
         if from >= event {
             return Err(CommandError::EmptyStretch { from, at: event });
         }
-        let ruler = session.scene_input(event as f32, None, scale).ruler;
-        let wanted = (ruler.own(event as f32) - ruler.own(from as f32) + 5.0) * STEP * scale;
+        let time_scale = session.time_scale();
+        let wanted = (time_scale.own(event as f32) - time_scale.own(from as f32) + 5.0) * STEP * scale;
         let along = if down { &mut height } else { &mut width };
         *along = along.max(wanted);
     }

@@ -21,7 +21,7 @@ pub fn add(given: &[String], entry: &CatalogEntry, plan: &mut Plan) -> Result<()
     if given.is_empty() {
         return Ok(());
     }
-    let algorithm = (entry.behaviour)(plan);
+    let algorithm = entry.algorithm(plan);
     for words in given {
         let is_file = words == STANDARD_INPUT || Path::new(words).is_file();
         let text = if is_file { text_of(words, MAX_SCRIPT_BYTES)? } else { words.clone() };
@@ -47,7 +47,7 @@ pub fn warn_of_idle_numbers(entry: &CatalogEntry, plan: &Plan) {
     if !plan.script.iter().any(|scripted| matches!(scripted.act, Action::Request { argument: 1.., .. })) {
         return;
     }
-    let algorithm = (entry.behaviour)(plan);
+    let algorithm = entry.algorithm(plan);
     for (number, scripted) in (1..).zip(&plan.script) {
         let Action::Request { offer, argument, .. } = scripted.act else { continue };
         let Some(kind) = algorithm.offers().get(usize::from(offer)).filter(|kind| kind.argument.is_none()) else {

@@ -64,7 +64,7 @@ pub fn document(
     let entry = document.entry().map_err(|error| document_error(&options.subject, error))?;
     document.validate().map_err(|error| document_error(&options.subject, error))?;
     name_processes(document.plan.process_names());
-    let algorithm = (entry.behaviour)(&document.plan);
+    let algorithm = entry.algorithm(&document.plan);
     for id in &document.plan.variants {
         if let Some(why) = algorithm.idle_variant(id, &document.plan) {
             say(&format!("orrery: the variant {id} changes nothing here: {why}"));

@@ -114,7 +114,7 @@ pub fn sweep(options: &SweepArguments, out: &mut impl Write) -> Result<ExitOutco
     };
     let job = SweepPlan::new(&document, events, until.unwrap_or(FOREVER))
         .map_err(|error| source::document_error(&options.plan.subject, error))?;
-    let algorithm = (job.entry.behaviour)(&job.plan);
+    let algorithm = job.entry.algorithm(&job.plan);
     let properties = algorithm.properties();
     let missing = job.plan.missing_assumptions(&*algorithm).into_iter();
     let missing: Vec<String> = missing.map(|missing| format!("{} {missing}", algorithm.card().name)).collect();

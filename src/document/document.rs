@@ -150,7 +150,7 @@ impl Document {
 
     /// Document of a shipped scenario as it opens.
     pub fn of_shipped(algorithm: &str, shipped: &BuiltinScenario) -> Document {
-        let clock = catalog::find(algorithm).and_then(|entry| (entry.behaviour)(&shipped.plan).clock());
+        let clock = catalog::find(algorithm).and_then(|entry| entry.algorithm(&shipped.plan).clock());
         let stamps = clock.map(|clock| clock.name().to_owned());
         Document {
             view: DocumentView { event: shipped.open_at, stamps, ..DocumentView::default() },
@@ -242,14 +242,14 @@ impl Document {
     pub(super) fn migrate(&mut self, version: u64) -> Result<(), DocumentError> {
         let entry = self.validate()?;
         let rules = u64::from(self.plan.rules_version()).min(version) as u8;
-        let corrected = !(entry.behaviour)(&self.plan).corrections(rules).is_empty();
+        let corrected = !entry.algorithm(&self.plan).corrections(rules).is_empty();
         self.plan.set_rules(if corrected { rules } else { CURRENT_RULES });
         Ok(())
     }
 
     /// Warning for a run that keeps rules which have been corrected since.
     pub(super) fn earlier_rules(&self) -> Option<Warning> {
-        let corrections = (self.entry().ok()?.behaviour)(&self.plan).corrections(self.plan.rules_version());
+        let corrections = self.entry().ok()?.algorithm(&self.plan).corrections(self.plan.rules_version());
         (!corrections.is_empty()).then(|| Warning::EarlierRules { corrections: corrections.join("; ") })
     }
 

@@ -142,7 +142,7 @@ fn acts_of_words(file: &mut Value) -> Result<(), DocumentError> {
     }
     let plan: Plan = serde_json::from_value(plan).map_err(|problem| error(&problem))?;
     entry.validate(&plan)?;
-    let algorithm = (entry.behaviour)(&plan);
+    let algorithm = entry.algorithm(&plan);
     each_act(file, &mut |place, entry, field| numbers_of(entry, field, &*algorithm, &plan, place))
 }
 

@@ -71,7 +71,7 @@ impl DocumentReplay {
     pub fn new(document: Document) -> Result<DocumentReplay, DocumentError> {
         let entry = document.validate()?;
         let first = document.branches.first().ok_or(DocumentError::NoBranches)?;
-        let algorithm = (entry.behaviour)(&document.plan);
+        let algorithm = entry.algorithm(&document.plan);
         let recording = Recording::new(algorithm, Rc::new(document.plan.clone()), first.decisions.clone());
         let mut branches = BranchTree::new(recording);
         branches.get_mut(0).name.clone_from(&first.name);
@@ -133,7 +133,7 @@ impl DocumentReplay {
                 break;
             }
             let plan = Plan::of_recorded(run.clone());
-            let mut recording = Recording::new((entry.behaviour)(&plan), Rc::new(plan), Vec::new());
+            let mut recording = Recording::new(entry.algorithm(&plan), Rc::new(plan), Vec::new());
             recording.record_to(run.steps() + 1);
             let name = if run.title.is_empty() { format!("execution {number}") } else { run.title.clone() };
             self.branches.add(name, (0, 0), false, recording);

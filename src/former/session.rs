@@ -3,7 +3,9 @@
 use std::ops::{Deref, DerefMut};
 
 use crate::check::{Symmetry, SymmetryError};
-use crate::session::{FieldView, GroupView, PropertyView, Session, Shown, View, Workspace};
+use crate::scene::charts::operations::HistoryScale;
+use crate::scene::input::time_scale::{TimeAxis, TimeScale};
+use crate::session::{FieldView, GroupView, JudgedHistory, PropertyView, Session, Shown, View, Workspace};
 
 pub use crate::session::FORM_ACTIONS as DEEDS;
 
@@ -58,5 +60,22 @@ impl Shown {
     #[deprecated(note = "its name is `unmet_assumptions`")]
     pub fn shortfalls(&self) -> Vec<String> {
         self.unmet_assumptions()
+    }
+
+    #[deprecated(note = "its name is `time_scale`")]
+    pub fn ruler(&self) -> TimeScale<'_> {
+        self.time_scale()
+    }
+
+    #[deprecated(note = "its name is `time_scale_on`")]
+    pub fn ruler_on(&self, axis: TimeAxis) -> TimeScale<'_> {
+        self.time_scale_on(axis)
+    }
+}
+
+impl JudgedHistory {
+    #[deprecated(note = "its name is `time_scale`")]
+    pub fn ruler(&self, width: f32, times: f32) -> HistoryScale {
+        self.time_scale(width, times)
     }
 }

@@ -89,7 +89,7 @@ impl Task {
         if acts.iter().any(|act| act.after > last) {
             return None;
         }
-        let mut run = Recording::new((entry.behaviour)(&plan), plan.clone(), acts.to_vec());
+        let mut run = Recording::new(entry.algorithm(&plan), plan.clone(), acts.to_vec());
         run.record_to(last.saturating_add(1));
         let done = run.refused().is_empty() && matches!(self.judge(&run, &plan, start), Standing::Done(_));
         Some(done)

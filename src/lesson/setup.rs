@@ -62,7 +62,7 @@ impl Setup {
         }
         entry.validate(&plan).map_err(|error| error.to_string())?;
         let plan = Rc::new(plan);
-        let run = Recording::new((entry.behaviour)(&plan), plan.clone(), Vec::new());
+        let run = Recording::new(entry.algorithm(&plan), plan.clone(), Vec::new());
         Ok(Begun { entry, plan, run })
     }
 }

@@ -73,10 +73,10 @@ impl Change {
     pub fn made_in(&self, run: &Recording) -> Option<Recording> {
         let mut run = if self.is_new_run() {
             let plan = Rc::new(self.plan(run)?);
-            let algorithm_for = catalog::find(run.algorithm().card().id)?.behaviour;
+            let entry = catalog::find(run.algorithm().card().id)?;
             // What was done in this run has no place in another scenario.
             let decisions = if self.scenario.is_some() { Vec::new() } else { run.decisions().to_vec() };
-            Recording::new(algorithm_for(&plan), plan, decisions)
+            Recording::new(entry.algorithm(&plan), plan, decisions)
         } else {
             run.clone()
         };

@@ -135,7 +135,7 @@ impl Shown {
 
     /// A run with this plan, recorded so far, with the playhead at this event.
     pub fn with_plan(entry: &'static CatalogEntry, plan: Plan, events: u32, open_at: u32) -> Shown {
-        let algorithm = (entry.behaviour)(&plan);
+        let algorithm = entry.algorithm(&plan);
         let mut recording = Recording::new(algorithm, Rc::new(plan), Vec::new());
         recording.record_to(events.max(1));
         Shown::from_branches(entry, BranchTree::new(recording), 0, open_at)
@@ -206,7 +206,7 @@ impl Shown {
         shown.causality.pinned = self.causality.pinned.and_then(|pinned| known.place(pinned));
         // Several events may become known at once, so none is flown to.
         shown.playback.jumps = self.playback.jumps.wrapping_add(self.playback.event);
-        shown.lens = Lens { process: Some(process), eyes: Some(known.eyes.clone()) };
+        shown.lens = Lens { process: Some(process), eyes: Some(known.viewpoint().clone()) };
         shown
     }
 
@@ -268,7 +268,7 @@ impl Shown {
         input.changes = !self.playback.playing || SPEEDS[self.view.speed.min(SPEEDS.len() - 1)] <= 2.0;
         input.order = self.view.looks.lanes.clone();
         input.stamps = self.stamps();
-        input.ruler = self.ruler();
+        *input.time_scale_mut() = self.time_scale();
         input.arrangement = self.view.looks.arrangement.clone();
         input.causal = self.causal(hover);
         input.ghost = self.abandoned_future();

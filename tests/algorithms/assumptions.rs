@@ -17,7 +17,7 @@ fn plan(id: &str) -> Plan {
 
 /// The assumption that is missing, if the algorithm names one.
 fn missing(id: &str, plan: &Plan) -> Option<&'static str> {
-    (catalog::find(id).expect("it is listed").behaviour)(plan).unmet_assumption()
+    catalog::find(id).expect("it is listed").algorithm(plan).unmet_assumption()
 }
 
 #[test]
@@ -81,7 +81,7 @@ fn unpromised_scenarios_name_what_they_lack() {
         if !OUTSIDE.contains(&entry.card.id) {
             return;
         }
-        let settings = (entry.behaviour)(&scenario.plan).unmet_assumption();
+        let settings = entry.algorithm(&scenario.plan).unmet_assumption();
         let lacks = settings.is_some() || !scenario.plan.unmet_assumptions(entry.card).is_empty();
         let is_unpromised = matches!(scenario.expected, ExpectedOutcome::Unpromised(_));
         assert!(lacks || !is_unpromised, "{} / {}", entry.card.id, scenario.id);

@@ -45,7 +45,7 @@ fn every_algorithm_stands_in_one_chapter() {
 fn every_card_is_complete() {
     for entry in ALL {
         let card = entry.card;
-        let algorithm = (entry.behaviour)(&Plan::new(card));
+        let algorithm = entry.algorithm(&Plan::new(card));
         assert!(card.processes.min <= card.processes.default && card.processes.default <= card.processes.max);
         for parameter in card.parameters {
             assert!((parameter.min..=parameter.max).contains(&parameter.default), "{} {}", card.id, parameter.name);
@@ -73,7 +73,7 @@ fn every_card_is_complete() {
 #[test]
 fn every_algorithm_says_what_is_learnt_from_it_and_what_comes_next() {
     for entry in ALL {
-        let algorithm = (entry.behaviour)(&Plan::new(entry.card));
+        let algorithm = entry.algorithm(&Plan::new(entry.card));
         let (id, learnt, next) = (entry.card.id, algorithm.learnt(), algorithm.next());
         assert!(learnt.ends_with('.') && learnt.chars().count() <= 90, "{id}: “{learnt}”");
         assert!(next != id && catalog::find(next).is_some(), "{id}: after it comes “{next}”");

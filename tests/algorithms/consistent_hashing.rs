@@ -178,7 +178,7 @@ fn random_schedules_break_nothing_and_every_key_comes_to_its_owner() {
 /// The same schedules find each variant out, so they are worth something.
 #[test]
 fn random_schedules_find_every_variant_out() {
-    let algorithm = (entry().behaviour)(&plan(4, 3));
+    let algorithm = entry().algorithm(&plan(4, 3));
     let names: Vec<&str> = algorithm.properties().iter().map(|info| info.name).collect();
     for variant in entry().card.variants {
         let place = names.iter().position(|name| *name == variant.breaks).expect("it is promised");

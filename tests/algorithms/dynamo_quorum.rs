@@ -117,7 +117,7 @@ fn reads_are_old_where_quorums_need_not_meet() {
 #[test]
 fn random_schedules_find_every_variant_out() {
     for variant in entry().card.variants.iter().filter(|variant| variant.id != "no-tombstone") {
-        let algorithm = (entry().behaviour)(&plan());
+        let algorithm = entry().algorithm(&plan());
         let place = algorithm.properties().iter().position(|info| info.name == variant.breaks).expect("it is promised");
         let plan = plan().set("sloppy", 1).set("read-quorum", 1).variant(variant.id);
         let caught = (0..2_000).any(|seed| {

@@ -126,7 +126,7 @@ fn sentences_fit_a_lying_leader_a_repeated_proposal_and_two_variants_at_once() {
             "Only blocks 1 and 5 are certified",
         ),
     ] {
-        let mut recording = Recording::new((entry().behaviour)(&plan), plan.into(), Vec::new());
+        let mut recording = Recording::new(entry().algorithm(&plan), plan.into(), Vec::new());
         recording.record_to(35);
         assert!((0..35).any(|event| told(&recording, event).contains(words)), "{words}");
     }

@@ -41,7 +41,7 @@ fn is_promised(plan: &Plan, algorithm: &str, property: &str) -> bool {
 
 /// Whether the plan gives the algorithm all that it assumes.
 fn is_assumed(entry: &CatalogEntry, plan: &Plan) -> bool {
-    let met = || (entry.behaviour)(plan).unmet_assumption().is_none() && plan.unmet_assumptions(entry.card).is_empty();
+    let met = || entry.algorithm(plan).unmet_assumption().is_none() && plan.unmet_assumptions(entry.card).is_empty();
     plan.validate(entry.card).is_ok() && met()
 }
 
@@ -117,7 +117,7 @@ fn no_random_run_within_the_assumptions_breaks_a_promise() {
 /// Violations that the page's *Find a bug* finds within `states` states.
 fn found(entry: &CatalogEntry, scenario: &BuiltinScenario, states: u32) -> Vec<String> {
     let plan = Rc::new(scenario.plan.clone());
-    let mut world = World::new((entry.behaviour)(&plan), plan, &mut Step::default());
+    let mut world = World::new(entry.algorithm(&plan), plan, &mut Step::default());
     apply_initial_faults(&mut world);
     let algorithm = world.algorithm().clone();
     let infos = algorithm.properties();

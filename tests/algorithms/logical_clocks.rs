@@ -144,7 +144,7 @@ fn vectors_tell_consistent_cuts() {
 /// A scenario that ships, recorded to its last event.
 fn recorded(id: &str, scenario: &BuiltinScenario) -> Recording {
     let plan = Rc::new(scenario.plan.clone());
-    let mut recording = Recording::new((entry(id).behaviour)(&plan), plan, Vec::new());
+    let mut recording = Recording::new(entry(id).algorithm(&plan), plan, Vec::new());
     recording.record_to(scenario.events);
     recording
 }

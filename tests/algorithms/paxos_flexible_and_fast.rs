@@ -49,7 +49,7 @@ fn quorums_that_need_not_meet_are_named_and_choose_two_values() {
     let shipped = entry().scenario("four-promises").expect("shipped").plan;
     for (promises, are_apart) in [(3, true), (4, false), (12, false)] {
         let plan = shipped.clone().set("promise-quorum", promises);
-        assert_eq!((entry().behaviour)(&plan).unmet_assumption().is_some(), are_apart);
+        assert_eq!(entry().algorithm(&plan).unmet_assumption().is_some(), are_apart);
         let mut run = Run::new(entry(), &plan);
         run.until(60, |_, _| {});
         assert_eq!(is_broken(&run, "agreement"), are_apart);

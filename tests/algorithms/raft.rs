@@ -39,7 +39,7 @@ impl Run {
     pub(super) fn new(plan: Plan) -> Run {
         assert_eq!(plan.validate(raft().card), Ok(()));
         let mut step = Step::default();
-        let world = World::new((raft().behaviour)(&plan), Rc::new(plan), &mut step);
+        let world = World::new(raft().algorithm(&plan), Rc::new(plan), &mut step);
         let mut run = Run { world, step, script_entries: 0, labels: BTreeSet::new(), told: Vec::new(), sent: [0; 8] };
         run.note();
         run

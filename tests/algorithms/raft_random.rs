@@ -59,7 +59,7 @@ fn random_run(seed: u64, steps: u32, variant: Option<&str>) -> World {
         None => plan.set("pre-vote", (seed % 2) as i64),
     };
     let mut step = Step::default();
-    let mut world = World::new((raft().behaviour)(&plan), Rc::new(plan), &mut step);
+    let mut world = World::new(raft().algorithm(&plan), Rc::new(plan), &mut step);
     for _ in 0..steps {
         if dice.below(12) == 0 {
             let action = random_action(&mut dice, &world);

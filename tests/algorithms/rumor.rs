@@ -68,7 +68,7 @@ fn run_until_delivered(plan: Plan) -> Outcome {
 fn run_until(plan: Plan, enough: impl Fn(&World, &Outcome) -> bool) -> Outcome {
     assert_eq!(plan.validate(entry().card), Ok(()));
     let mut step = Step::default();
-    let mut world = World::new((entry().behaviour)(&plan), Rc::new(plan), &mut step);
+    let mut world = World::new(entry().algorithm(&plan), Rc::new(plan), &mut step);
     let mut outcome = Outcome::default();
     loop {
         outcome.labels.extend(step.effects.steps.iter().map(|executed| executed.label));
@@ -249,7 +249,7 @@ fn pull_begins_slowly_and_ends_fast_and_push_the_other_way() {
         for seed in 1..=SEEDS {
             let plan = epidemic(128, seed).set("mode", mode).set("phase", 0).set("k", 100).set("rounds", 30);
             let mut step = Step::default();
-            let mut world = World::new((entry().behaviour)(&plan), Rc::new(plan), &mut step);
+            let mut world = World::new(entry().algorithm(&plan), Rc::new(plan), &mut step);
             let (mut knowing, mut half) = (1, 0.0);
             while knowing < 128 && world.advance(&mut step) {
                 if step.row.has(flags::ROLE)
@@ -305,7 +305,7 @@ fn no_schedule_breaks_safety() {
             plan = plan.then(When::After(4 * rumor), learn(process, rumor));
         }
         let mut step = Step::default();
-        let mut world = World::new((entry().behaviour)(&plan), Rc::new(plan), &mut step);
+        let mut world = World::new(entry().algorithm(&plan), Rc::new(plan), &mut step);
         for nth in 0..150 {
             let number = |which: u32, bound: u64| pick(1_000 + 10 * nth + which, bound);
             let process = ProcessId(number(0, u64::from(count)) as u16);

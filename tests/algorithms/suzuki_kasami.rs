@@ -43,7 +43,7 @@ fn random_schedules_break_nothing_and_everybody_enters() {
 /// The same schedules find each variant out, so they are worth something.
 #[test]
 fn random_schedules_find_every_variant_out() {
-    let algorithm = (entry().behaviour)(&plan());
+    let algorithm = entry().algorithm(&plan());
     let properties = algorithm.properties();
     for variant in entry().card.variants {
         let place = properties.iter().position(|info| info.name == variant.breaks).expect("it is promised");

@@ -11,7 +11,7 @@ fn half_of_an_odd_number_is_a_majority() {
     let raft = catalog::find("raft").expect("it is listed");
     let idle = |processes| {
         let plan = Plan::new(raft.card).processes(processes);
-        (raft.behaviour)(&plan).idle_variant("half-majority", &plan).is_some()
+        raft.algorithm(&plan).idle_variant("half-majority", &plan).is_some()
     };
     assert_eq!([3, 4, 5, 6].map(idle), [true, false, true, false]);
 }
@@ -19,7 +19,7 @@ fn half_of_an_odd_number_is_a_majority() {
 #[test]
 fn no_shipped_scenario_breaks_a_rule_in_vain() {
     every_scenario(|entry, scenario| {
-        let algorithm = (entry.behaviour)(&scenario.plan);
+        let algorithm = entry.algorithm(&scenario.plan);
         for id in &scenario.plan.variants {
             assert_eq!(algorithm.idle_variant(id, &scenario.plan), None, "{} / {}", entry.card.id, scenario.id);
         }
@@ -90,7 +90,7 @@ fn a_variant_changes_something_or_says_why_it_cannot() {
         }
         let variants = entry.card.variants;
         for (plan, variant) in plans.iter().flat_map(|plan| variants.iter().map(move |variant| (plan, variant))) {
-            let idle = (entry.behaviour)(plan).idle_variant(variant.id, plan);
+            let idle = entry.algorithm(plan).idle_variant(variant.id, plan);
             if idle.is_none() && RARE.contains(&variant.id) {
                 continue;
             }

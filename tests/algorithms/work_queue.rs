@@ -89,7 +89,7 @@ fn random_schedules_break_nothing_and_every_task_is_done_afterwards() {
 /// The same schedules find each broken rule out, so they are worth something.
 #[test]
 fn random_schedules_find_what_a_missing_rule_breaks() {
-    let algorithm = (entry().behaviour)(&plan());
+    let algorithm = entry().algorithm(&plan());
     let properties = algorithm.properties();
     for variant in &entry().card.variants[1..] {
         let place = properties.iter().position(|info| info.name == variant.breaks).expect("it is promised");
@@ -157,7 +157,7 @@ fn outputs_on_disk_assume_messages_faster_than_a_third_of_a_lease() {
     let missing = |network: &str, local, lease| {
         let network = Network::preset(network).expect("the preset is listed");
         let plan = plan().network(network).set("local-output", local).set("lease", lease);
-        (entry().behaviour)(&plan).unmet_assumption().is_some()
+        entry().algorithm(&plan).unmet_assumption().is_some()
     };
     let cases = [("reordering", 1, 30), ("bad-wifi", 1, 240), ("reordering", 1, 240), ("bad-wifi", 0, 30)];
     assert_eq!(cases.map(|(network, local, lease)| missing(network, local, lease)), [true, true, false, false]);

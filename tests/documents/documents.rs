@@ -378,8 +378,8 @@ fn every_rule_is_checked_before_anything_runs() {
 #[test]
 fn recorded_branches_come_back_as_they_were() {
     let scenario = rumor().scenario("one-rumour").expect("shipped");
-    let behaviour = (rumor().behaviour)(&scenario.plan);
-    let mut recording = Recording::new(behaviour, Rc::new(scenario.plan.clone()), Vec::new());
+    let algorithm = rumor().algorithm(&scenario.plan);
+    let mut recording = Recording::new(algorithm, Rc::new(scenario.plan.clone()), Vec::new());
     recording.record_to(40);
     let mut branches = BranchTree::new(recording);
     let fork = branches.act(0, 14, &crash(0), "crash A".to_owned()).expect("it can crash");

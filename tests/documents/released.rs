@@ -62,7 +62,7 @@ fn an_earlier_run_stays_as_it_is_when_it_is_saved_again() {
     every_link(|version, algorithm, _, _, link| {
         let document = open(link).expect("a link").document;
         let entry = catalog::find(algorithm).expect("in the catalogue");
-        let corrected = !(entry.behaviour)(&document.plan).corrections(version).is_empty();
+        let corrected = !entry.algorithm(&document.plan).corrections(version).is_empty();
         assert_eq!(document.plan.rules, if corrected { version } else { CURRENT_RULES }, "{algorithm}");
         let link = document.to_link().expect("a link");
         assert_eq!(open(&link).expect("a link").document, document, "{algorithm} {link}");

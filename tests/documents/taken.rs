@@ -168,15 +168,15 @@ fn the_words_of_an_act_mean_that_act() {
     ];
     for entry in catalog::ALL {
         let plan = Plan::new(entry.card);
-        let behaviour = (entry.behaviour)(&plan);
-        let requests = (0..).zip(behaviour.offers()).map(|(offer, kind)| {
+        let algorithm = entry.algorithm(&plan);
+        let requests = (0..).zip(algorithm.offers()).map(|(offer, kind)| {
             let argument = kind.argument.map_or(0, |argument| argument.max);
             Action::Request { process: b, offer, argument }
         });
         let faults = faults.iter().filter(|_| plan.processes > 2).cloned().map(Action::Fault);
         for act in requests.chain(faults) {
-            let words = sentence::action(&*behaviour, &act);
-            assert_eq!(read_act(&words, &*behaviour, &plan), Ok(act), "{}: {words}", entry.card.id);
+            let words = sentence::action(&*algorithm, &act);
+            assert_eq!(read_act(&words, &*algorithm, &plan), Ok(act), "{}: {words}", entry.card.id);
         }
     }
 }

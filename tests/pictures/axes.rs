@@ -14,10 +14,10 @@ fn open(algorithm: &str, scenario: &str) -> Session {
 #[test]
 fn real_places_follow_time_and_simultaneous_events_share_one() {
     let session = open("raft", "cold-start");
-    let (recording, ruler) = (session.recording(), TimeScale::new(session.recording(), TimeAxis::Real));
+    let (recording, time_scale) = (session.recording(), TimeScale::new(session.recording(), TimeAxis::Real));
     for event in 1..=recording.last() {
         let at = |event| recording.row(event).expect("recorded").at;
-        let (before, here) = (ruler.own((event - 1) as f32), ruler.own(event as f32));
+        let (before, here) = (time_scale.own((event - 1) as f32), time_scale.own(event as f32));
         assert!(before <= here, "event {event}");
         assert_eq!(at(event - 1) == at(event), before == here, "event {event}");
     }
@@ -26,9 +26,9 @@ fn real_places_follow_time_and_simultaneous_events_share_one() {
 #[test]
 fn events_of_one_depth_are_aligned() {
     let session = open("raft", "cold-start");
-    let (recording, ruler) = (session.recording(), TimeScale::new(session.recording(), TimeAxis::Logical));
+    let (recording, time_scale) = (session.recording(), TimeScale::new(session.recording(), TimeAxis::Logical));
     for (event, row) in recording.rows(1, recording.last()).filter(|(_, row)| row.at_process().is_some()) {
-        assert_eq!(ruler.own(event as f32), row.lamport as f32, "event {event}");
+        assert_eq!(time_scale.own(event as f32), row.lamport as f32, "event {event}");
     }
 }
 
@@ -36,12 +36,12 @@ fn events_of_one_depth_are_aligned() {
 fn the_event_at_the_place_of_an_event_stands_there() {
     let session = open("hlc", "wild-clock");
     for axis in TimeAxis::ALL {
-        let ruler = TimeScale::new(session.recording(), axis);
+        let time_scale = TimeScale::new(session.recording(), axis);
         let view = Viewport { first: 0.0, per_step: 1.0, vertical: false };
         let frame = DiagramGeometry::new(view, 100_000.0, 400.0, session.recording().plan().processes, 1.0);
         for event in 0..=session.recording().last() {
-            let place = ruler.own(event as f32);
-            assert_eq!(ruler.own(ruler.nearest(&frame, place) as f32), place, "{axis:?}, event {event}");
+            let place = time_scale.own(event as f32);
+            assert_eq!(time_scale.own(time_scale.nearest(&frame, place) as f32), place, "{axis:?}, event {event}");
         }
     }
 }

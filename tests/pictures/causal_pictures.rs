@@ -137,9 +137,10 @@ fn a_handle_stands_between_two_events_of_its_process_on_every_axis() {
                         ask(&mut session, CausalityMessage::Cut(process, nth));
                         let kept = session.causality.cut.clone().expect("a cut").of(process);
                         assert_eq!(kept, nth.clamp(1, events));
-                        let ruler = session.ruler();
+                        let time_scale = session.time_scale();
                         let history = session.recording().causal_order();
-                        let place = |nth| history.nth_of(process, nth).map(|at| ruler.place(at.event as f32, process));
+                        let place =
+                            |nth| history.nth_of(process, nth).map(|at| time_scale.place(at.event as f32, process));
                         let size = (4000.0, 3000.0);
                         let found = handles(&session, size);
                         assert_eq!(found.len(), usize::from(count));
@@ -163,7 +164,7 @@ fn a_handle_stands_between_two_events_of_its_process_on_every_axis() {
                         if axis == TimeAxis::Step {
                             // Dragged to where it is, it stays.
                             let place = frame.step_at(pt(x, y));
-                            assert_eq!(session.events_before(&ruler, process, place), kept);
+                            assert_eq!(session.events_before(&time_scale, process, place), kept);
                         }
                     }
                 }

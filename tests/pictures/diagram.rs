@@ -73,7 +73,7 @@ fn faults(done: Vec<(u32, Fault)>, change: impl FnOnce(&mut Plan)) -> Session {
     change(&mut plan);
     let plan = Rc::new(plan);
     let decide = |(after, fault)| Decision { after, action: Action::Fault(fault) };
-    let mut recording = Recording::new((entry.behaviour)(&plan), plan, done.into_iter().map(decide).collect());
+    let mut recording = Recording::new(entry.algorithm(&plan), plan, done.into_iter().map(decide).collect());
     recording.record_to(90);
     assert!(recording.refused().is_empty(), "{:?}", recording.refused());
     Session::from_branches(entry, BranchTree::new(recording), 0, 60)
@@ -280,20 +280,20 @@ fn quiet_stretches_fold() {
     let marks: Vec<_> = list.hits.iter().filter(|hit| matches!(hit.id, HitTarget::Fold(_))).collect();
     assert!(!marks.is_empty(), "an idle leader's heartbeats are folded");
     keep("folded.svg", &session, WIDE);
-    let ruler = session.ruler();
+    let time_scale = session.time_scale();
     let (last, mut folded) = (session.recording().last(), 0);
     for event in 1..=last {
-        let (before, here) = (ruler.own(event as f32 - 1.0), ruler.own(event as f32));
+        let (before, here) = (time_scale.own(event as f32 - 1.0), time_scale.own(event as f32));
         assert!(here > before && here <= before + 1.0, "event {event} stands in order");
         folded += u32::from(here < before + 0.99);
     }
-    assert!(ruler.end() < last as f32 && folded > 0);
+    assert!(time_scale.end() < last as f32 && folded > 0);
     let HitTarget::Fold(first) = marks[0].id else { unreachable!() };
-    let fewer = session.ruler().end();
+    let fewer = session.time_scale().end();
     session.update(ViewMessage::Unfold(first));
-    assert!(session.ruler().end() > fewer, "unfolded, it takes its room again");
+    assert!(session.time_scale().end() > fewer, "unfolded, it takes its room again");
     session.update(ViewMessage::ToggleQuiet);
-    assert_eq!(session.ruler().end(), last as f32);
+    assert_eq!(session.time_scale().end(), last as f32);
     session.update(ViewMessage::SetAxis(TimeAxis::Real));
     session.update(ViewMessage::ToggleQuiet);
     assert!(!session.view.looks.quiet && session.feedback.notice.as_ref().is_some_and(|notice| notice.bad));

@@ -79,8 +79,8 @@ fn crashes_decisions_and_acts_of_the_person_are_seen_at_every_zoom_on_every_axis
         for pixels in [0.05, 0.15, 0.4, 1.0, 2.5, 3.9, 4.0, 8.0, 15.9, 16.0, 39.0, 40.0, 60.0] {
             session.diagram.zoom = Zoom::At(pixels);
             let (frame, list) = picture(&session);
-            let ruler = TimeScale::new(session.recording(), axis);
-            let (from, to) = ruler.visible(&frame);
+            let time_scale = TimeScale::new(session.recording(), axis);
+            let (from, to) = time_scale.visible(&frame);
             levels.insert(frame.level(to - from));
             let pins: Vec<_> = list
                 .items
@@ -100,7 +100,7 @@ fn crashes_decisions_and_acts_of_the_person_are_seen_at_every_zoom_on_every_axis
                 .collect();
             for &event in &weighty {
                 let row = session.recording().row(event).expect("recorded");
-                let at = frame.point(ruler.place_of(event, row), row.process.0);
+                let at = frame.point(time_scale.place_of(event, row), row.process.0);
                 if at.x < frame.near() + 2.0 || at.x > frame.far() - 2.0 {
                     continue;
                 }

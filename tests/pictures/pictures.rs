@@ -141,7 +141,7 @@ fn conditions() {
     let decide = |(after, fault)| Decision { after, action: Action::Fault(fault) };
     let plan = Rc::new(shipped.plan);
     let decisions = done.into_iter().map(decide).collect();
-    let mut recording = Recording::new((entry.behaviour)(&plan), plan, decisions);
+    let mut recording = Recording::new(entry.algorithm(&plan), plan, decisions);
     recording.record_to(60);
     let mut session = Session::from_branches(entry, BranchTree::new(recording), 0, 40);
     golden("conditions.svg", &moment(&session, "space-time", Theme::Projector));

@@ -35,7 +35,7 @@ fn both_voted_yes(events: u32) -> Recording {
 fn recorded(algorithm: &str, plan: Plan, events: u32) -> Recording {
     let entry = catalog::find(algorithm).expect("in the catalogue");
     let plan = Rc::new(plan);
-    let mut recording = Recording::new((entry.behaviour)(&plan), plan, Vec::new());
+    let mut recording = Recording::new(entry.algorithm(&plan), plan, Vec::new());
     recording.record_to(events);
     recording
 }
@@ -84,7 +84,7 @@ fn nothing_tells_the_future() {
         for shipped in (entry.scenarios)() {
             let plan = Rc::new(shipped.plan);
             let record = |events: u32| {
-                let mut recording = Recording::new((entry.behaviour)(&plan), plan.clone(), Vec::new());
+                let mut recording = Recording::new(entry.algorithm(&plan), plan.clone(), Vec::new());
                 recording.record_to(events);
                 recording
             };

@@ -18,7 +18,7 @@ pub fn recorded(algorithm: &str, scenario: Option<&str>) -> Recording {
     let entry = catalog::find(algorithm).expect("in the catalogue");
     let shipped = scenario.map_or_else(|| (entry.scenarios)().remove(0), |id| entry.scenario(id).expect("it ships"));
     let plan = Rc::new(shipped.plan.clone());
-    let mut recording = Recording::new((entry.behaviour)(&plan), plan, Vec::new());
+    let mut recording = Recording::new(entry.algorithm(&plan), plan, Vec::new());
     recording.record_to(shipped.events);
     recording
 }

@@ -253,8 +253,8 @@ fn whatever_is_said_about_a_run_is_a_sentence_about_its_processes() {
     for entry in catalog::ALL {
         for shipped in (entry.scenarios)() {
             let name = format!("{} {}", entry.card.id, shipped.id);
-            let behaviour = (entry.behaviour)(&shipped.plan);
-            let names = behaviour.kinds().iter().map(|kind| kind.name).chain([entry.card.name]);
+            let algorithm = entry.algorithm(&shipped.plan);
+            let names = algorithm.kinds().iter().map(|kind| kind.name).chain([entry.card.name]);
             let kinds = names.flat_map(|name| name.split([' ', '(', ')', '-'])).map(str::to_owned).collect();
             let (processes, said) = told(entry, shipped);
             let reader = Reader { processes, kinds: &kinds };
@@ -286,7 +286,7 @@ fn what_the_script_forces_is_told() {
     let plan = Plan::new(entry.card)
         .then(at(1), Action::Deliver { message: first })
         .then(at(2), Action::Fire { process: ProcessId(0), timer: 0 });
-    let mut recording = Recording::new((entry.behaviour)(&plan), Rc::new(plan), Vec::new());
+    let mut recording = Recording::new(entry.algorithm(&plan), Rc::new(plan), Vec::new());
     recording.record_to(4);
     assert_eq!(sentence::event(&recording, 1), "B receives PING from A, forced by the script, and sends ACK to A.");
     let timeout = sentence::event(&recording, 2);

@@ -75,7 +75,7 @@ fn the_question_is_marked_by_its_run_and_its_turn_changes_the_answer() {
     let (opened, exercise) = open_exercise(&file("A question")).expect("the file opens");
     let entry = opened.document.entry().expect("a shipped algorithm");
     let plan = Rc::new(opened.document.plan);
-    let run = Recording::new((entry.behaviour)(&plan), plan, Vec::new());
+    let run = Recording::new(entry.algorithm(&plan), plan, Vec::new());
     let question = &exercise.questions[0];
     let changed = question.turn.as_ref().and_then(|turn| turn.change.made_in(&run)).expect("the change can be made");
     for (mut run, right) in [(run, 2), (changed, 1)] {

@@ -5,12 +5,12 @@ use orrery::sim::Plan;
 
 use super::readme::read;
 use crate::simulator::programs::greeting::ENTRY;
-use crate::support::storm::all_is_well_after_storms;
+use crate::support::transient_faults::properties_hold_after_faults;
 
 #[test]
 fn random_runs_keep_every_promise() {
     let network = Network::preset("reordering").expect("the preset is listed");
-    all_is_well_after_storms(&ENTRY, 100, |_seed| (Plan::new(ENTRY.card).network(network), 0..0));
+    properties_hold_after_faults(&ENTRY, 100, |_seed| (Plan::new(ENTRY.card).network(network), 0..0));
 }
 
 #[test]

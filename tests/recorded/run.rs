@@ -17,7 +17,7 @@ fn recording(run: &RecordedRun) -> Recording {
     let plan = Plan::of_recorded(Arc::new(run.clone()));
     let entry = catalog::find("recorded").unwrap();
     plan.validate(entry.card).unwrap();
-    let mut recording = Recording::new((entry.behaviour)(&plan), plan.into(), Vec::new());
+    let mut recording = Recording::new(entry.algorithm(&plan), plan.into(), Vec::new());
     recording.record_to(100_000);
     recording
 }

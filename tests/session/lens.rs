@@ -29,7 +29,7 @@ fn scenarios() -> impl Iterator<Item = (&'static CatalogEntry, BuiltinScenario)>
 }
 
 fn recorded(entry: &CatalogEntry, plan: &Plan, events: u32) -> Recording {
-    let mut recording = Recording::new((entry.behaviour)(plan), Rc::new(plan.clone()), Vec::new());
+    let mut recording = Recording::new(entry.algorithm(plan), Rc::new(plan.clone()), Vec::new());
     recording.record_to(events.min(LONGEST));
     recording
 }
@@ -63,7 +63,7 @@ fn what_a_process_knows_is_its_causal_past_and_nothing_else() {
                 events += u64::from(known.recording.last());
                 hidden += u64::from(moment - known.recording.last());
                 for other in ProcessId::all(shipped.plan.processes) {
-                    let heard = known.eyes.of(other);
+                    let heard = known.viewpoint().of(other);
                     assert_eq!(heard.map_or(0, |heard| heard.events), counts.of(other), "{name}: of {other}");
                     let Some(heard) = heard else { continue };
                     let at = known.events[heard.event as usize];

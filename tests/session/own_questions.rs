@@ -97,7 +97,7 @@ fn any_question_is_judged_in_any_run() {
         let scenarios = (entry.scenarios)();
         for _ in 0..12 {
             let plan = Rc::new(dice.pick(&scenarios).expect("some ship").plan.clone());
-            let mut run = Recording::new((entry.behaviour)(&plan), plan, Vec::new());
+            let mut run = Recording::new(entry.algorithm(&plan), plan, Vec::new());
             let question = dice.pick(&all).expect("some ship");
             let stop = question.reach(&mut run).unwrap_or_else(|| dice.below(run.len() as usize) as u32);
             let judged = question.judge(&run, stop, &answer(&mut dice));

@@ -416,13 +416,13 @@ fn what_is_refused_is_said_where_it_is_seen() {
             continue;
         }
         refused += 1;
-        let ruler = judged_history.ruler(700.0, 1.0);
+        let time_scale = judged_history.time_scale(700.0, 1.0);
         let (at, client) = judged_history.chosen_place().expect("it is chosen");
-        let (x, y) = (ruler.along(at), ruler.lane(client));
-        let end = judged_history.refusal().map_or(x, |refusal| ruler.along(refusal.prefix as f32));
+        let (x, y) = (time_scale.along(at), time_scale.lane(client));
+        let end = judged_history.refusal().map_or(x, |refusal| time_scale.along(refusal.prefix as f32));
         // In the middle, at the lower edge, at the right edge of the window.
         for (left, top) in [(x - 350.0, y - 150.0), (x - 350.0, y - 300.0), (end - 690.0, y - 150.0)] {
-            let seen = judged_history.picture(ruler, Rect::new(left.max(0.0), top.max(0.0), 700.0, 320.0));
+            let seen = judged_history.picture(time_scale, Rect::new(left.max(0.0), top.max(0.0), 700.0, 320.0));
             let items = &seen.items;
             let text = |words: &str| {
                 let place =
@@ -452,14 +452,14 @@ fn a_window_of_the_picture_shows_a_part_of_it() {
     assert_eq!(paste(&mut session, &history("register-1.log")), None);
     tell(&mut session, HistoryMessage::Choose(40));
     let judged_history = judged_history(&session);
-    let (ruler, whole) = (judged_history.ruler(700.0, 1.0), judged_history.figure());
+    let (time_scale, whole) = (judged_history.time_scale(700.0, 1.0), judged_history.figure());
     let (at, client) = judged_history.chosen_place().expect("it is chosen");
-    let (left, top) = (ruler.along(at) - 350.0, ruler.lane(client) - 100.0);
-    let seen = judged_history.picture(ruler, Rect::new(left, top, 700.0, 320.0));
+    let (left, top) = (time_scale.along(at) - 350.0, time_scale.lane(client) - 100.0);
+    let seen = judged_history.picture(time_scale, Rect::new(left, top, 700.0, 320.0));
     assert!(seen.items.len() * 3 < whole.items.len(), "{} of {}", seen.items.len(), whole.items.len());
     let hit = seen.hit_at(orrery::scene::draw::path::pt(350.0, 100.0), 24.0).map(|hit| hit.id);
     assert_eq!(hit, Some(HitTarget::Handle(40)));
-    assert!((ruler.place(ruler.along(12.25)) - 12.25).abs() < 0.01);
+    assert!((time_scale.place(time_scale.along(12.25)) - 12.25).abs() < 0.01);
     let words = SvgOptions { title: "A window", background: Some(Tone::Canvas), ..SvgOptions::default() };
     for (name, theme) in [("light", Theme::Light), ("dark", Theme::Dark), ("projector", Theme::Projector)] {
         golden(&format!("history_window_{name}.svg"), &svg(&seen, theme, &words));

@@ -46,7 +46,7 @@ fn files() -> Vec<(String, String)> {
 
 fn record(entry: &CatalogEntry, plan: Plan) -> Recording {
     let plan = Rc::new(plan);
-    Recording::new((entry.behaviour)(&plan), plan, Vec::new())
+    Recording::new(entry.algorithm(&plan), plan, Vec::new())
 }
 
 fn shipped_run(entry: &CatalogEntry, question: &Question) -> Recording {

@@ -249,7 +249,7 @@ fn deeds_happen_to_what_is_selected_and_close_the_panel() {
     assert!([A, B].iter().all(|liar| session.world().host(*liar).is_some_and(|slot| slot.is_byzantine())), "both lie");
     set(&mut session, FieldId::Count, "0");
     session.update(ActMessage::Form(FormAction::CrashPoint));
-    assert!(session.world().host(B).is_some_and(|slot| slot.doom.is_some()));
+    assert!(session.world().host(B).is_some_and(|host| host.armed_crash().is_some()));
     set(&mut session, FieldId::Peer, "2");
     set(&mut session, FieldId::InTransit, "2");
     session.update(ActMessage::Form(FormAction::CutOneWay));

@@ -100,7 +100,7 @@ fn a_run_on_better_links_is_told_in_the_same_words() {
     let entry = catalog::find("two-phase-commit").expect("it ships");
     let sentences = |stack: LinkStack| -> BTreeSet<String> {
         let plan = Rc::new(entry.scenario("commit-then-abort").expect("it ships").plan.stack(stack));
-        let mut recording = Recording::new((entry.behaviour)(&plan), plan, Vec::new());
+        let mut recording = Recording::new(entry.algorithm(&plan), plan, Vec::new());
         recording.record_to(200);
         (1..recording.len()).map(|event| told(&recording, event)).collect()
     };

@@ -14,7 +14,8 @@ pub fn assumed(world: &World, dice: &mut Dice) -> Option<Action> {
     let flying = messages_in_flight(world);
     let message = dice.pick(&flying).copied();
     let process = ProcessId(dice.below(usize::from(world.plan().processes)) as u16);
-    let faulty = world.hosts().iter().any(|host| host.status() == ProcessStatus::Crashed || host.doom.is_some());
+    let faulty =
+        world.hosts().iter().any(|host| host.status() == ProcessStatus::Crashed || host.armed_crash().is_some());
     // Some algorithms tolerate only a limited number of crashes, but at least one.
     let bears_any = card.timing != Synchrony::Synchronous && card.failures < FailureModel::Byzantine;
     let crashes = card.failures > FailureModel::None && (bears_any || !faulty);

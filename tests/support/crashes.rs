@@ -49,7 +49,7 @@ pub fn play(entry: &CatalogEntry, plan: &Plan, seed: u64, crashes: fn(usize) -> 
             4 if left > 0 => {
                 let sends = 1 + dice.below(3) as u32;
                 let process = ProcessId(process);
-                let armed = run.world.host(process).is_some_and(|host| host.doom.is_some());
+                let armed = run.world.host(process).is_some_and(|host| host.armed_crash().is_some());
                 let crash = match dice.percent(50) {
                     true => Fault::Crash { process },
                     false => Fault::CrashAfterSends { process, sends, kind: None },

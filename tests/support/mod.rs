@@ -71,7 +71,7 @@ impl Run {
     pub fn new(entry: &CatalogEntry, plan: &Plan) -> Run {
         let plan = Rc::new(plan.clone());
         let mut step = Step::default();
-        let world = World::new((entry.behaviour)(&plan), plan, &mut step);
+        let world = World::new(entry.algorithm(&plan), plan, &mut step);
         Run { world, step }
     }
 

@@ -22,7 +22,7 @@ fn random_run(entry: &CatalogEntry, plan: &Plan, events: u32, dice: &mut Dice) -
     if plan.validate(entry.card).is_err() {
         plan.network = PRESETS[0].network;
     }
-    let mut recording = Recording::new((entry.behaviour)(&plan), Rc::new(plan), Vec::new());
+    let mut recording = Recording::new(entry.algorithm(&plan), Rc::new(plan), Vec::new());
     while recording.len() < events {
         let acted = dice.percent(20).then(|| meddling(recording.head(), dice)).flatten();
         match acted.and_then(|action| recording.fork(recording.last(), &action).ok()) {

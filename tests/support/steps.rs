@@ -50,7 +50,7 @@ pub fn messages_in_flight(world: &World) -> Vec<MessageId> {
 
 /// Sentences that tell the first `events` events of a run, one a line.
 pub fn sentences(entry: &CatalogEntry, events: u32, plan: Plan) -> String {
-    let mut recording = Recording::new((entry.behaviour)(&plan), plan.into(), Vec::new());
+    let mut recording = Recording::new(entry.algorithm(&plan), plan.into(), Vec::new());
     recording.record_to(events);
     (0..recording.len()).map(|event| told(&recording, event) + "\n").collect()
 }

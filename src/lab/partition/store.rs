@@ -95,7 +95,7 @@ impl Store {
             let request = Action::Request { process: ProcessId(client), offer: writes.into(), argument: writes.into() };
             plan = plan.then(When::At(Time(micros(call + CLIENT_DELAY))), request);
         }
-        let mut run = Recording::new((entry.behaviour)(&plan), Rc::new(plan), Vec::new());
+        let mut run = Recording::new(entry.algorithm(&plan), Rc::new(plan), Vec::new());
         run.record_to(MAX_EVENTS);
         observe(&run, bars)
     }

@@ -129,6 +129,11 @@ impl<'a> SceneInput<'a> {
         &self.ruler
     }
 
+    /// Time scale to change, for another axis or for columns that two runs share.
+    pub fn time_scale_mut(&mut self) -> &mut TimeScale<'a> {
+        &mut self.ruler
+    }
+
     /// Knowledge of the process whose lens is on; `None` if the whole run is shown.
     pub fn viewpoint(&self) -> Option<&Viewpoint> {
         self.eyes.as_deref()

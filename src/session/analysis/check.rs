@@ -25,7 +25,7 @@ pub fn not_promised(world: &World, found: &Counterexample, property: u8) -> Vec<
     let faults = found.schedule.acts().into_iter().filter(|(_, act)| matches!(act, Action::Fault(_)));
     plan.script.extend(faults.map(|(_, act)| ScriptEntry { when: When::At(Time::ZERO), act }));
     let Some(entry) = catalog::find(world.algorithm().card().id) else { return Vec::new() };
-    let algorithm = (entry.behaviour)(&plan);
+    let algorithm = entry.algorithm(&plan);
     let info = algorithm.properties().get(usize::from(property));
     info.map_or(Vec::new(), |info| world.plan().not_promised(&*algorithm, info))
 }

@@ -201,26 +201,26 @@ impl Shown {
         let mut one = self.scene_input(moment, hover.filter(|hit| !matches!(hit, HitTarget::Other(_))), scale);
         (one.causal, one.ghost) = (None, None);
         let axis = if shown.align == Alignment::Time { TimeAxis::Real } else { TimeAxis::Step };
-        one.ruler = TimeScale::new(one.recording, axis);
+        *one.time_scale_mut() = TimeScale::new(one.recording, axis);
         let mut two = SceneInput::at(other, linked, &FontTable);
-        two.ruler = one.ruler.over(other);
+        *two.time_scale_mut() = one.time_scale().over(other);
         (two.scale, two.folded, two.selection) = (scale, one.folded, Selection::Event(linked));
         two.hover =
             hover.and_then(|hit| if let HitTarget::Other(event) = hit { Some(HitTarget::Event(event)) } else { None });
         if shown.align == Alignment::Match {
-            one.ruler.columns = Some((base, &cached.columns[0]));
-            two.ruler.columns = Some((base, &cached.columns[1]));
+            one.time_scale_mut().columns = Some((base, &cached.columns[0]));
+            two.time_scale_mut().columns = Some((base, &cached.columns[1]));
         }
         one.tied = Some((base, cached.same[0].clone()));
         two.tied = Some((base, cached.same[1].clone()));
-        let start = one.ruler.own(base as f32);
-        let end = one.ruler.end().max(two.ruler.end());
+        let start = one.time_scale().own(base as f32);
+        let end = one.time_scale().end().max(two.time_scale().end());
         let room = (width - (88.0 + FOLD) * scale).max(1.0);
         let least = room / (end - start + 3.0);
         let per_step = self.pixels(least, self.narrowest() * scale);
         let fold = FOLD * scale / per_step;
         let places = room / per_step + fold;
-        let here = one.ruler.own(one.moment.ceil()) - start;
+        let here = one.time_scale().own(one.moment.ceil()) - start;
         let first = self.diagram.scroll.unwrap_or_else(|| start - fold + follow(here, end - start, places - fold));
         let view = Viewport { first, per_step, vertical: false };
         let chosen = match hover {

@@ -399,7 +399,7 @@ impl JudgedHistory {
     }
 
     /// Scale at which the history fills a picture of this width, zoomed by `times`.
-    pub fn ruler(&self, width: f32, times: f32) -> HistoryScale {
+    pub fn time_scale(&self, width: f32, times: f32) -> HistoryScale {
         HistoryScale::filling(&self.history, &FontTable, width).zoomed(&self.history, &FontTable, times)
     }
 

@@ -10,12 +10,12 @@ use crate::session::shown::Shown;
 
 impl Shown {
     /// Time scale of the diagram as it is shown.
-    pub fn ruler(&self) -> TimeScale<'_> {
-        self.ruler_on(self.view.looks.axis)
+    pub fn time_scale(&self) -> TimeScale<'_> {
+        self.time_scale_on(self.view.looks.axis)
     }
 
     /// Time scale on the given axis. A moved event is drawn elsewhere on the axis of steps only.
-    pub fn ruler_on(&self, axis: TimeAxis) -> TimeScale<'_> {
+    pub fn time_scale_on(&self, axis: TimeAxis) -> TimeScale<'_> {
         // The run may have become another one under it.
         let is_there = |shift: &MovedEvent| {
             let point = self.recording().causal_order().point(shift.event);
@@ -30,7 +30,7 @@ impl Shown {
 
     /// Moved event, as the diagram shows it.
     pub(in crate::session) fn event_slide(&self) -> Option<Rc<EventSlide>> {
-        let (shift, blocked) = (self.ruler().shift?, self.causality.slide?.1);
+        let (shift, blocked) = (self.time_scale().shift?, self.causality.slide?.1);
         let room = self.recording().reorder_range(shift.event)?;
         let MovedEvent { event, to, .. } = shift;
         let sentence = match blocked {

@@ -96,7 +96,7 @@ impl SweepJob {
 
     /// The violated properties that the algorithm does not promise under this plan, each with a reason.
     pub fn not_promised(&self) -> Vec<(String, String)> {
-        let algorithm = (self.job.entry.behaviour)(&self.job.plan);
+        let algorithm = self.job.entry.algorithm(&self.job.plan);
         let counted = algorithm.properties().iter().zip(&self.tally.properties);
         let violated = counted.filter(|(_, counts)| counts[FinalStatus::Violated as usize] > 0);
         let reasons = violated.map(|(info, _)| (info.name.to_owned(), self.job.plan.not_promised(&*algorithm, info)));

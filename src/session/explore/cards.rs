@@ -191,7 +191,7 @@ impl Session {
         let (entry, scenarios) = self.workspace.explore.scenarios(algorithm)?;
         let shipped = scenarios.iter().find(|shipped| shipped.id == scenario)?;
         let plan = Rc::new(shipped.plan.clone());
-        let mut run = Recording::new((entry.behaviour)(&plan), plan, Vec::new());
+        let mut run = Recording::new(entry.algorithm(&plan), plan, Vec::new());
         let question = self.question_of(entry, shipped);
         let event = question.and_then(|question| question.reach(&mut run)).unwrap_or(shipped.open_at);
         run.record_to(event + 1);

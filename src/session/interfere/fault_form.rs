@@ -293,7 +293,7 @@ impl Shown {
         points.extend(self.message_kinds().into_iter().map(|kind| format!("send of {kind}")));
         GroupView {
             name: "Crash at an exact point",
-            state: host.and_then(|host| host.doom).map_or(String::new(), |armed| {
+            state: host.and_then(|host| host.armed_crash()).map_or(String::new(), |armed| {
                 let fault = match armed.kind {
                     Some(_) => Fault::CrashAfterSends { process, sends: armed.left, kind: armed.kind },
                     None => Fault::CrashAfterEffects { process, count: armed.left, of: armed.of },

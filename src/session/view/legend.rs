@@ -71,8 +71,8 @@ impl Shown {
             );
         };
         let geometry = DiagramGeometry::of(input, shown.view, shown.size.0, shown.size.1);
-        let (from, to) = input.ruler.visible(&geometry);
-        let level = geometry.level(input.ruler.apart(from, to));
+        let (from, to) = input.time_scale().visible(&geometry);
+        let level = geometry.level(input.time_scale().apart(from, to));
         (from, to, if geometry.is_crowded() { level.min(DetailLevel::Ticks) } else { level })
     }
 
@@ -253,11 +253,11 @@ fn add_state_marks(marks: &mut Set<LegendMark>, input: &SceneInput<'_>) {
         marks.extend((host.status() == ProcessStatus::Paused).then_some(LegendMark::Paused));
         marks.extend((host.percent != 100).then_some(LegendMark::Slow));
         marks.extend(Host::is_byzantine(host).then_some(LegendMark::Byzantine));
-        let blank = input.eyes.as_ref().is_some_and(|viewpoint| viewpoint.is_blank(process));
+        let blank = input.viewpoint().is_some_and(|viewpoint| viewpoint.is_blank(process));
         if let Some(state) = host.state.as_ref().filter(|_| !blank && input.count() <= DETAILED) {
             marks.extend((!host.timers.is_empty()).then_some(LegendMark::TimerLeft));
             let summary = world.algorithm().summary(&**state, input.count());
-            marks.extend((!summary.pips.is_empty() && input.eyes.is_none()).then_some(LegendMark::Votes));
+            marks.extend((!summary.pips.is_empty() && input.viewpoint().is_none()).then_some(LegendMark::Votes));
             let standing = |(cell, number): (&LogCell, u32)| match cell.settled {
                 _ if number < summary.applied => LegendMark::Applied,
                 true => LegendMark::Settled,

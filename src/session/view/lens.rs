@@ -234,7 +234,7 @@ impl Session {
         {
             let unchanged =
                 (seen.shown.playback.playing, seen.shown.view.speed) == (self.playback.playing, self.view.speed);
-            if unchanged && seen.known.eyes.process == process {
+            if unchanged && seen.known.viewpoint().process == process {
                 self.lens_view = earlier;
                 return;
             }

@@ -101,7 +101,7 @@ impl Shown {
     /// Visible part and zoom for time that runs down, or right.
     pub fn framed_as(&self, vertical: bool, input: &SceneInput<'_>, width: f32, height: f32) -> DiagramExtent {
         let room = ((if vertical { height } else { width }) - 100.0 * input.scale).max(1.0);
-        let end = input.ruler.end();
+        let end = input.time_scale().end();
         let least = (room / (end + 2.0)).clamp(f32::MIN_POSITIVE, WIDEST);
         let usual = self.narrowest() * input.scale;
         let mut per_step = self.pixels(least, usual);
@@ -116,7 +116,7 @@ impl Shown {
             Some(first) => first,
             None => {
                 // While a token flies the ground stays where it will be.
-                let first = follow(input.ruler.own(input.moment.ceil()), end, places);
+                let first = follow(input.time_scale().own(input.moment.ceil()), end, places);
                 let fits = end + 2.0 <= places || per_step < usual || per_step >= 1.5 * usual;
                 if fits { first } else { first + before / per_step - 0.5 }
             }
@@ -151,7 +151,7 @@ impl Shown {
         let input = self.scene_input(self.playback.event as f32, None, scale);
         let mut shown = self.geometry(&input, width, height);
         if let Some((from, to)) = stretch {
-            let (from, to) = (input.ruler.own(from as f32), input.ruler.own(to as f32));
+            let (from, to) = (input.time_scale().own(from as f32), input.time_scale().own(to as f32));
             let room = ((if shown.view.vertical { height } else { width }) - 100.0 * scale).max(1.0);
             let per_step = (room / (to - from + 2.0)).clamp(f32::MIN_POSITIVE, WIDEST);
             drop(input);
@@ -183,7 +183,7 @@ impl Shown {
             self.diagram.zoom = Zoom::At(pixels.clamp(shown.least.min(LARGEST), LARGEST));
             return;
         }
-        let head = self.ruler().own(self.playback.event as f32);
+        let head = self.time_scale().own(self.playback.event as f32);
         let first = shown.view.first;
         let at = if (first..=first + shown.places).contains(&head) { head } else { first + shown.places / 2.0 };
         self.zoom_at(pixels / shown.view.per_step, at);
@@ -230,7 +230,7 @@ impl Shown {
             self.geometry(&self.scene_input(self.playback.event as f32, None, drawn.scale), drawn.size.0, drawn.size.1)
         };
         let DiagramExtent { view, places, .. } = if self.comparison.compare.is_some() { drawn } else { now() };
-        let time_scale = self.ruler();
+        let time_scale = self.time_scale();
         let lanes = if time_scale.axis.is_shared() { 1 } else { self.recording().plan().processes };
         let time_scale = &time_scale;
         let edges = |place| ProcessId::all(lanes).map(move |process| time_scale.edge(process, place));
@@ -241,7 +241,7 @@ impl Shown {
     /// Brings an event to the middle.
     pub(in crate::session) fn centre(&mut self, event: u32) {
         let Some(shown) = self.diagram.shown.get() else { return };
-        let place = self.ruler().own(event as f32);
+        let place = self.time_scale().own(event as f32);
         self.scroll_to(place - shown.places / 2.0, shown);
     }
 
@@ -250,7 +250,7 @@ impl Shown {
         if !first.is_finite() {
             return;
         }
-        let end = self.ruler().end();
+        let end = self.time_scale().end();
         let first = first.clamp((end - shown.places).min(0.0), end.max(0.0));
         self.diagram.zoom = Zoom::At(shown.view.per_step);
         self.diagram.scroll = Some(first);
@@ -492,7 +492,7 @@ mod tests {
                     let edges = [geometry.along(view.first) - before, geometry.along(view.first) - before + length];
                     let radius = 8.0 * geometry.glyph_scale() - 0.01;
                     let is_cut = |event: u32| {
-                        let at = geometry.along(input.ruler.own(event as f32));
+                        let at = geometry.along(input.time_scale().own(event as f32));
                         edges.iter().any(|edge| (at - edge).abs() < radius)
                     };
                     (0..=session.recording().last()).filter(|event| is_cut(*event)).count()

@@ -35,7 +35,7 @@ fn name_in_program(parameter: &Parameter) -> String {
 pub fn with_twin(mut document: Document, entry: &CatalogEntry, program: &Program) -> (Document, Vec<MissingSetting>) {
     let plan = &document.plan;
     let mut missing = Vec::new();
-    if !(entry.behaviour)(plan).corrections(plan.rules_version()).is_empty() {
+    if !entry.algorithm(plan).corrections(plan.rules_version()).is_empty() {
         missing.push(MissingSetting::FormerRules);
     }
     let is_off = |variant: &&Variant| plan.broken_rules().any(|id| id == variant.id);

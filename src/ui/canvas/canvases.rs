@@ -211,7 +211,7 @@ impl Canvases {
 
     /// The step at this point of the diagram.
     pub fn step_at(&self, session: &Shown, x: f32, y: f32) -> u32 {
-        let time_scale = session.ruler();
+        let time_scale = session.time_scale();
         self.geometry.as_ref().map_or(0, |geometry| time_scale.nearest(geometry, geometry.step_at(pt(x, y))))
     }
 }

@@ -35,7 +35,7 @@ impl HandleDrag {
     pub fn dragged(&mut self, session: &Shown, (place, lane): (f32, u16)) -> Option<SessionMessage> {
         let message = match self.target {
             Dragged::Handle(process) => {
-                let events = session.events_before(&session.ruler(), process, place).max(1);
+                let events = session.events_before(&session.time_scale(), process, place).max(1);
                 SessionMessage::Causality(CausalityMessage::Cut(process, events))
             }
             Dragged::Event(event) => {

@@ -401,7 +401,7 @@ impl Picture {
         let scale = session.view.looks.theme.enlargement();
         self.scrolled.scale = scale;
         let (width, _) = self.scrolled.viewport_size()?;
-        let time_scale = history.ruler(width, self.zoom_factor);
+        let time_scale = history.time_scale(width, self.zoom_factor);
         self.scrolled.set_size(&self.scrolled.content, (time_scale.width.max(width), time_scale.height))?;
         // The viewport has grown with its content by now.
         let height = self.scrolled.viewport_size()?.1.min(time_scale.height);

@@ -80,7 +80,7 @@ fn time(micros: u64) -> String {
 }
 
 fn properties(sweep: &SweepJob) -> Vec<String> {
-    let algorithm = (sweep.job.entry.behaviour)(&sweep.job.plan);
+    let algorithm = sweep.job.entry.algorithm(&sweep.job.plan);
     algorithm.properties().iter().map(|info| info.name.to_owned()).collect()
 }
 
