@@ -7,7 +7,6 @@
 
 mod contract;
 mod methods;
-mod recorded;
 
 pub mod algorithms;
 pub mod catalog;
@@ -22,6 +21,7 @@ pub mod history;
 pub mod lesson;
 pub mod links;
 pub mod model;
+pub mod recorded;
 pub mod scene;
 pub mod session;
 pub mod sim;

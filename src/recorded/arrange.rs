@@ -32,18 +32,18 @@ pub enum RecordedError {
 
 /// Run as a form states it. Events of one process stand in their order; those of different processes need not.
 #[derive(Clone, Debug, Default)]
-pub struct Draft {
-    /// The run so far. [`Draft::arranged`] gives it its order, its lanes and its virtual times.
-    pub(crate) run: RecordedRun,
+pub struct RunBuilder {
+    /// The run so far. [`RunBuilder::arranged`] gives it its order, its lanes and its virtual times.
+    pub run: RecordedRun,
     /// Processes by name.
-    pub(super) names: BTreeMap<String, u16>,
+    pub(crate) names: BTreeMap<String, u16>,
 }
 
-impl Draft {
-    /// Draft that begins with what a run has.
-    pub(super) fn of(run: RecordedRun) -> Draft {
+impl RunBuilder {
+    /// Builder that begins with what a run has.
+    pub(super) fn of(run: RecordedRun) -> RunBuilder {
         let names = (0..).zip(&run.processes).map(|(number, process)| (process.name.clone(), number)).collect();
-        Draft { run, names }
+        RunBuilder { run, names }
     }
 
     /// Process with this name, made if there is none.
@@ -119,26 +119,26 @@ impl Draft {
         let mut done = vec![0usize; lanes.len()];
         let mut is_done = vec![false; self.run.events.len()];
         let mut ready = BinaryHeap::new();
-        let waits = |draft: &Draft, is_done: &[bool], event: u32| {
-            let receives = &draft.run.events[event as usize].receives;
-            let sent = receives.iter().filter_map(|message| draft.run.messages[*message as usize].sent);
+        let waits = |builder: &RunBuilder, is_done: &[bool], event: u32| {
+            let receives = &builder.run.events[event as usize].receives;
+            let sent = receives.iter().filter_map(|message| builder.run.messages[*message as usize].sent);
             sent.filter(|sent| !is_done[*sent as usize]).count()
         };
         // Queues the next event of a lane, unless it waits for a sending.
         let enqueue_next =
-            |draft: &mut Draft, ready: &mut BinaryHeap<_>, done: &[usize], is_done: &[bool], lane: usize| {
+            |builder: &mut RunBuilder, ready: &mut BinaryHeap<_>, done: &[usize], is_done: &[bool], lane: usize| {
                 let Some(&event) = lanes[lane].get(done[lane]) else { return };
-                if waits(draft, is_done, event) > 0 {
+                if waits(builder, is_done, event) > 0 {
                     return;
                 }
-                let place = |event: u32| draft.run.events[event as usize].place;
+                let place = |event: u32| builder.run.events[event as usize].place;
                 let before = done[lane].checked_sub(1).map_or(0, |before| place(lanes[lane][before]));
-                let known = &draft.run.events[event as usize];
-                let sent = known.receives.iter().filter_map(|message| draft.run.messages[*message as usize].sent);
+                let known = &builder.run.events[event as usize];
+                let sent = known.receives.iter().filter_map(|message| builder.run.messages[*message as usize].sent);
                 let sent = sent.map(place).max().unwrap_or(0);
                 let at = (before + 1 + known.gap).max(sent + 1);
                 let key = if timed { known.time.unwrap_or(0) } else { i64::from(at) };
-                draft.run.events[event as usize].place = at;
+                builder.run.events[event as usize].place = at;
                 ready.push(Reverse((key, lane, event)));
             };
         for lane in 0..lanes.len() {

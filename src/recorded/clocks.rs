@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use super::arrange::Draft;
+use super::arrange::RunBuilder;
 use super::run::{MAX_PROCESSES, RecordedMessage, StatedClock};
 use crate::model::ProcessId;
 
@@ -17,20 +17,20 @@ fn entry(clock: &Entries, process: u16) -> Option<u64> {
 }
 
 /// Joins the events by their vector clocks. Remarks on clocks that go back, or count events that the log does not have.
-pub fn join_by_clocks(draft: &mut Draft) {
-    let count = draft.run.processes.len();
+pub fn join_by_clocks(builder: &mut RunBuilder) {
+    let count = builder.run.processes.len();
     if count > MAX_PROCESSES {
         return;
     }
     // Events of each process by their own entry, ascending.
     let mut own: Vec<Vec<(u64, u32)>> = vec![Vec::new(); count];
-    let clocks: Vec<Entries> = draft.run.events.iter().map(|event| entries(event.details.as_deref())).collect();
+    let clocks: Vec<Entries> = builder.run.events.iter().map(|event| entries(event.details.as_deref())).collect();
     let mut remarks = Vec::new();
-    for (number, event) in (0u32..).zip(&draft.run.events) {
+    for (number, event) in (0u32..).zip(&builder.run.events) {
         let value = entry(&clocks[number as usize], event.process.0).unwrap_or(0);
         let lane = &mut own[event.process.index()];
         if let Some((last, _)) = lane.last().filter(|(last, _)| *last >= value) {
-            let name = &draft.run.processes[event.process.index()].name;
+            let name = &builder.run.processes[event.process.index()].name;
             let text = format!("the clock of {name} does not go on: its own entry is {value} after {last}.");
             remarks.push((event.line, number, text));
             continue;
@@ -40,7 +40,7 @@ pub fn join_by_clocks(draft: &mut Draft) {
     let mut known: Vec<Vec<u64>> = vec![vec![0; count]; count];
     let mut messages: Vec<(u32, u32)> = Vec::new();
     let mut missing: BTreeMap<u16, (u32, u32, u64, u64)> = BTreeMap::new();
-    for (number, event) in (0u32..).zip(&draft.run.events) {
+    for (number, event) in (0u32..).zip(&builder.run.events) {
         let me = event.process.index();
         let news: Vec<(u16, u64)> = clocks[number as usize]
             .iter()
@@ -80,20 +80,20 @@ pub fn join_by_clocks(draft: &mut Draft) {
         }
     }
     for (process, (line, event, value, entry)) in missing {
-        let name = &draft.run.processes[usize::from(process)].name;
+        let name = &builder.run.processes[usize::from(process)].name;
         let text =
             format!("this clock counts {value} events of {name}, and the log has none between {entry} and that.");
         remarks.push((line, event, text));
     }
     for (line, event, text) in remarks {
-        draft.remark(line, Some(event), text);
+        builder.remark(line, Some(event), text);
     }
     for (sent, received) in messages {
-        let (from, to) = (draft.run.events[sent as usize].process, draft.run.events[received as usize].process);
-        let line = draft.run.events[received as usize].line;
+        let (from, to) = (builder.run.events[sent as usize].process, builder.run.events[received as usize].process);
+        let line = builder.run.events[received as usize].line;
         let ends =
             RecordedMessage { sent: Some(sent), from: Some(from), to: Some(to), line, ..RecordedMessage::default() };
-        draft.message(RecordedMessage { received: vec![received], ..ends });
+        builder.message(RecordedMessage { received: vec![received], ..ends });
     }
 }
 

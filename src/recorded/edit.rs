@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::arrange::Draft;
+use super::arrange::RunBuilder;
 use super::run::{RecordedEvent, RecordedMessage, RecordedRun, Span};
 use super::text::read_text;
 use super::write_text::write_text;
@@ -68,13 +68,14 @@ pub enum Edit {
 
 /// Text of the drawing after a change. A change that makes no sense is refused with a sentence.
 pub fn edited(run: &RecordedRun, edit: &Edit) -> Result<String, String> {
-    let mut draft = Draft::of(RecordedRun { remarks: Vec::new(), text: None, others: Vec::new(), ..run.clone() });
-    name_events(&mut draft, run);
-    let title = draft.run.title.clone();
-    apply(&mut draft, run, edit)?;
+    let mut builder =
+        RunBuilder::of(RecordedRun { remarks: Vec::new(), text: None, others: Vec::new(), ..run.clone() });
+    name_events(&mut builder, run);
+    let title = builder.run.title.clone();
+    apply(&mut builder, run, edit)?;
     let comments: Vec<&str> =
         run.text.iter().flat_map(|text| text.lines()).filter(|line| line.trim_start().starts_with('#')).collect();
-    let arranged = draft.arranged(true).map_err(|error| format!("{error}."))?;
+    let arranged = builder.arranged(true).map_err(|error| format!("{error}."))?;
     if let Some(mistake) = arranged.mistake() {
         return Err(mistake.text.clone());
     }
@@ -91,14 +92,14 @@ pub fn edited(run: &RecordedRun, edit: &Edit) -> Result<String, String> {
 }
 
 /// Gives every event without a name and words the first free letters, so that it can be spoken of.
-fn name_events(draft: &mut Draft, run: &RecordedRun) {
-    let mut taken: BTreeSet<String> = draft.run.events.iter().map(|event| event.name.to_string()).collect();
+fn name_events(builder: &mut RunBuilder, run: &RecordedRun) {
+    let mut taken: BTreeSet<String> = builder.run.events.iter().map(|event| event.name.to_string()).collect();
     taken.extend(run.processes.iter().map(|process| process.name.clone()));
     for process in ProcessId::all(run.processes.len() as u16) {
         for event in run.lane(process) {
-            if draft.run.events[*event as usize].name.is_empty() {
+            if builder.run.events[*event as usize].name.is_empty() {
                 let name = free_name(&mut taken);
-                draft.run.events[*event as usize].name = name.into();
+                builder.run.events[*event as usize].name = name.into();
             }
         }
     }
@@ -114,61 +115,61 @@ fn free_name(taken: &mut BTreeSet<String>) -> String {
     name
 }
 
-fn apply(draft: &mut Draft, run: &RecordedRun, edit: &Edit) -> Result<(), String> {
+fn apply(builder: &mut RunBuilder, run: &RecordedRun, edit: &Edit) -> Result<(), String> {
     let missing = || "It is gone from the drawing.".to_owned();
     match edit {
         Edit::AddProcess => {
             let letters = (0..).map(|number| ProcessId(number).letter());
-            let name = letters.into_iter().find(|name| !draft.names.contains_key(name)).unwrap_or_default();
-            draft.process(&name);
+            let name = letters.into_iter().find(|name| !builder.names.contains_key(name)).unwrap_or_default();
+            builder.process(&name);
         }
         Edit::AddEvent { process, after } => {
-            insert(draft, run, *process, *after)?;
+            insert(builder, run, *process, *after)?;
         }
         Edit::Connect { from, to } => {
             let known =
-                |event: u32| draft.run.events.get(event as usize).map(|event| event.process).ok_or_else(missing);
+                |event: u32| builder.run.events.get(event as usize).map(|event| event.process).ok_or_else(missing);
             let (sender, receiver) = (known(*from)?, known(*to)?);
-            connect(draft, (*from, sender), (Some(*to), receiver))?;
+            connect(builder, (*from, sender), (Some(*to), receiver))?;
         }
         Edit::Send { from, to, after } => {
-            let sender = draft.run.events.get(*from as usize).map(|event| event.process).ok_or_else(missing)?;
+            let sender = builder.run.events.get(*from as usize).map(|event| event.process).ok_or_else(missing)?;
             if sender == *to {
                 return Err("A message goes to another process.".to_owned());
             }
-            let new = insert(draft, run, *to, *after)?;
+            let new = insert(builder, run, *to, *after)?;
             // The new event may stand before the sender in the list.
             let from = if *from >= new { from + 1 } else { *from };
-            connect(draft, (from, sender), (Some(new), *to))?;
+            connect(builder, (from, sender), (Some(new), *to))?;
         }
         Edit::Lose { from, to } => {
-            let sender = draft.run.events.get(*from as usize).map(|event| event.process).ok_or_else(missing)?;
-            connect(draft, (*from, sender), (None, *to))?;
+            let sender = builder.run.events.get(*from as usize).map(|event| event.process).ok_or_else(missing)?;
+            connect(builder, (*from, sender), (None, *to))?;
         }
         Edit::Describe { event, words } => {
-            draft.run.events.get_mut(*event as usize).ok_or_else(missing)?.words = words.trim().into();
+            builder.run.events.get_mut(*event as usize).ok_or_else(missing)?.words = words.trim().into();
         }
         Edit::Name { message, text } => {
-            draft.run.messages.get_mut(*message as usize).ok_or_else(missing)?.text = text.trim().into();
+            builder.run.messages.get_mut(*message as usize).ok_or_else(missing)?.text = text.trim().into();
         }
         Edit::Rename { process, name } => {
             let name = name.trim();
-            if name.is_empty() || draft.names.get(name).is_some_and(|known| *known != process.0) {
+            if name.is_empty() || builder.names.get(name).is_some_and(|known| *known != process.0) {
                 return Err(format!("“{name}” cannot be its name: it is empty, or another process has it."));
             }
-            draft.run.processes.get_mut(process.index()).ok_or_else(missing)?.name = name.to_owned();
+            builder.run.processes.get_mut(process.index()).ok_or_else(missing)?.name = name.to_owned();
         }
-        Edit::RemoveEvent(event) => remove(draft, run, *event)?,
-        Edit::RemoveMessage(message) => disconnect(draft, *message),
+        Edit::RemoveEvent(event) => remove(builder, run, *event)?,
+        Edit::RemoveMessage(message) => disconnect(builder, *message),
         Edit::Shift { event, right } => {
-            let gap = &mut draft.run.events.get_mut(*event as usize).ok_or_else(missing)?.gap;
+            let gap = &mut builder.run.events.get_mut(*event as usize).ok_or_else(missing)?.gap;
             *gap = if *right { *gap + 1 } else { gap.checked_sub(1).ok_or("There is no free place before it.")? };
         }
         Edit::Span { event, words } => {
-            let process = draft.run.events.get(*event as usize).map(|event| event.process).ok_or_else(missing)?;
+            let process = builder.run.events.get(*event as usize).map(|event| event.process).ok_or_else(missing)?;
             let before = run.lane(process).partition_point(|other| other <= event) as u32;
             let to = (before < run.lane(process).len() as u32).then_some(before);
-            draft.run.spans.push(Span {
+            builder.run.spans.push(Span {
                 process,
                 words: words.trim().to_owned(),
                 from: before,
@@ -176,32 +177,32 @@ fn apply(draft: &mut Draft, run: &RecordedRun, edit: &Edit) -> Result<(), String
                 times: (None, None),
             });
         }
-        Edit::Title(title) => draft.run.title = title.trim().to_owned(),
+        Edit::Title(title) => builder.run.title = title.trim().to_owned(),
     }
     Ok(())
 }
 
 /// Inserts an event into a lane, and returns its number. Numbers from there on grow by 1.
-fn insert(draft: &mut Draft, run: &RecordedRun, process: ProcessId, after: u32) -> Result<u32, String> {
-    if process.index() >= draft.run.processes.len() {
+fn insert(builder: &mut RunBuilder, run: &RecordedRun, process: ProcessId, after: u32) -> Result<u32, String> {
+    if process.index() >= builder.run.processes.len() {
         return Err("There is no such process.".to_owned());
     }
     let lane = run.lane(process);
     let place = match lane.get(after as usize) {
         Some(next) => *next,
-        None => draft.run.events.len() as u32,
+        None => builder.run.events.len() as u32,
     };
-    let mut taken: BTreeSet<String> = draft.run.events.iter().map(|event| event.name.to_string()).collect();
-    taken.extend(draft.run.processes.iter().map(|process| process.name.clone()));
+    let mut taken: BTreeSet<String> = builder.run.events.iter().map(|event| event.name.to_string()).collect();
+    taken.extend(builder.run.processes.iter().map(|process| process.name.clone()));
     let event = RecordedEvent { process, name: free_name(&mut taken).into(), ..RecordedEvent::default() };
-    let time = event_time(draft, lane, after);
-    renumber(draft, |event| if event >= place { Some(event + 1) } else { Some(event) });
-    draft.run.events.insert(place as usize, RecordedEvent { time, ..event });
-    for span in draft.run.spans.iter_mut().filter(|span| span.process == process) {
+    let time = event_time(builder, lane, after);
+    renumber(builder, |event| if event >= place { Some(event + 1) } else { Some(event) });
+    builder.run.events.insert(place as usize, RecordedEvent { time, ..event });
+    for span in builder.run.spans.iter_mut().filter(|span| span.process == process) {
         span.from += u32::from(span.from > after);
         span.to = span.to.map(|to| to + u32::from(to > after));
     }
-    for cut in &mut draft.run.cuts {
+    for cut in &mut builder.run.cuts {
         if let Some(inside) = cut.inside.get_mut(process.index()).filter(|inside| **inside > after) {
             *inside += 1;
         }
@@ -210,8 +211,8 @@ fn insert(draft: &mut Draft, run: &RecordedRun, process: ProcessId, after: u32) 
 }
 
 /// Time between the neighbours of a new event, where events have times.
-fn event_time(draft: &Draft, lane: &[u32], after: u32) -> Option<i64> {
-    let time = |place: Option<u32>| draft.run.events.get(*lane.get(place? as usize)? as usize)?.time;
+fn event_time(builder: &RunBuilder, lane: &[u32], after: u32) -> Option<i64> {
+    let time = |place: Option<u32>| builder.run.events.get(*lane.get(place? as usize)? as usize)?.time;
     match (time(after.checked_sub(1)), time(Some(after))) {
         (Some(before), Some(next)) => Some(i64::midpoint(before, next)),
         (Some(before), None) => Some(before + 1_000),
@@ -221,7 +222,7 @@ fn event_time(draft: &Draft, lane: &[u32], after: u32) -> Option<i64> {
 }
 
 fn connect(
-    draft: &mut Draft,
+    builder: &mut RunBuilder,
     (sent, from): (u32, ProcessId),
     (received, to): (Option<u32>, ProcessId),
 ) -> Result<(), String> {
@@ -229,7 +230,7 @@ fn connect(
         return Err("A message goes to another process.".to_owned());
     }
     let (lost, received) = (received.is_none(), received.into_iter().collect());
-    draft.message(RecordedMessage {
+    builder.message(RecordedMessage {
         sent: Some(sent),
         from: Some(from),
         to: Some(to),
@@ -243,14 +244,14 @@ fn connect(
 }
 
 /// Takes a message out of its events. Its number stays, so that others keep theirs.
-fn disconnect(draft: &mut Draft, message: u32) {
-    for event in &mut draft.run.events {
+fn disconnect(builder: &mut RunBuilder, message: u32) {
+    for event in &mut builder.run.events {
         event.sends.retain(|other| *other != message);
         event.receives.retain(|other| *other != message);
     }
-    if (message as usize) < draft.run.messages.len() {
-        draft.run.messages.remove(message as usize);
-        for event in &mut draft.run.events {
+    if (message as usize) < builder.run.messages.len() {
+        builder.run.messages.remove(message as usize);
+        for event in &mut builder.run.events {
             event
                 .sends
                 .iter_mut()
@@ -261,24 +262,24 @@ fn disconnect(draft: &mut Draft, message: u32) {
     }
 }
 
-fn remove(draft: &mut Draft, run: &RecordedRun, event: u32) -> Result<(), String> {
+fn remove(builder: &mut RunBuilder, run: &RecordedRun, event: u32) -> Result<(), String> {
     let known = run.event(event).ok_or("It is gone from the drawing.")?;
     let mut messages: Vec<u32> = known.sends.iter().chain(&known.receives).copied().collect();
     messages.sort_unstable_by(|a, b| b.cmp(a));
     messages.dedup();
-    messages.into_iter().for_each(|message| disconnect(draft, message));
+    messages.into_iter().for_each(|message| disconnect(builder, message));
     let place = run.lane(known.process).partition_point(|other| *other < event) as u32;
-    draft.run.events.remove(event as usize);
-    renumber(draft, |other| match other.cmp(&event) {
+    builder.run.events.remove(event as usize);
+    renumber(builder, |other| match other.cmp(&event) {
         std::cmp::Ordering::Less => Some(other),
         std::cmp::Ordering::Equal => None,
         std::cmp::Ordering::Greater => Some(other - 1),
     });
-    for span in draft.run.spans.iter_mut().filter(|span| span.process == known.process) {
+    for span in builder.run.spans.iter_mut().filter(|span| span.process == known.process) {
         span.from -= u32::from(span.from > place);
         span.to = span.to.map(|to| to - u32::from(to > place));
     }
-    for cut in &mut draft.run.cuts {
+    for cut in &mut builder.run.cuts {
         if let Some(inside) = cut.inside.get_mut(known.process.index()).filter(|inside| **inside > place) {
             *inside -= 1;
         }
@@ -287,12 +288,12 @@ fn remove(draft: &mut Draft, run: &RecordedRun, event: u32) -> Result<(), String
 }
 
 /// Gives events other numbers in all that names them; `None` takes them out.
-fn renumber(draft: &mut Draft, new: impl Fn(u32) -> Option<u32>) {
-    for message in &mut draft.run.messages {
+fn renumber(builder: &mut RunBuilder, new: impl Fn(u32) -> Option<u32>) {
+    for message in &mut builder.run.messages {
         message.sent = message.sent.and_then(&new);
         message.received = message.received.iter().filter_map(|event| new(*event)).collect();
     }
-    for note in &mut draft.run.notes {
+    for note in &mut builder.run.notes {
         note.events = note.events.iter().filter_map(|event| new(*event)).collect();
     }
 }

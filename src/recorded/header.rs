@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::arrange::Draft;
+use super::arrange::RunBuilder;
 use super::members::Members;
 use super::run::{Note, RecordedCut, RecordedRun, Span};
 use super::source::words;
@@ -50,9 +50,9 @@ impl Heading {
     }
 
     /// Adds it to the events. No place is beyond the end of its lane.
-    pub fn add(self, draft: &mut Draft) {
-        let mut counts = vec![0u32; draft.run.processes.len()];
-        for event in &draft.run.events {
+    pub fn add(self, builder: &mut RunBuilder) {
+        let mut counts = vec![0u32; builder.run.processes.len()];
+        for event in &builder.run.events {
             if let Some(count) = counts.get_mut(event.process.index()) {
                 *count += 1;
             }
@@ -66,15 +66,15 @@ impl Heading {
                 number(inside.and_then(|inside| inside.get(process))).unwrap_or(0).min(*count)
             };
             let inside = counts.iter().enumerate().map(place).collect();
-            draft.run.cuts.push(RecordedCut { name: text(&cut, "name"), inside });
+            builder.run.cuts.push(RecordedCut { name: text(&cut, "name"), inside });
         }
-        draft.run.notes.extend(self.notes.iter().map(|note| Note { events: Vec::new(), text: words(note) }));
+        builder.run.notes.extend(self.notes.iter().map(|note| Note { events: Vec::new(), text: words(note) }));
         for span in self.spans {
             let process = number(span.get("process")).unwrap_or(u32::MAX);
             let Some(&count) = counts.get(process as usize) else { continue };
             let time = |place: usize| span.get("times")?.get(place)?.as_i64();
             let from = number(span.get("from")).unwrap_or(0).min(count);
-            draft.run.spans.push(Span {
+            builder.run.spans.push(Span {
                 process: ProcessId(process as u16),
                 words: text(&span, "words"),
                 from,

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::arrange::{Draft, RecordedError};
+use super::arrange::{RecordedError, RunBuilder};
 use super::fressian::BROKEN;
 use super::run::{EventDetails, RecordedEvent, RecordedMessage, RecordedRun};
 use super::source::{Source, one_line};
@@ -17,7 +17,7 @@ pub fn is_journal(text: &str) -> bool {
 }
 
 pub fn read_journal(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError> {
-    let mut draft = Draft::default();
+    let mut builder = RunBuilder::default();
     let mut sent: BTreeMap<String, u32> = BTreeMap::new();
     let mut received: Vec<(String, u32, u32)> = Vec::new();
     let mut all = Vec::new();
@@ -43,13 +43,13 @@ pub fn read_journal(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError
         (prefix, number, name)
     };
     for (.., name) in names.map(numbered).collect::<BTreeSet<_>>() {
-        draft.process(&name);
+        builder.process(&name);
     }
     for entry in all {
         let Some((kind, message)) = entry.get("type").zip(entry.get("message")) else { continue };
         if kind.is(BROKEN) {
             let text = "this entry breaks off, so it and what follows were left out.";
-            draft.remark(entry.line, None, text.to_owned());
+            builder.remark(entry.line, None, text.to_owned());
         }
         let field = |name: &str| message.get(name).map(shown).unwrap_or_default();
         let body = message.get("body").and_then(|body| body.get("type")).map(shown).unwrap_or_default();
@@ -62,35 +62,35 @@ pub fn read_journal(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError
         if !is_sending && !kind.is("recv") {
             continue;
         }
-        let process = draft.process(if is_sending { &source } else { &target });
+        let process = builder.process(if is_sending { &source } else { &target });
         let (line, time) = (entry.line, nanos.map(|nanos| nanos / 1_000));
         let fields = message.get("body").map(fields).unwrap_or_default();
         let details = (!fields.is_empty()).then(|| Box::new(EventDetails { fields, ..EventDetails::default() }));
-        let event = draft.event(RecordedEvent { process, line, time, details, ..RecordedEvent::default() });
+        let event = builder.event(RecordedEvent { process, line, time, details, ..RecordedEvent::default() });
         if is_sending {
-            let (from, to) = (Some(process), Some(draft.process(&target)));
+            let (from, to) = (Some(process), Some(builder.process(&target)));
             let text = one_line(&body).into();
             let message = RecordedMessage { text, sent: Some(event), from, to, line, ..RecordedMessage::default() };
-            sent.insert(id, draft.message(message));
+            sent.insert(id, builder.message(message));
         } else {
             received.push((id, event, line));
         }
     }
     for (id, event, line) in received {
-        let process = draft.run.events[event as usize].process;
+        let process = builder.run.events[event as usize].process;
         match sent.get(&id) {
             Some(&message) => {
-                draft.run.messages[message as usize].received.push(event);
-                draft.run.events[event as usize].receives.push(message);
+                builder.run.messages[message as usize].received.push(event);
+                builder.run.events[event as usize].receives.push(message);
             }
             None => {
-                let name = draft.run.processes[process.index()].name.clone();
-                draft.remark(
+                let name = builder.run.processes[process.index()].name.clone();
+                builder.remark(
                     line,
                     Some(event),
                     format!("{name} receives message {id}, which nobody sends here. Is a file of the journal missing?"),
                 );
-                draft.message(RecordedMessage {
+                builder.message(RecordedMessage {
                     to: Some(process),
                     received: vec![event],
                     line,
@@ -99,7 +99,7 @@ pub fn read_journal(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError
             }
         }
     }
-    draft.arranged(false)
+    builder.arranged(false)
 }
 
 /// What a message holds beside its type.

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
-use super::arrange::{Draft, RecordedError};
+use super::arrange::{RecordedError, RunBuilder};
 use super::clocks::join_by_clocks;
 use super::fields::{FieldNames, beginning, field_names};
 use super::header::Heading;
@@ -58,7 +58,7 @@ pub fn read_lines(sources: &[Source<'_>], names: &FieldNames) -> Result<Recorded
     if sources.first().is_some_and(|source| is_printed(source.text)) {
         return read_printed(sources);
     }
-    let mut draft = Draft::default();
+    let mut builder = RunBuilder::default();
     let mut lines = Vec::new();
     let mut heading = Heading::default();
     for (file, source) in sources.iter().enumerate() {
@@ -66,10 +66,10 @@ pub fn read_lines(sources: &[Source<'_>], names: &FieldNames) -> Result<Recorded
         for (number, mut fields) in objects.by_ref() {
             if fields.get("orrery").is_some_and(is_header) {
                 if let Some(title) = fields.get("title") {
-                    draft.run.title = words(title);
+                    builder.run.title = words(title);
                 }
                 for name in list(field(&mut fields, "processes")) {
-                    draft.process(&name);
+                    builder.process(&name);
                 }
                 heading = Heading::take(&mut fields);
                 continue;
@@ -78,7 +78,7 @@ pub fn read_lines(sources: &[Source<'_>], names: &FieldNames) -> Result<Recorded
             lines.push(Line { number, file, process, fields });
         }
         for line in objects.broken {
-            draft.remark(line, None, "this line breaks off, so it was left out.".to_owned());
+            builder.remark(line, None, "this line breaks off, so it was left out.".to_owned());
         }
         if let (count @ 1.., first) = objects.unread_lines {
             let text = if count == 1 {
@@ -86,24 +86,24 @@ pub fn read_lines(sources: &[Source<'_>], names: &FieldNames) -> Result<Recorded
             } else {
                 "some lines, from this one on, are no objects in JSON; they were"
             };
-            draft.remark(first, None, format!("{text} left out."));
+            builder.remark(first, None, format!("{text} left out."));
         }
     }
     name_processes(&mut lines, sources, names);
     sort_shared(&mut lines, names)?;
     let mut ids = Ids::default();
     for line in lines {
-        event(&mut draft, &mut ids, line, names);
+        event(&mut builder, &mut ids, line, names);
     }
-    let joined = ids.join(&mut draft);
+    let joined = ids.join(&mut builder);
     let has_clock = |event: &RecordedEvent| {
         event.details.as_ref().is_some_and(|details| matches!(details.clock, Some(StatedClock::Vector(_))))
     };
-    if !joined && draft.run.events.iter().any(has_clock) {
-        join_by_clocks(&mut draft);
+    if !joined && builder.run.events.iter().any(has_clock) {
+        join_by_clocks(&mut builder);
     }
-    heading.add(&mut draft);
-    draft.arranged(false)
+    heading.add(&mut builder);
+    builder.arranged(false)
 }
 
 /// Puts the lines of a process that is in several files in the order of their times.
@@ -130,8 +130,13 @@ fn sort_shared(lines: &mut [Line<'_>], names: &FieldNames) -> Result<(), Recorde
     Ok(())
 }
 
-fn event(draft: &mut Draft, ids: &mut Ids, Line { number, process, mut fields, .. }: Line<'_>, names: &FieldNames) {
-    let process = draft.process(&process);
+fn event(
+    builder: &mut RunBuilder,
+    ids: &mut Ids,
+    Line { number, process, mut fields, .. }: Line<'_>,
+    names: &FieldNames,
+) {
+    let process = builder.process(&process);
     let lane = ids.next_in_lane(process);
     let mut take = |name: &str| field(&mut fields, names.of(name));
     let happened = take("event").map(|text| words(&text)).unwrap_or_default();
@@ -142,7 +147,7 @@ fn event(draft: &mut Draft, ids: &mut Ids, Line { number, process, mut fields, .
     let texts: Vec<String> = list(texts).collect();
     let (begins, ends, note, name) = (take("begins"), take("ends"), take("note"), take("name"));
     let (clock, state) = (take("clock"), take("state"));
-    let clock = clock.and_then(|clock| stated(draft, &clock));
+    let clock = clock.and_then(|clock| stated(builder, &clock));
     let state = state.map(|state| match state {
         Value::Object(state) => state.iter().map(|(name, value)| (name.clone(), words(value))).collect(),
         other => vec![("state".to_owned(), words(&other))],
@@ -152,13 +157,13 @@ fn event(draft: &mut Draft, ids: &mut Ids, Line { number, process, mut fields, .
         .then(|| Box::new(EventDetails { clock, state, fields: rest }));
     for words in list(ends) {
         let open = ids.spans.get_mut(&(process, words)).and_then(Vec::pop);
-        if let Some(span) = open.and_then(|span| draft.run.spans.get_mut(span)) {
+        if let Some(span) = open.and_then(|span| builder.run.spans.get_mut(span)) {
             (span.to, span.times.1) = (Some(lane), when);
         }
     }
     for words in list(begins) {
-        ids.spans.entry((process, words.clone())).or_default().push(draft.run.spans.len());
-        draft.run.spans.push(Span { process, words, from: lane, to: None, times: (when, None) });
+        ids.spans.entry((process, words.clone())).or_default().push(builder.run.spans.len());
+        builder.run.spans.push(Span { process, words, from: lane, to: None, times: (when, None) });
     }
     let name = name.map(|name| words(&name)).unwrap_or_default();
     let known = RecordedEvent {
@@ -170,11 +175,11 @@ fn event(draft: &mut Draft, ids: &mut Ids, Line { number, process, mut fields, .
         details,
         ..RecordedEvent::default()
     };
-    let event = draft.event(known);
+    let event = builder.event(known);
     if let Some(text) = note {
-        draft.run.notes.push(Note { events: vec![event], text: words(&text) });
+        builder.run.notes.push(Note { events: vec![event], text: words(&text) });
     }
-    let to = to.map(|to| draft.process(&to));
+    let to = to.map(|to| builder.process(&to));
     let sent = list(sends).map(|id| (id, false));
     for (place, (id, lost)) in sent.chain(list(loses).map(|id| (id, true))).enumerate() {
         let text = texts.get(place).or(texts.first()).cloned().unwrap_or_default();
@@ -230,26 +235,26 @@ impl Ids {
     }
 
     /// Makes messages of what was sent and received. Returns whether there is any.
-    fn join(mut self, draft: &mut Draft) -> bool {
-        let line = |draft: &Draft, event: u32| draft.run.events[event as usize].line;
-        let name = |draft: &Draft, process: ProcessId| draft.run.processes[process.index()].name.clone();
+    fn join(mut self, builder: &mut RunBuilder) -> bool {
+        let line = |builder: &RunBuilder, event: u32| builder.run.events[event as usize].line;
+        let name = |builder: &RunBuilder, process: ProcessId| builder.run.processes[process.index()].name.clone();
         let any = !self.sent.is_empty() || !self.received.is_empty();
         for (id, event) in std::mem::take(&mut self.received) {
-            let to = draft.run.events[event as usize].process;
+            let to = builder.run.events[event as usize].process;
             let sending = self.sent.get_mut(&id);
             if let Some(known) = sending.filter(|known| known.process != to && known.other.is_none()) {
                 known.received.push(event);
                 continue;
             }
-            let (receiver, shown) = (name(draft, to), id.chars().take(40).collect::<String>());
+            let (receiver, shown) = (name(builder, to), id.chars().take(40).collect::<String>());
             let open = match self.sent.get(&id) {
                 Some(Sending { event: sent, process, other: Some((second, rival)), .. }) => {
-                    let (a, b) = (name(draft, *process), name(draft, *rival));
+                    let (a, b) = (name(builder, *process), name(builder, *rival));
                     format!(
                         "{a} and {b} both send “{shown}” (lines {} and {}), so nobody can tell whose message {receiver} receives. \
                          Put the sender's name into the id.",
-                        line(draft, *sent),
-                        line(draft, *second)
+                        line(builder, *sent),
+                        line(builder, *second)
                     )
                 }
                 Some(_) => format!("{receiver} receives “{shown}”, which it has sent itself."),
@@ -257,34 +262,34 @@ impl Ids {
                     format!("{receiver} receives “{shown}”, which nobody sends here. Is the file of a process missing?")
                 }
             };
-            draft.remark(line(draft, event), Some(event), open);
+            builder.remark(line(builder, event), Some(event), open);
             let (to, received) = (Some(to), vec![event]);
-            draft.message(RecordedMessage { to, received, line: line(draft, event), ..RecordedMessage::default() });
+            builder.message(RecordedMessage { to, received, line: line(builder, event), ..RecordedMessage::default() });
         }
         for (id, sending) in self.sent {
             let Sending { event, process, to, text, lost, times, received, other: _ } = sending;
             if times > 1 {
-                let (shown, name): (String, String) = (id.chars().take(40).collect(), name(draft, process));
+                let (shown, name): (String, String) = (id.chars().take(40).collect(), name(builder, process));
                 let text = format!("{name} sends “{shown}” {times} times; its receipts are joined to the first.");
-                draft.remark(line(draft, event), Some(event), text);
+                builder.remark(line(builder, event), Some(event), text);
             }
-            let (sent, from, line) = (Some(event), Some(process), line(draft, event));
+            let (sent, from, line) = (Some(event), Some(process), line(builder, event));
             let one = RecordedMessage { text: text.into(), sent, from, to, lost, line, ..RecordedMessage::default() };
             if let [event] = received[..] {
-                let to = Some(draft.run.events[event as usize].process);
-                draft.message(RecordedMessage { to, received, lost: false, ..one });
+                let to = Some(builder.run.events[event as usize].process);
+                builder.message(RecordedMessage { to, received, lost: false, ..one });
                 continue;
             }
             // One id may go to several processes; each of them has its own message.
             let mut receivers: BTreeMap<ProcessId, Vec<u32>> = BTreeMap::new();
             for event in received {
-                receivers.entry(draft.run.events[event as usize].process).or_default().push(event);
+                receivers.entry(builder.run.events[event as usize].process).or_default().push(event);
             }
             if receivers.is_empty() {
-                draft.message(one.clone());
+                builder.message(one.clone());
             }
             for (to, received) in receivers {
-                draft.message(RecordedMessage { to: Some(to), received, lost: false, ..one.clone() });
+                builder.message(RecordedMessage { to: Some(to), received, lost: false, ..one.clone() });
             }
         }
         any
@@ -318,11 +323,11 @@ fn time(value: &Value) -> Option<i64> {
     Some(whole.map_or((number * micros).round() as i64, |whole| if *micros < 1.0 { whole / 1_000 } else { whole }))
 }
 
-fn stated(draft: &mut Draft, clock: &Value) -> Option<StatedClock> {
+fn stated(builder: &mut RunBuilder, clock: &Value) -> Option<StatedClock> {
     match clock {
         Value::Number(number) => number.as_u64().map(StatedClock::Lamport),
         Value::Object(entries) => {
-            let entries = entries.iter().filter_map(|(name, value)| Some((draft.process(name), value.as_u64()?)));
+            let entries = entries.iter().filter_map(|(name, value)| Some((builder.process(name), value.as_u64()?)));
             Some(StatedClock::Vector(entries.collect()))
         }
         _ => None,

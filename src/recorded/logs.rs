@@ -9,7 +9,7 @@ use std::ops::Range;
 
 use regex_lite::Regex;
 
-use super::arrange::{Draft, RecordedError};
+use super::arrange::{RecordedError, RunBuilder};
 use super::clocks::join_by_clocks;
 use super::members::Members;
 use super::run::{EventDetails, RecordedEvent, RecordedRun, StatedClock};
@@ -93,7 +93,7 @@ pub fn read_log(sources: &[Source<'_>]) -> Result<Vec<RecordedRun>, RecordedErro
     let mut names = Names::default();
     let files = sources.iter().map(|source| executions(source.text, &mut names)).collect::<Result<Vec<_>, _>>()?;
     // Every execution has all processes, in the order in which the log comes to them, so that two can be compared.
-    let mut all = Draft::default();
+    let mut all = RunBuilder::default();
     let events = || files.iter().flatten().flat_map(|execution| &execution.events);
     let mut is_known = vec![false; names.names.len()];
     let clocks = events().flat_map(|event| event.clock.iter().map(|(name, _)| *name));
@@ -103,7 +103,7 @@ pub fn read_log(sources: &[Source<'_>]) -> Result<Vec<RecordedRun>, RecordedErro
         }
     }
     let processes: Vec<ProcessId> = names.names.iter().map(|name| all.process(name)).collect();
-    let mut runs: Vec<Draft> = Vec::new();
+    let mut runs: Vec<RunBuilder> = Vec::new();
     for (place, execution) in files.into_iter().flat_map(|executions| executions.into_iter().enumerate()) {
         if runs.len() <= place {
             runs.push(all.clone());
@@ -111,31 +111,31 @@ pub fn read_log(sources: &[Source<'_>]) -> Result<Vec<RecordedRun>, RecordedErro
         }
         add(&mut runs[place], execution, &processes);
     }
-    let arranged = runs.into_iter().map(|mut draft| {
-        join_by_clocks(&mut draft);
-        draft.arranged(false)
+    let arranged = runs.into_iter().map(|mut builder| {
+        join_by_clocks(&mut builder);
+        builder.arranged(false)
     });
     arranged.collect()
 }
 
 /// Adds an execution. `processes`: by the numbers of their names.
-fn add(draft: &mut Draft, mut execution: Execution, processes: &[ProcessId]) {
-    sort_by_clocks(draft, &mut execution.events, processes);
+fn add(builder: &mut RunBuilder, mut execution: Execution, processes: &[ProcessId]) {
+    sort_by_clocks(builder, &mut execution.events, processes);
     for Logged { line, host, clock, event, fields } in execution.events {
         let process = processes[host as usize];
         let clock = clock.iter().map(|(name, value)| (processes[*name as usize], *value)).collect();
         let clock = Some(StatedClock::Vector(clock));
         let details = Some(Box::new(EventDetails { clock, state: None, fields }));
-        draft.event(RecordedEvent { process, words: event.into(), line, details, ..RecordedEvent::default() });
+        builder.event(RecordedEvent { process, words: event.into(), line, details, ..RecordedEvent::default() });
     }
     if let (count @ 1.., first) = execution.unread_lines {
         let lines = if count == 1 { "line belongs" } else { "lines belong" };
-        draft.remark(first, None, format!("{count} {lines} to no event, from this one on; they were left out."));
+        builder.remark(first, None, format!("{count} {lines} to no event, from this one on; they were left out."));
     }
 }
 
 /// Puts the events of each host in the order of its own entries: several threads may write one log.
-fn sort_by_clocks(draft: &mut Draft, events: &mut Vec<Logged>, processes: &[ProcessId]) {
+fn sort_by_clocks(builder: &mut RunBuilder, events: &mut Vec<Logged>, processes: &[ProcessId]) {
     let own = |event: &Logged| event.clock.iter().find(|(name, _)| *name == event.host).map_or(0, |(_, value)| *value);
     let mut hosts: BTreeMap<u32, Vec<usize>> = BTreeMap::new();
     for (place, event) in events.iter().enumerate() {
@@ -145,11 +145,11 @@ fn sort_by_clocks(draft: &mut Draft, events: &mut Vec<Logged>, processes: &[Proc
     for (host, places) in hosts {
         let late = places.windows(2).find(|pair| own(&events[pair[0]]) > own(&events[pair[1]]));
         let Some(late) = late else { continue };
-        let host = &draft.run.processes[processes[host as usize].index()].name;
+        let host = &builder.run.processes[processes[host as usize].index()].name;
         let text = format!(
             "the lines of {host} stand in another order than their clocks say; the order of the clocks is taken."
         );
-        draft.remark(events[late[1]].line, None, text);
+        builder.remark(events[late[1]].line, None, text);
         let mut sorted = places.clone();
         sorted.sort_by_key(|place| own(&events[*place]));
         places.into_iter().zip(sorted).for_each(|(place, event)| order[place] = event);

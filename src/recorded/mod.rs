@@ -42,7 +42,9 @@ use std::cell::OnceCell;
 use crate::history::uncoloured;
 use crate::model::{NotText, decoded, unmarked};
 
-pub use arrange::{Draft, RecordedError};
+#[doc(hidden)]
+pub use crate::former::recorded::*;
+pub use arrange::{RecordedError, RunBuilder};
 pub use drawing::READABLE;
 pub use edit::{Edit, edited};
 pub use fields::{FieldNames, field_names};

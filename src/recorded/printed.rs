@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
-use super::arrange::{Draft, RecordedError};
+use super::arrange::{RecordedError, RunBuilder};
 use super::fields::beginning;
 use super::members::Members;
 use super::objects::Objects;
@@ -45,12 +45,12 @@ impl Printed<'_> {
 pub fn read_printed(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError> {
     let objects = sources.iter().flat_map(|source| Objects::new(source.text));
     let events: Vec<Printed<'_>> = objects.filter(|(_, fields)| fields.get("summary").is_none()).map(printed).collect();
-    let mut draft = Draft::default();
+    let mut builder = RunBuilder::default();
     let places = places(&events);
     let count = events.iter().map(|event| event.vector.len()).max().unwrap_or(0);
     for place in 0..count {
         let name = places.iter().find(|(_, known)| **known == place).map(|(name, _)| (*name).to_owned());
-        draft.process(&name.unwrap_or_else(|| ProcessId(place as u16).letter()));
+        builder.process(&name.unwrap_or_else(|| ProcessId(place as u16).letter()));
     }
     // Events of each process that count, and what each has heard of the others.
     let mut lanes: BTreeMap<ProcessId, Vec<u32>> = BTreeMap::new();
@@ -61,29 +61,29 @@ pub fn read_printed(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError
         let line = event.line;
         if event.process.is_empty() || !event.counts() {
             if event.process.is_empty() || !["crash", "recover"].contains(&event.kind.as_str()) {
-                let last = (draft.run.events.len() as u32).checked_sub(1);
+                let last = (builder.run.events.len() as u32).checked_sub(1);
                 let text = event.text("detail");
-                draft.run.notes.extend(last.map(|last| Note { events: vec![last], text }));
+                builder.run.notes.extend(last.map(|last| Note { events: vec![last], text }));
                 continue;
             }
-            let process = draft.process(&event.process);
+            let process = builder.process(&event.process);
             let place = lanes.get(&process).map_or(0, Vec::len) as u32;
             if event.kind == "crash" {
-                down.insert(process, draft.run.spans.len());
-                draft.run.spans.push(Span {
+                down.insert(process, builder.run.spans.len());
+                builder.run.spans.push(Span {
                     process,
                     words: "crashed".to_owned(),
                     from: place,
                     to: None,
                     times: (time, None),
                 });
-            } else if let Some(span) = down.remove(&process).and_then(|span| draft.run.spans.get_mut(span)) {
+            } else if let Some(span) = down.remove(&process).and_then(|span| builder.run.spans.get_mut(span)) {
                 (span.to, span.times.1) = (Some(place), time);
             }
             continue;
         }
-        let process = draft.process(&event.process);
-        let number = draft.event(RecordedEvent {
+        let process = builder.process(&event.process);
+        let number = builder.event(RecordedEvent {
             process,
             words: event.text("detail").into(),
             time,
@@ -96,24 +96,24 @@ pub fn read_printed(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError
         if event.kind != "deliver" || sender.is_empty() || sender == event.process {
             continue;
         }
-        let from = draft.process(&sender);
+        let from = builder.process(&sender);
         let known = before.get(from.index()).copied().unwrap_or(0);
         let counted = event.vector.get(from.index()).copied().filter(|counted| *counted > known);
         let sent = counted.and_then(|counted| lanes.get(&from)?.get(counted as usize - 1)).copied();
         let (text, received) = (event.text("message").into(), vec![number]);
         let (from, to) = (Some(from), Some(process));
-        draft.message(RecordedMessage { text, sent, from, to, received, line, ..RecordedMessage::default() });
+        builder.message(RecordedMessage { text, sent, from, to, received, line, ..RecordedMessage::default() });
     }
-    let unknown = draft.run.messages.iter().filter(|message| message.sent.is_none()).count();
+    let unknown = builder.run.messages.iter().filter(|message| message.sent.is_none()).count();
     if unknown > 0 {
         let messages = counted(unknown, "message", "messages");
         let text = format!(
             "it is not told which event sent {messages}, because the receiver had heard of later ones; the file of a run, which the \
              page saves, has all of them."
         );
-        draft.remark(0, None, text);
+        builder.remark(0, None, text);
     }
-    draft.arranged(false)
+    builder.arranged(false)
 }
 
 fn printed<'a>((line, fields): (u32, Members<'a, Value>)) -> Printed<'a> {

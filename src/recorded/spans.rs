@@ -6,7 +6,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::arrange::{Draft, RecordedError};
+use super::arrange::{RecordedError, RunBuilder};
 use super::run::{EventDetails, MAX_PROCESSES, RecordedEvent, RecordedMessage, RecordedRun};
 use super::source::Source;
 use super::span_forms::{Fields, RequestSpan, SpanId, SpanKind, request_spans};
@@ -55,22 +55,22 @@ pub fn read_spans(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError> 
     let parents: Vec<Option<usize>> = spans.iter().map(|span| known.get(span.parent.as_ref()?).copied()).collect();
     let ranks = ranks(&spans, &parents);
     let retries = retries(&spans, &parents);
-    let mut draft = Draft::default();
+    let mut builder = RunBuilder::default();
     if untimed > 0 {
         let text = format!("{} without a time, and left out.", counted(untimed, "span is", "spans are"));
-        draft.remark(0, None, text);
+        builder.remark(0, None, text);
     }
     let names = process_names(&spans);
     // Whoever was first at work stands on top.
     let mut first: Vec<usize> = (0..spans.len()).collect();
     first.sort_by_key(|number| (spans[*number].start, ranks[*number]));
-    first.iter().for_each(|number| _ = draft.process(&names[*number]));
-    if draft.run.processes.len() > MAX_PROCESSES {
-        return Err(RecordedError::ManyProcesses { given: draft.run.processes.len() });
+    first.iter().for_each(|number| _ = builder.process(&names[*number]));
+    if builder.run.processes.len() > MAX_PROCESSES {
+        return Err(RecordedError::ManyProcesses { given: builder.run.processes.len() });
     }
     let mut places: Vec<SpanEnds> =
-        names.iter().map(|name| SpanEnds { process: draft.process(name), ..SpanEnds::default() }).collect();
-    let mut lanes: Vec<Vec<SpanEvent>> = (0..draft.run.processes.len()).map(|_| Vec::new()).collect();
+        names.iter().map(|name| SpanEnds { process: builder.process(name), ..SpanEnds::default() }).collect();
+    let mut lanes: Vec<Vec<SpanEvent>> = (0..builder.run.processes.len()).map(|_| Vec::new()).collect();
     for (number, span) in spans.iter_mut().enumerate() {
         let lane = &mut lanes[places[number].process.index()];
         let (first, last) = ranks[number];
@@ -94,7 +94,7 @@ pub fn read_spans(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError> 
         for SpanEvent { time, words, fields, span, part, .. } in lane {
             let details = (!fields.is_empty()).then(|| Box::new(EventDetails { fields, ..EventDetails::default() }));
             let (words, time) = (words.into(), Some(time));
-            let event = draft.event(RecordedEvent { process, words, time, details, ..RecordedEvent::default() });
+            let event = builder.event(RecordedEvent { process, words, time, details, ..RecordedEvent::default() });
             match part {
                 Part::Start => places[span].start = event,
                 Part::End => places[span].end = event,
@@ -109,28 +109,28 @@ pub fn read_spans(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError> 
             Some(parent) if places[parent].process != own.process => {
                 let (asked, asker) = (&spans[parent], places[parent]);
                 let asked_at = again.get(&number).copied().unwrap_or(asker.start);
-                send(&mut draft, (asker.process, asked_at), (own.process, own.start), &span.name);
+                send(&mut builder, (asker.process, asked_at), (own.process, own.start), &span.name);
                 let is_call = span.kind == SpanKind::Server && asked.kind == SpanKind::Client;
                 if is_call && span.end - span.start <= asked.end - asked.start {
                     // An answer after which the client has asked anew came before that.
                     let next = retries.get(&parent).into_iter().flatten().find(|retry| retry.after == number);
                     let next = next.and_then(|retry| again.get(&retry.server)).copied().unwrap_or(asker.end);
-                    send(&mut draft, (own.process, own.end), (asker.process, next), "");
+                    send(&mut builder, (own.process, own.end), (asker.process, next), "");
                 }
             }
             Some(_) => {}
             None if span.parent.is_some() => {
                 let (to, received, text) = (Some(own.process), vec![own.start], span.name.as_str().into());
-                draft.message(RecordedMessage { to, received, text, ..RecordedMessage::default() });
+                builder.message(RecordedMessage { to, received, text, ..RecordedMessage::default() });
             }
             None => {}
         }
         let causes = span.links.iter().filter_map(|link| known.get(link)).map(|cause| places[*cause]);
         for cause in causes.filter(|cause| cause.process != own.process) {
-            send(&mut draft, (cause.process, cause.start), (own.process, own.start), "link");
+            send(&mut builder, (cause.process, cause.start), (own.process, own.start), "link");
         }
     }
-    draft.arranged(false)
+    builder.arranged(false)
 }
 
 /// Words and fields of the last event of a span.
@@ -176,8 +176,8 @@ fn retries(spans: &[RequestSpan], parents: &[Option<usize>]) -> BTreeMap<usize, 
     retries
 }
 
-fn send(draft: &mut Draft, (from, sent): (ProcessId, u32), (to, received): (ProcessId, u32), text: &str) {
-    draft.message(RecordedMessage {
+fn send(builder: &mut RunBuilder, (from, sent): (ProcessId, u32), (to, received): (ProcessId, u32), text: &str) {
+    builder.message(RecordedMessage {
         text: text.into(),
         sent: Some(sent),
         from: Some(from),

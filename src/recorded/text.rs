@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use super::arrange::{Draft, RecordedError};
+use super::arrange::{RecordedError, RunBuilder};
 use super::run::{MAX_WORDS, Note, RecordedCut, RecordedEvent, RecordedMessage, RecordedRun, Remark, Span};
 use super::scan::{Arrow, Scanner, unescaped, without_comment};
 use crate::model::{Map, ProcessId, is_hidden};
@@ -20,8 +20,8 @@ pub fn read_text(text: &str) -> Result<RecordedRun, RecordedError> {
         let limit = MAX_TEXT >> 10;
         return Err(RecordedError::Form(format!("a typed text of {given} kB is longer than the limit of {limit} kB")));
     }
-    let draft = Draft::of(RecordedRun { text: Some(text.to_owned()), ..RecordedRun::default() });
-    let mut reader = Reader { draft, ..Reader::default() };
+    let builder = RunBuilder::of(RecordedRun { text: Some(text.to_owned()), ..RecordedRun::default() });
+    let mut reader = Reader { builder, ..Reader::default() };
     let lines = || (1u32..).zip(text.lines()).map(|(number, line)| (number, without_comment(line).trim()));
     // Whatever stands in a lane can be named before it.
     for (_, line) in lines() {
@@ -30,12 +30,12 @@ pub fn read_text(text: &str) -> Result<RecordedRun, RecordedError> {
     for (number, line) in lines().filter(|(_, line)| !line.is_empty()) {
         reader.line = number;
         if let Err(text) = reader.read(line) {
-            reader.draft.run.remarks.push(Remark { line: number, text, event: None, is_mistake: true });
+            reader.builder.run.remarks.push(Remark { line: number, text, event: None, is_mistake: true });
         }
     }
     reader.join();
     reader.cut();
-    reader.draft.arranged(true)
+    reader.builder.arranged(true)
 }
 
 /// End of an arrow.
@@ -59,7 +59,7 @@ struct PendingArrow {
 
 #[derive(Default)]
 struct Reader {
-    draft: Draft,
+    builder: RunBuilder,
     line: u32,
     /// Events by their names.
     events: BTreeMap<String, u32>,
@@ -104,7 +104,7 @@ impl Reader {
             return Err(format!("A line has at most {MAX_WORDS} characters; a lane can go on in the next one."));
         }
         if let Some(title) = line.strip_prefix("title:") {
-            self.draft.run.title = unescaped(title);
+            self.builder.run.title = unescaped(title);
             return Ok(());
         }
         for (word, is_cut) in [("note", false), ("cut", true)] {
@@ -159,17 +159,17 @@ impl Reader {
                 continue;
             }
             if let Some(known) = self.events.get(event) {
-                let process = self.draft.run.events[*known as usize].process;
-                let at = &self.draft.run.processes[process.index()].name;
+                let process = self.builder.run.events[*known as usize].process;
+                let at = &self.builder.run.processes[process.index()].name;
                 return Err(format!("{event} stands at {at} already. Words that repeat go in parentheses: ({event})."));
             }
             if self.lanes.contains_key(event) {
                 return Err(format!("{event} is a process. Words that repeat go in parentheses: ({event})."));
             }
         }
-        let process = self.draft.process(name);
+        let process = self.builder.process(name);
         if let Some(role) = role {
-            self.draft.run.processes[process.index()].role = role;
+            self.builder.run.processes[process.index()].role = role;
         }
         let mut gap = 0;
         for item in items {
@@ -184,12 +184,12 @@ impl Reader {
                 Item::Begin { words, time } => {
                     let from = self.counts.get(&process).copied().unwrap_or(0);
                     let span = Span { process, words, from, to: None, times: (time, None) };
-                    self.open.get_or_insert_with(process, Vec::new).push(self.draft.run.spans.len());
-                    self.draft.run.spans.push(span);
+                    self.open.get_or_insert_with(process, Vec::new).push(self.builder.run.spans.len());
+                    self.builder.run.spans.push(span);
                 }
                 Item::End { time } => {
                     let open = self.open.get_mut(&process).and_then(Vec::pop);
-                    let span = open.and_then(|span| self.draft.run.spans.get_mut(span));
+                    let span = open.and_then(|span| self.builder.run.spans.get_mut(span));
                     let span = span.ok_or("“]” ends a span that “[” has begun, and there is none open here.")?;
                     span.to = Some(self.counts.get(&process).copied().unwrap_or(0));
                     span.times.1 = time;
@@ -207,9 +207,9 @@ impl Reader {
     fn add(&mut self, event: RecordedEvent) -> u32 {
         let count = self.counts.get_or_insert_with(event.process, || 0);
         *count += 1;
-        let process = &self.draft.run.processes[event.process.index()].name;
+        let process = &self.builder.run.processes[event.process.index()].name;
         let name = if event.name.is_empty() { format!("{process}.{count}") } else { event.name.to_string() };
-        let number = self.draft.event(event);
+        let number = self.builder.event(event);
         self.events.insert(name, number);
         number
     }
@@ -262,8 +262,8 @@ impl Reader {
         let number = |name: &str| name[stem.len()..].parse::<u64>().unwrap_or(0);
         let (first, last) = (like.iter().min_by_key(|name| number(name)), like.iter().max_by_key(|name| number(name)));
         let (Some(first), Some(last)) = (first, last) else { return Ok(()) };
-        let process = self.events.get(*first).map(|event| self.draft.run.events[*event as usize].process);
-        let owner = process.map_or("There", |process| self.draft.run.processes[process.index()].name.as_str());
+        let process = self.events.get(*first).map(|event| self.builder.run.events[*event as usize].process);
+        let owner = process.map_or("There", |process| self.builder.run.processes[process.index()].name.as_str());
         let (has, to) = if process.is_some() { ("has", "to") } else { ("are", "to") };
         Err(match first == last {
             true => format!("There is no {name}; there is {first}."),
@@ -275,7 +275,7 @@ impl Reader {
         self.events.contains_key(name)
             || self.named.contains_key(name)
             || self.lanes.contains_key(name)
-            || self.draft.known_process(name).is_some()
+            || self.builder.known_process(name).is_some()
     }
 
     /// The event that an end of an arrow stands for: one that there is, or a new one at the end of a lane.
@@ -283,14 +283,14 @@ impl Reader {
         let Some(name) = name else { return End::Unseen(None) };
         if let Some(&event) = self.events.get(&name) {
             if time.is_some() {
-                self.draft.run.events[event as usize].time = time;
+                self.builder.run.events[event as usize].time = time;
             }
             return End::Event(event);
         }
         if self.named.contains_key(&name) && !self.lanes.contains_key(&name) {
             return End::Later(name);
         }
-        let process = self.draft.process(&name);
+        let process = self.builder.process(&name);
         if unseen || lost {
             return End::Unseen(Some(process));
         }
@@ -303,7 +303,7 @@ impl Reader {
         for PendingArrow { line, from, to, text, arrow } in std::mem::take(&mut self.arrows) {
             self.line = line;
             if let Err(text) = self.send(from, to, &text, arrow) {
-                self.draft.run.remarks.push(Remark { line, text, event: None, is_mistake: true });
+                self.builder.run.remarks.push(Remark { line, text, event: None, is_mistake: true });
             }
         }
     }
@@ -316,7 +316,7 @@ impl Reader {
             // Its line was left out.
             End::Later(name) => *self.events.get(&name).ok_or_else(|| format!("There is no {name}."))?,
         };
-        Ok((Some(event), Some(self.draft.run.events[event as usize].process)))
+        Ok((Some(event), Some(self.builder.run.events[event as usize].process)))
     }
 
     fn send(&mut self, from: End, to: Vec<End>, text: &str, arrow: Arrow) -> Result<(), String> {
@@ -326,7 +326,7 @@ impl Reader {
         for end in to {
             let (event, process) = self.found(end)?;
             if process.is_some() && process == sender {
-                let name = &self.draft.run.processes[sender.unwrap_or_default().index()].name;
+                let name = &self.builder.run.processes[sender.unwrap_or_default().index()].name;
                 return Err(format!("Both ends are at {name}, and a message goes to another process."));
             }
             match receivers.iter_mut().find(|(known, _)| *known == process && process.is_some()) {
@@ -351,7 +351,7 @@ impl Reader {
                 line,
                 contradiction: None,
             };
-            self.draft.message(message);
+            self.builder.message(message);
         }
         Ok(())
     }
@@ -369,24 +369,24 @@ impl Reader {
             let events: Result<Vec<u32>, &String> =
                 names.iter().map(|name| self.events.get(name).copied().ok_or(name)).collect();
             match events {
-                Ok(events) => self.draft.run.notes.push(Note { events, text }),
+                Ok(events) => self.builder.run.notes.push(Note { events, text }),
                 Err(name) => wrong.push(missing(line, name)),
             }
         }
         for (line, name, last) in std::mem::take(&mut self.cuts) {
-            let mut inside = vec![0; self.draft.run.processes.len()];
+            let mut inside = vec![0; self.builder.run.processes.len()];
             for event in &last {
                 let Some(&event) = self.events.get(event) else {
                     wrong.push(missing(line, event));
                     continue;
                 };
-                let process = self.draft.run.events[event as usize].process;
-                let before = self.draft.run.events[..=event as usize].iter().filter(|other| other.process == process);
+                let process = self.builder.run.events[event as usize].process;
+                let before = self.builder.run.events[..=event as usize].iter().filter(|other| other.process == process);
                 inside[process.index()] = before.count() as u32;
             }
-            self.draft.run.cuts.push(RecordedCut { name, inside });
+            self.builder.run.cuts.push(RecordedCut { name, inside });
         }
-        self.draft.run.remarks.extend(wrong);
+        self.builder.run.remarks.extend(wrong);
     }
 }
 

@@ -66,3 +66,28 @@ fn the_session_names_its_interchangeable_processes() {
         [session.symmetry(), today].map(|found| found.map(|symmetry| symmetry.names()).map_err(|why| why.to_string()));
     assert_eq!(former, today);
 }
+
+#[test]
+#[allow(deprecated)]
+fn a_draft_builds_a_run_and_gives_up_its_fields() {
+    use orrery::recorded::{Draft, RecordedEvent, RecordedMessage};
+
+    let mut draft = Draft::default();
+    let [sent, received] = ["client", "server"].map(|name| {
+        let process = draft.process(name);
+        draft.event(RecordedEvent { process, ..RecordedEvent::default() })
+    });
+    draft.title = "One call".into();
+    let (from, to) = (draft.known_process("client"), draft.known_process("server"));
+    draft.message(RecordedMessage {
+        sent: Some(sent),
+        received: vec![received],
+        from,
+        to,
+        ..RecordedMessage::default()
+    });
+    let run = draft.clone().arranged(true).unwrap();
+    assert_eq!((run.title.as_str(), run.processes.len(), run.events[1].receives.as_slice()), ("One call", 2, &[0][..]));
+    let Draft { events, .. } = draft;
+    assert_eq!(events[0].sends, [0]);
+}

@@ -20,7 +20,7 @@ pub type Call = (Option<ProcessId>, Option<ProcessId>);
 
 impl Reader {
     pub fn event(&mut self, process: ProcessId, words: &str, line: u32) -> u32 {
-        self.draft.event(RecordedEvent { process, words: words.into(), line, ..RecordedEvent::default() })
+        self.builder.event(RecordedEvent { process, words: words.into(), line, ..RecordedEvent::default() })
     }
 
     /// Reads an arrow. Returns whether there is one.
@@ -42,7 +42,7 @@ impl Reader {
             let (from, to) = if arrow.direction == Direction::Left { (right, left) } else { (left, right) };
             let mut arrow = arrow.clone();
             // The cross at a lane that ends is no loss.
-            let name = to.map(|to| self.draft.run.processes[to.index()].name.as_str());
+            let name = to.map(|to| self.builder.run.processes[to.index()].name.as_str());
             arrow.is_lost &= destroyed_lane.is_none() || name != destroyed_lane.as_deref();
             self.last = Some((from, to));
             if arrow.begins_call || (self.calls_always && !arrow.is_dotted) {
@@ -93,7 +93,7 @@ impl Reader {
         }
         for (Waiting { arrow, from, to, line }, [sent, received]) in waiting.into_iter().zip(events) {
             if from != to {
-                self.draft.message(RecordedMessage {
+                self.builder.message(RecordedMessage {
                     text: plain_text(&arrow.text).into(),
                     sent,
                     from,

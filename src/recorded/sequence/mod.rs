@@ -69,7 +69,7 @@ pub fn read_sequence(text: &str, first: u32, dialect: Dialect) -> Result<Recorde
     let script = script(text, first, dialect);
     let read = Reader::read(&script, dialect, &[]);
     let mut lanes: Vec<(i32, String)> = Vec::new();
-    for process in &read.draft.run.processes {
+    for process in &read.builder.run.processes {
         lanes.push((read.orders.get(&process.name).copied().unwrap_or(0), process.name.clone()));
     }
     // Lanes may say their places only after others have come.
@@ -85,6 +85,6 @@ pub fn read_sequence(text: &str, first: u32, dialect: Dialect) -> Result<Recorde
 /// Number of lines that are no part of a diagram of this language; `None` if these are more than a quarter, or no message is in it.
 pub fn count_unread_lines(text: &str, dialect: Dialect) -> Option<usize> {
     let read = Reader::read(&script(text, 1, dialect), dialect, &[]);
-    (!read.draft.run.messages.is_empty() && 4 * read.unread_lines.len() <= read.count)
+    (!read.builder.run.messages.is_empty() && 4 * read.unread_lines.len() <= read.count)
         .then_some(read.unread_lines.len())
 }

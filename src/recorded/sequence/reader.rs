@@ -9,7 +9,7 @@ use super::messages::{Call, Waiting};
 use super::statements::{Script, Statement, after};
 use super::words::plain_text;
 use crate::model::ProcessId;
-use crate::recorded::arrange::{Draft, RecordedError};
+use crate::recorded::arrange::{RecordedError, RunBuilder};
 use crate::recorded::run::{Note, RecordedRun};
 
 /// Text of several lines that is being read.
@@ -31,7 +31,7 @@ pub struct Block {
 
 pub struct Reader {
     pub dialect: Dialect,
-    pub draft: Draft,
+    pub builder: RunBuilder,
     /// Shown names of lanes by those that arrows use.
     pub names: BTreeMap<String, String>,
     /// Names that arrows use, by the shown names.
@@ -122,7 +122,7 @@ impl Reader {
     pub fn read(script: &Script, dialect: Dialect, lanes: &[String]) -> Reader {
         let mut reader = Reader {
             dialect,
-            draft: Draft::of(RecordedRun { title: plain_text(&script.title), ..RecordedRun::default() }),
+            builder: RunBuilder::of(RecordedRun { title: plain_text(&script.title), ..RecordedRun::default() }),
             names: BTreeMap::new(),
             owners: BTreeMap::new(),
             orders: BTreeMap::new(),
@@ -138,7 +138,7 @@ impl Reader {
             calls_always: false,
             destroyed_lane: None,
         };
-        lanes.iter().for_each(|name| _ = reader.draft.process(name));
+        lanes.iter().for_each(|name| _ = reader.builder.process(name));
         for Statement { line, text } in &script.statements {
             reader.line = *line;
             reader.statement(text);
@@ -159,7 +159,7 @@ impl Reader {
         }
         if !self.skipped.is_empty() {
             let parts: Vec<String> = self.skipped.iter().map(|(what, count)| format!("{count} × {what}")).collect();
-            self.draft.remark(0, None, format!("Left out, because it means no message: {}.", parts.join(", ")));
+            self.builder.remark(0, None, format!("Left out, because it means no message: {}.", parts.join(", ")));
         }
         if let Some(first) = self.unread_lines.first() {
             let lines = match self.unread_lines.len() {
@@ -168,9 +168,9 @@ impl Reader {
                     format!("{count} lines, from this one on, are no part of a sequence diagram; they were left out.")
                 }
             };
-            self.draft.remark(*first, None, lines);
+            self.builder.remark(*first, None, lines);
         }
-        self.draft.arranged(false)
+        self.builder.arranged(false)
     }
 
     fn skip(&mut self, what: &'static str) {
@@ -224,7 +224,7 @@ impl Reader {
             (_, false) => {}
             (open, true) => match open.take() {
                 Some(Open::Note(over, words)) => self.annotate(&over, &words),
-                Some(Open::Title(words)) => self.draft.run.title = plain_text(&words),
+                Some(Open::Title(words)) => self.builder.run.title = plain_text(&words),
                 _ => {}
             },
         }
@@ -290,7 +290,7 @@ impl Reader {
             "return" if self.dialect == Dialect::PlantUml => self.answer(rest),
             "autonumber" => self.skip("numbering"),
             "title" if rest.is_empty() && !is_mermaid => self.open = Some(Open::Title(String::new())),
-            "title" => self.draft.run.title = plain_text(rest.trim_start_matches([':', ' '])),
+            "title" => self.builder.run.title = plain_text(rest.trim_start_matches([':', ' '])),
             "legend" => self.open = Some(Open::Margin),
             "header" | "footer" if rest.is_empty() => self.open = Some(Open::Margin),
             "header" | "footer" => {}
@@ -306,7 +306,7 @@ impl Reader {
         // Two lanes may be shown by the same name.
         let owner = self.owners.entry(lane.long.clone()).or_insert_with(|| lane.short.clone());
         let long = if *owner == lane.short { lane.long } else { lane.short.clone() };
-        self.draft.process(&long);
+        self.builder.process(&long);
         if let Some(order) = lane.order {
             self.orders.insert(long.clone(), order);
         }
@@ -331,10 +331,10 @@ impl Reader {
                 self.participant(name);
             }
             let long = self.shown(&short);
-            return Some(self.draft.process(&long));
+            return Some(self.builder.process(&long));
         }
         let long = self.shown(name);
-        Some(self.draft.process(&long))
+        Some(self.builder.process(&long))
     }
 
     /// `over A: text`, `left of A: text`, `over A,B` and lines that follow.
@@ -361,7 +361,7 @@ impl Reader {
             return;
         }
         // Beside the last arrow, or over several lanes: no single event.
-        let events = (self.draft.run.events.len() as u32).checked_sub(1).into_iter().collect();
-        self.draft.run.notes.push(Note { events, text });
+        let events = (self.builder.run.events.len() as u32).checked_sub(1).into_iter().collect();
+        self.builder.run.notes.push(Note { events, text });
     }
 }

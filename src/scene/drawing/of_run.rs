@@ -2,7 +2,7 @@
 
 use super::conditions::Conditions;
 use crate::model::{Map, ProcessId};
-use crate::recorded::{Draft, RecordedError, RecordedEvent, RecordedMessage, RecordedRun};
+use crate::recorded::{RecordedError, RecordedEvent, RecordedMessage, RecordedRun, RunBuilder};
 use crate::scene::words::sentence;
 use crate::sim::{DeliveryStatus, Effect, EventKind, EventRow, flags};
 use crate::trace::{MessageRow, Recording};
@@ -35,14 +35,14 @@ pub fn record_without(
         let text = format!("a drawing has at most {MOST} events, not {given}: choose a part");
         return Err(RecordedError::Form(text));
     }
-    let mut draft = Draft::default();
-    draft.run.title = title.to_owned();
+    let mut builder = RunBuilder::default();
+    builder.run.title = title.to_owned();
     let count = recording.plan().processes;
     let start = recording.world_at(from);
     for process in ProcessId::all(count) {
-        draft.process(&process.to_string());
+        builder.process(&process.to_string());
         let role = start.role(process).map_or("", |role| role.name);
-        draft.run.processes[process.index()].role = role.to_owned();
+        builder.run.processes[process.index()].role = role.to_owned();
     }
     let mut conditions = Conditions::before(&recording.world_at(from - 1));
     // Events of the drawing by their numbers in the run, and how many each process has so far.
@@ -57,7 +57,7 @@ pub fn record_without(
         if drawn.has(event, row) {
             let words = words(recording, event, row);
             let number =
-                draft.event(RecordedEvent { process: row.process, words: words.into(), ..RecordedEvent::default() });
+                builder.event(RecordedEvent { process: row.process, words: words.into(), ..RecordedEvent::default() });
             events.insert(event, number);
             lanes[row.process.index()] += 1;
         }
@@ -65,14 +65,14 @@ pub fn record_without(
             conditions.follow(recording, event, &|process| lanes.get(process.index()).copied().unwrap_or(0));
         }
     }
-    draft.run.spans = conditions.spans;
+    builder.run.spans = conditions.spans;
     for (event, number) in events.clone().iter() {
         for serial in recording.sent_between(*event, *event) {
             let Some(row) = recording.message(serial).filter(|row| !drawn.leaves_out(row)) else { continue };
             let arrived = matches!(row.fate, DeliveryStatus::Delivered | DeliveryStatus::Ignored);
             let received = events.get(&row.ended).copied().filter(|_| arrived).into_iter().collect();
             let lost = !arrived && row.fate != DeliveryStatus::InFlight;
-            draft.message(RecordedMessage {
+            builder.message(RecordedMessage {
                 text: sentence::titled(recording, row).into(),
                 sent: Some(*number),
                 from: Some(row.id.from),
@@ -88,10 +88,10 @@ pub fn record_without(
         if let Some(row) = row.filter(|row| !events.contains_key(&row.sent) && !drawn.leaves_out(row)) {
             let text = sentence::titled(recording, row).into();
             let (from, to) = (Some(row.id.from), Some(row.id.to));
-            draft.message(RecordedMessage { text, from, to, received: vec![*number], ..RecordedMessage::default() });
+            builder.message(RecordedMessage { text, from, to, received: vec![*number], ..RecordedMessage::default() });
         }
     }
-    draft.arranged(false)
+    builder.arranged(false)
 }
 
 /// Events that a drawing has.
