@@ -138,7 +138,11 @@ fn stamps(c: &mut Criterion) {
         b.iter(|| {
             let mut scan = TimestampScan::new(processes, false);
             for (event, row) in run.rows(0, run.last()) {
-                black_box(scan.next(row, |process| run.clock(event, process).0, |serial| run.carries(serial)));
+                black_box(scan.next(
+                    row,
+                    |process| run.clock(event, process).0,
+                    |serial| run.sent_message_info(serial),
+                ));
             }
         });
     });

@@ -36,7 +36,7 @@ fn main() {
         worlds(format!("shipped {id}"), entry.algorithm(&plan), plan);
     }
     let program = Rc::new(program::read(include_str!("../examples/programs/paxos.orr")).expect("it is a program"));
-    let plan = program_run::first_plan(&program);
+    let plan = program_run::default_plan(&program);
     worlds("program paxos".to_owned(), program_run::algorithm(&program, &plan), plan);
 }
 

@@ -125,9 +125,9 @@ impl Algorithm for Greeting {
         const {
             &[
                 Property::eventually("everybody meets", "Everybody gets an answer from everybody.", everybody_meets)
-                    .in_short("all get an answer"),
+                    .with_label("all get an answer"),
                 Property::always("only others", "No process waits for its own answer.", only_others)
-                    .in_short("nobody waits for itself"),
+                    .with_label("nobody waits for itself"),
             ]
         }
     }
@@ -181,16 +181,16 @@ impl Appearance for Greeting {
         }
     }
 
-    fn held(&self, _: &Own, _: &Options) -> Option<Held> {
+    fn holdings(&self, _: &LocalEnv, _: &Options) -> Option<Holdings> {
         Some(match self.missing.is_empty() {
-            true => Held::settled("has met all"),
-            false => Held::result("waits for", self.missing.to_value()),
+            true => Holdings::settled("has met all"),
+            false => Holdings::result("waits for", self.missing.to_value()),
         })
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         let (me, missing) = (step.me, step.after.missing.to_value());
-        step.did("again").then(|| format!("No answer has come from {missing}: {me} greets again."))
+        step.ran_line("again").then(|| format!("No answer has come from {missing}: {me} greets again."))
     }
 }
 

@@ -45,7 +45,7 @@ pub fn all_others_have(processes: u16) -> String {
 }
 
 /// How long the timer that fires had been set.
-pub fn waited<A: Algorithm>(step: &ToldStep<'_, A>) -> Time {
+pub fn waited<A: Algorithm>(step: &StepView<'_, A>) -> Time {
     match step.cause {
         StepCause::Timer { waited, .. } => Time(waited),
         _ => Time::ZERO,

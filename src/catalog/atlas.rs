@@ -20,7 +20,7 @@ macro_rules! atlas {
         pub const CHAPTERS: &[(&str, &[&str])] = &[$(($chapter, &[$($id),*])),*];
 
         /// Ids of algorithms that stand in another chapter and have to do with this one too.
-        pub const ALSO: &[(&str, &[&str])] = &[$($(($chapter, &$also),)?)*];
+        pub const RELATED_BY_CHAPTER: &[(&str, &[&str])] = &[$($(($chapter, &$also),)?)*];
 
         /// Other names of algorithms: the id, then names divided by semicolons.
         pub const OTHER_NAMES: &[(&str, &str)] = &[$($($(($id, $names),)?)*)*];

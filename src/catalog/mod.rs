@@ -25,7 +25,7 @@ pub struct CatalogEntry {
     pub behaviour: fn(&Plan) -> Rc<dyn DynAlgorithm>,
     pub scenarios: fn() -> Vec<BuiltinScenario>,
     /// See [`CatalogEntry::validate`].
-    fits: fn(&Plan) -> Result<(), PlanError>,
+    validate_plan: fn(&Plan) -> Result<(), PlanError>,
 }
 
 impl CatalogEntry {
@@ -41,7 +41,7 @@ impl CatalogEntry {
 
     /// Checks that a plan fits the algorithm, with the program that the plan may carry.
     pub fn validate(&self, plan: &Plan) -> Result<(), PlanError> {
-        (self.fits)(plan)
+        (self.validate_plan)(plan)
     }
 }
 
@@ -51,10 +51,15 @@ where
     A::Options: Options,
     A::Stable: Variables,
 {
-    CatalogEntry { card: &A::CARD, behaviour: AlgorithmAdapter::<A>::from_plan, scenarios, fits: fits::<A> }
+    CatalogEntry {
+        card: &A::CARD,
+        behaviour: AlgorithmAdapter::<A>::from_plan,
+        scenarios,
+        validate_plan: validate_plan::<A>,
+    }
 }
 
-fn fits<A: Appearance>(plan: &Plan) -> Result<(), PlanError> {
+fn validate_plan<A: Appearance>(plan: &Plan) -> Result<(), PlanError> {
     plan.validate(&A::CARD)
 }
 
@@ -63,7 +68,7 @@ const RECORDED: CatalogEntry = CatalogEntry {
     card: &recorded::CARD,
     behaviour: recorded::algorithm,
     scenarios: Vec::new,
-    fits: |plan| plan.validate(&recorded::CARD),
+    validate_plan: |plan| plan.validate(&recorded::CARD),
 };
 
 /// Entry for algorithms that people write as a text, which the plan carries. Each has a card of its own: that of its
@@ -72,19 +77,19 @@ const PROGRAM: CatalogEntry = CatalogEntry {
     card: &program_run::CARD,
     behaviour: program_run::algorithm_of,
     scenarios: Vec::new,
-    fits: program_run::validate_plan,
+    validate_plan: program_run::validate_plan,
 };
 
 /// Entries that are in no list.
 const UNLISTED: &[CatalogEntry] = &[RECORDED, PROGRAM];
 
 /// Algorithm of a first visit. The page has it from the start; the others come with its tools.
-const FIRST: &[CatalogEntry] = &[entry::<TwoPhaseCommit>(two_phase_commit::scenarios)];
+const PRELOADED: &[CatalogEntry] = &[entry::<TwoPhaseCommit>(two_phase_commit::scenarios)];
 
 thread_local! {
-    static LOADED: Cell<&'static [CatalogEntry]> = const { Cell::new(if cfg!(feature = "parts") { FIRST } else { ALL }) };
+    static LOADED: Cell<&'static [CatalogEntry]> = const { Cell::new(if cfg!(feature = "parts") { PRELOADED } else { ALL }) };
     /// What can be found by its id, and is in no list.
-    static OTHERS: Cell<&'static [CatalogEntry]> = const { Cell::new(if cfg!(feature = "parts") { &[] } else { UNLISTED }) };
+    static LOADED_UNLISTED: Cell<&'static [CatalogEntry]> = const { Cell::new(if cfg!(feature = "parts") { &[] } else { UNLISTED }) };
 }
 
 /// Algorithms that are loaded: [`ALL`], except in a page whose tools have not arrived yet.
@@ -95,23 +100,23 @@ pub fn loaded() -> &'static [CatalogEntry] {
 /// Makes all algorithms available, recorded runs and programs too. The part of the program that calls this function carries them.
 pub fn load_all() {
     LOADED.set(ALL);
-    OTHERS.set(UNLISTED);
+    LOADED_UNLISTED.set(UNLISTED);
 }
 
 /// Algorithms of the program that uses this library.
-static OWN: OnceLock<Vec<CatalogEntry>> = OnceLock::new();
+static CUSTOM_ENTRIES: OnceLock<Vec<CatalogEntry>> = OnceLock::new();
 
 /// Lets files, links and the command find algorithms that are in no list here. Only the first call of a program has an effect.
-pub fn set_own(entries: impl IntoIterator<Item = CatalogEntry>) {
-    OWN.get_or_init(|| entries.into_iter().collect());
+pub fn register_custom(entries: impl IntoIterator<Item = CatalogEntry>) {
+    CUSTOM_ENTRIES.get_or_init(|| entries.into_iter().collect());
 }
 
 /// Algorithms of the program itself, and then all that are loaded.
 pub fn listed() -> impl Iterator<Item = &'static CatalogEntry> + Clone {
-    OWN.get().into_iter().flatten().chain(loaded())
+    CUSTOM_ENTRIES.get().into_iter().flatten().chain(loaded())
 }
 
 /// Algorithm with this id, if it is loaded.
 pub fn find(id: &str) -> Option<&'static CatalogEntry> {
-    listed().chain(OTHERS.get()).find(|entry| entry.card.id == id)
+    listed().chain(LOADED_UNLISTED.get()).find(|entry| entry.card.id == id)
 }

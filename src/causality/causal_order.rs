@@ -10,7 +10,7 @@ use crate::model::{ProcessId, Set};
 use crate::sim::{EventKind, EventRow, NO_MESSAGE, NO_PROCESS};
 
 /// Stands for "no event".
-const NONE: u32 = u32::MAX;
+const NO_EVENT: u32 = u32::MAX;
 
 /// Event in the lane of a process. In each lane the start, number 0, comes first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
@@ -42,7 +42,7 @@ struct Node {
     process: ProcessId,
     /// Sender of the message and the event that sent it, for the receipt of a message and for a copy made by a fault.
     sender: ProcessId,
-    cause: u32,
+    send_event: u32,
 }
 
 /// Happened-before relation between the events of a run.
@@ -65,14 +65,14 @@ impl CausalOrder {
     pub fn push(&mut self, row: &EventRow, sent: impl Fn(u32) -> Option<(ProcessId, u32)>) {
         let event = self.len();
         let process = process_of(row).filter(|process| process.index() < self.lanes.len()).unwrap_or(NO_PROCESS);
-        let mut node = Node { process, sender: NO_PROCESS, cause: NONE };
-        let carries = matches!(row.kind, EventKind::Deliver | EventKind::Duplicate) && row.message != NO_MESSAGE;
-        if let Some((sender, at)) = carries.then(|| sent(row.message)).flatten().filter(|(_, at)| *at < event) {
-            (node.sender, node.cause) = (sender, at);
+        let mut node = Node { process, sender: NO_PROCESS, send_event: NO_EVENT };
+        let has_message = matches!(row.kind, EventKind::Deliver | EventKind::Duplicate) && row.message != NO_MESSAGE;
+        if let Some((sender, at)) = has_message.then(|| sent(row.message)).flatten().filter(|(_, at)| *at < event) {
+            (node.sender, node.send_event) = (sender, at);
             // A copy was sent when its original was, and by whoever did send it.
             match self.nodes.get(at as usize) {
-                Some(copied) if copied.process == NO_PROCESS && copied.cause != NONE => {
-                    (node.sender, node.cause) = (copied.sender, copied.cause);
+                Some(copied) if copied.process == NO_PROCESS && copied.send_event != NO_EVENT => {
+                    (node.sender, node.send_event) = (copied.sender, copied.send_event);
                 }
                 Some(sending) if sending.process != NO_PROCESS => node.sender = sending.process,
                 _ => {}
@@ -98,7 +98,7 @@ impl CausalOrder {
 
     /// Adds events without a process up to this one, if they are not known yet.
     pub fn skip_to(&mut self, event: u32) {
-        let without_process = Node { process: NO_PROCESS, sender: NO_PROCESS, cause: NONE };
+        let without_process = Node { process: NO_PROCESS, sender: NO_PROCESS, send_event: NO_EVENT };
         self.nodes.resize((event as usize).max(self.nodes.len()), without_process);
     }
 
@@ -142,7 +142,7 @@ impl CausalOrder {
     }
 
     /// Number of entries since the last event that clocks count: 0 for such an event, and for the start.
-    pub fn places_after_event(&self, point: ProcessEvent) -> u32 {
+    pub fn entries_since_counted(&self, point: ProcessEvent) -> u32 {
         let lane = self.events_of(point.process);
         let own = lane[..lane.partition_point(|event| *event <= point.event)].iter().rev();
         let idle = |event: &&u32| **event > 0 && !self.is_counted(ProcessEvent { event: **event, ..point });
@@ -152,16 +152,16 @@ impl CausalOrder {
     /// Vector time of a cut (Mattern 1989): the number of events of each process inside. For the past of an event that
     /// is the event's vector clock.
     pub fn vector(&self, cut: &Frontier) -> VectorClock {
-        let count = |((lane, uncounted), places): ((&Vec<u32>, &Vec<u32>), &u32)| {
-            let end = lane.get(*places as usize).copied().unwrap_or(NONE);
-            lane.len().min(*places as usize) as u32 - uncounted.partition_point(|event| *event < end) as u32
+        let count = |((lane, uncounted), prefix_len): ((&Vec<u32>, &Vec<u32>), &u32)| {
+            let end = lane.get(*prefix_len as usize).copied().unwrap_or(NO_EVENT);
+            lane.len().min(*prefix_len as usize) as u32 - uncounted.partition_point(|event| *event < end) as u32
         };
         VectorClock(self.lanes.iter().zip(&self.uncounted).zip(&cut.0).map(count).collect())
     }
 
     /// Place of an event in its lane, counted from 1, which is the start. For a moment between two entries it is the
     /// place of the earlier one.
-    pub fn nth(&self, point: ProcessEvent) -> u32 {
+    pub fn number_in_lane(&self, point: ProcessEvent) -> u32 {
         self.events_of(point.process).partition_point(|event| *event <= point.event) as u32
     }
 
@@ -174,7 +174,7 @@ impl CausalOrder {
     /// Event that sent the message which was received here.
     pub fn cause(&self, point: ProcessEvent) -> Option<ProcessEvent> {
         let node = self.nodes.get(point.event as usize).filter(|node| node.process == point.process)?;
-        (node.cause != NONE).then_some(ProcessEvent { event: node.cause, process: node.sender })
+        (node.send_event != NO_EVENT).then_some(ProcessEvent { event: node.send_event, process: node.sender })
     }
 
     /// True sending event of a message that claims to have been sent at this event by this process. A copy was sent
@@ -186,18 +186,18 @@ impl CausalOrder {
 
     /// Number of the first event of each process beyond a frontier, or [`u32::MAX`] when there is none.
     pub fn bounds(&self, frontier: &Frontier) -> Vec<u32> {
-        let beyond = |(lane, count): (&Vec<u32>, &u32)| lane.get(*count as usize).copied().unwrap_or(NONE);
+        let beyond = |(lane, count): (&Vec<u32>, &u32)| lane.get(*count as usize).copied().unwrap_or(NO_EVENT);
         self.lanes.iter().zip(&frontier.0).map(beyond).collect()
     }
 
     /// Event of the same process before this one.
     pub fn before(&self, point: ProcessEvent) -> Option<ProcessEvent> {
-        self.nth_of(point.process, self.nth(point).checked_sub(1)?)
+        self.nth_of(point.process, self.number_in_lane(point).checked_sub(1)?)
     }
 
     /// Event of the same process after this one.
     pub fn after(&self, point: ProcessEvent) -> Option<ProcessEvent> {
-        self.nth_of(point.process, self.nth(point) + 1)
+        self.nth_of(point.process, self.number_in_lane(point) + 1)
     }
 
     /// Events that received messages sent at this event, in order.
@@ -213,7 +213,7 @@ impl CausalOrder {
         if let Some(end) = ends.get_mut(point.process.index()) {
             *end = point.event + 1;
         }
-        self.close_past(ends)
+        self.past_closure(ends)
     }
 
     /// Causal future of an event, itself included, given by the frontier before it: the first events of each process
@@ -225,18 +225,18 @@ impl CausalOrder {
     /// Union of the causal futures of several points. They need not be events: then the future begins, for each, with
     /// the next event of its process.
     pub fn future_of(&self, points: &[ProcessEvent]) -> Frontier {
-        let mut starts = vec![NONE; self.lanes.len()];
+        let mut starts = vec![NO_EVENT; self.lanes.len()];
         for point in points {
             if let Some(start) = starts.get_mut(point.process.index()) {
                 *start = point.event.min(*start);
             }
         }
-        self.close_future(starts)
+        self.future_closure(starts)
     }
 
     /// Whether `a` happened before `b`. An event did not happen before itself.
     pub fn precedes(&self, a: ProcessEvent, b: ProcessEvent) -> bool {
-        a != b && a.event <= b.event && self.past(b).of(a.process) >= self.nth(a)
+        a != b && a.event <= b.event && self.past(b).of(a.process) >= self.number_in_lane(a)
     }
 
     /// Whether two events are concurrent: neither happened before the other, and they are not the same.
@@ -245,14 +245,14 @@ impl CausalOrder {
     }
 
     /// Frontier of all events up to this one.
-    pub fn at(&self, event: u32) -> Frontier {
+    pub fn frontier_at(&self, event: u32) -> Frontier {
         Frontier(self.lanes.iter().map(|lane| lane.partition_point(|other| *other <= event) as u32).collect())
     }
 
     /// Messages that cross a cut backwards: sent outside and received inside. Gives sending and receipt of each, in the
     /// order of their receipts. A cut without any is consistent.
     pub fn crossing_messages(&self, cut: &Frontier) -> impl Iterator<Item = (ProcessEvent, ProcessEvent)> + '_ {
-        let ends = self.ends(cut);
+        let ends = self.exclusive_ends(cut);
         let last = ends.iter().copied().max().unwrap_or(0);
         let inside = move |point: ProcessEvent| ends.get(point.process.index()).is_some_and(|end| point.event < *end);
         let received =
@@ -272,41 +272,42 @@ impl CausalOrder {
 
     /// Smallest consistent cut that contains this one.
     pub fn smallest_consistent_above(&self, cut: &Frontier) -> Frontier {
-        self.close_past(self.ends(cut))
+        self.past_closure(self.exclusive_ends(cut))
     }
 
     /// Greatest consistent cut inside this one.
     pub fn largest_consistent_below(&self, cut: &Frontier) -> Frontier {
-        let starts = ProcessId::all(self.processes())
-            .map(|process| self.nth_of(process, cut.of(process) + 1).map_or(NONE, |first_outside| first_outside.event));
-        self.close_future(starts.collect())
+        let starts = ProcessId::all(self.processes()).map(|process| {
+            self.nth_of(process, cut.of(process) + 1).map_or(NO_EVENT, |first_outside| first_outside.event)
+        });
+        self.future_closure(starts.collect())
     }
 
     /// Event number for each process before which all of its events are in the cut.
-    fn ends(&self, cut: &Frontier) -> Vec<u32> {
+    fn exclusive_ends(&self, cut: &Frontier) -> Vec<u32> {
         let last = |process| self.nth_of(process, cut.of(process).min(self.events_of(process).len() as u32));
         ProcessId::all(self.processes()).map(|process| last(process).map_or(0, |last| last.event + 1)).collect()
     }
 
-    fn close_past(&self, mut ends: Vec<u32>) -> Frontier {
+    fn past_closure(&self, mut ends: Vec<u32>) -> Frontier {
         let from = ends.iter().copied().max().unwrap_or(0).min(self.len()) as usize;
         for (event, node) in self.nodes[..from].iter().enumerate().rev() {
-            if node.cause != NONE
+            if node.send_event != NO_EVENT
                 && ends.get(node.process.index()).is_some_and(|end| (event as u32) < *end)
                 && let Some(end) = ends.get_mut(node.sender.index())
             {
-                *end = (*end).max(node.cause + 1);
+                *end = (*end).max(node.send_event + 1);
             }
         }
         let count = |(lane, end): (&Vec<u32>, &u32)| lane.partition_point(|event| event < end) as u32;
         Frontier(self.lanes.iter().zip(&ends).map(count).collect())
     }
 
-    fn close_future(&self, mut starts: Vec<u32>) -> Frontier {
-        let from = starts.iter().copied().min().unwrap_or(NONE).min(self.len()) as usize;
+    fn future_closure(&self, mut starts: Vec<u32>) -> Frontier {
+        let from = starts.iter().copied().min().unwrap_or(NO_EVENT).min(self.len()) as usize;
         for (event, node) in (from as u32..).zip(&self.nodes[from..]) {
-            if node.cause != NONE
-                && starts.get(node.sender.index()).is_some_and(|start| node.cause >= *start)
+            if node.send_event != NO_EVENT
+                && starts.get(node.sender.index()).is_some_and(|start| node.send_event >= *start)
                 && let Some(start) = starts.get_mut(node.process.index())
             {
                 *start = (*start).min(event);

@@ -22,14 +22,15 @@ impl CausalOrder {
     /// left out, and so are those above.
     pub fn lattice(&self, from: &Frontier, to: &Frontier, limit: usize) -> CutLattice {
         // For each process and event in between, what it waits for: another process, and the number of its events.
-        let waits = |process: ProcessId| {
-            let wait = move |nth| {
+        let dependencies = |process: ProcessId| {
+            let dependency = move |nth| {
                 let cause = self.cause(self.nth_of(process, nth)?)?;
-                Some((cause.process, self.nth(cause)))
+                Some((cause.process, self.number_in_lane(cause)))
             };
-            (from.of(process) + 1..=to.of(process)).map(wait).collect::<Vec<_>>()
+            (from.of(process) + 1..=to.of(process)).map(dependency).collect::<Vec<_>>()
         };
-        let waits: Vec<Vec<Option<(ProcessId, u32)>>> = ProcessId::all(self.processes()).map(waits).collect();
+        let dependencies: Vec<Vec<Option<(ProcessId, u32)>>> =
+            ProcessId::all(self.processes()).map(dependencies).collect();
         let mut lattice = CutLattice { cuts: vec![from.clone()], levels: vec![0], ..CutLattice::default() };
         let mut begin = 0;
         loop {
@@ -38,17 +39,19 @@ impl CausalOrder {
             let mut steps = Vec::with_capacity(end - begin);
             for cut in &lattice.cuts[begin..end] {
                 let mut step = Vec::new();
-                for (process, waits) in ProcessId::all(self.processes()).zip(&waits) {
-                    let Some(wait) = waits.get((cut.of(process) - from.of(process)) as usize) else { continue };
-                    if wait.is_some_and(|(sender, nth)| cut.of(sender) < nth) {
+                for (process, dependencies) in ProcessId::all(self.processes()).zip(&dependencies) {
+                    let Some(dependency) = dependencies.get((cut.of(process) - from.of(process)) as usize) else {
+                        continue;
+                    };
+                    if dependency.is_some_and(|(sender, nth)| cut.of(sender) < nth) {
                         continue;
                     }
-                    let mut above = cut.clone();
-                    above.0[process.index()] += 1;
-                    if let Err(place) = level.binary_search(&above) {
-                        level.insert(place, above.clone());
+                    let mut successor = cut.clone();
+                    successor.0[process.index()] += 1;
+                    if let Err(index) = level.binary_search(&successor) {
+                        level.insert(index, successor.clone());
                     }
-                    step.push((process, above));
+                    step.push((process, successor));
                 }
                 if end + level.len() > limit {
                     lattice.exceeded = true;
@@ -60,10 +63,10 @@ impl CausalOrder {
                 lattice.next.resize(end, Vec::new());
                 return lattice;
             }
-            let place = |(process, above): (ProcessId, Frontier)| {
-                (process, end + level.binary_search(&above).unwrap_or_else(|place| place))
+            let index = |(process, successor): (ProcessId, Frontier)| {
+                (process, end + level.binary_search(&successor).unwrap_or_else(|index| index))
             };
-            lattice.next.extend(steps.into_iter().map(|step| step.into_iter().map(place).collect()));
+            lattice.next.extend(steps.into_iter().map(|step| step.into_iter().map(index).collect()));
             lattice.levels.push(end);
             lattice.cuts.extend(level);
             begin = end;
@@ -96,13 +99,15 @@ impl CutLattice {
 
     /// Cut to which an arrow key leads, where levels are drawn from left to right: the first above or below this one,
     /// or its neighbour in its level.
-    pub fn neighbour(&self, place: usize, key: &str) -> Option<usize> {
-        let level = self.level(self.levels.partition_point(|first| *first <= place).checked_sub(1)?);
+    pub fn neighbour(&self, index: usize, key: &str) -> Option<usize> {
+        let level = self.level(self.levels.partition_point(|first| *first <= index).checked_sub(1)?);
         match key {
-            "ArrowRight" => self.next.get(place)?.first().map(|(_, above)| *above),
-            "ArrowLeft" => self.next[..place].iter().position(|next| next.iter().any(|(_, above)| *above == place)),
-            "ArrowDown" => Some(place + 1).filter(|place| level.contains(place)),
-            "ArrowUp" => place.checked_sub(1).filter(|place| level.contains(place)),
+            "ArrowRight" => self.next.get(index)?.first().map(|(_, successor)| *successor),
+            "ArrowLeft" => {
+                self.next[..index].iter().position(|next| next.iter().any(|(_, successor)| *successor == index))
+            }
+            "ArrowDown" => Some(index + 1).filter(|index| level.contains(index)),
+            "ArrowUp" => index.checked_sub(1).filter(|index| level.contains(index)),
             "Home" => Some(0),
             "End" => self.len().checked_sub(1),
             _ => None,
@@ -112,21 +117,21 @@ impl CutLattice {
     /// Indices of the cuts that the run itself went through.
     pub fn path(&self, causal_order: &CausalOrder) -> Vec<usize> {
         let mut path: Vec<usize> =
-            (0..causal_order.len()).filter_map(|event| self.find(&causal_order.at(event))).collect();
+            (0..causal_order.len()).filter_map(|event| self.find(&causal_order.frontier_at(event))).collect();
         path.dedup();
         path
     }
 
     /// Number of runs that lead from the first cut to each cut: the number of orders in which its events could have
     /// happened. `u64::MAX` stands for that number or more.
-    pub fn orders(&self) -> Vec<u64> {
+    pub fn order_counts(&self) -> Vec<u64> {
         let mut orders = vec![0u64; self.len()];
         if let Some(first) = orders.first_mut() {
             *first = 1;
         }
-        for (place, next) in self.next.iter().enumerate() {
-            for (_, above) in next {
-                orders[*above] = orders[*above].saturating_add(orders[place]);
+        for (index, next) in self.next.iter().enumerate() {
+            for (_, successor) in next {
+                orders[*successor] = orders[*successor].saturating_add(orders[index]);
             }
         }
         orders
@@ -137,7 +142,7 @@ impl CutLattice {
     pub fn possibly(&self, holds: impl FnMut(usize) -> bool) -> Option<usize> {
         (0..self.len()).find({
             let mut holds = holds;
-            move |place| holds(*place)
+            move |index| holds(*index)
         })
     }
 
@@ -150,21 +155,21 @@ impl CutLattice {
             return Ok(());
         }
         avoiding[0] = Some(0);
-        for place in 0..self.len() {
-            if avoiding[place].is_none() {
+        for index in 0..self.len() {
+            if avoiding[index].is_none() {
                 continue;
             }
-            if self.next[place].is_empty() {
-                let mut run = vec![place];
+            if self.next[index].is_empty() {
+                let mut run = vec![index];
                 while let Some(below) = run.last().and_then(|last| avoiding[*last]).filter(|_| run.last() != Some(&0)) {
                     run.push(below);
                 }
                 run.reverse();
                 return Err(run);
             }
-            for (_, above) in &self.next[place] {
-                if avoiding[*above].is_none() && !holds(*above) {
-                    avoiding[*above] = Some(place);
+            for (_, successor) in &self.next[index] {
+                if avoiding[*successor].is_none() && !holds(*successor) {
+                    avoiding[*successor] = Some(index);
                 }
             }
         }
@@ -175,18 +180,18 @@ impl CutLattice {
     /// equivalent to the run: no process can tell them apart.
     pub fn reorderings(&self, causal_order: &CausalOrder, limit: usize) -> Vec<Vec<ProcessEvent>> {
         let mut found = Vec::new();
-        let mut ways: Vec<(usize, Vec<ProcessEvent>)> = vec![(0, Vec::new())];
-        while let Some((place, way)) = ways.pop().filter(|_| found.len() < limit) {
-            let Some(next) = self.next.get(place) else { break };
+        let mut paths: Vec<(usize, Vec<ProcessEvent>)> = vec![(0, Vec::new())];
+        while let Some((index, path)) = paths.pop().filter(|_| found.len() < limit) {
+            let Some(next) = self.next.get(index) else { break };
             if next.is_empty() {
-                found.push(way);
+                found.push(path);
                 continue;
             }
-            for (process, above) in next.iter().rev() {
-                let nth = self.cuts[*above].of(*process);
-                let mut longer = way.clone();
+            for (process, successor) in next.iter().rev() {
+                let nth = self.cuts[*successor].of(*process);
+                let mut longer = path.clone();
                 longer.extend(causal_order.nth_of(*process, nth));
-                ways.push((*above, longer));
+                paths.push((*successor, longer));
             }
         }
         found

@@ -32,7 +32,7 @@ fn is_uncounted(row: &EventRow) -> bool {
 
 /// Process in whose lane this row stands. Row 0 is the start of all processes and therefore belongs to none.
 pub fn process_of(row: &EventRow) -> Option<ProcessId> {
-    let steps = matches!(
+    let is_own_step = matches!(
         row.kind,
         EventKind::Deliver
             | EventKind::Fire
@@ -42,5 +42,5 @@ pub fn process_of(row: &EventRow) -> Option<ProcessId> {
             | EventKind::Crash
     );
     let sends = row.sent > 0 && !matches!(row.kind, EventKind::Start | EventKind::Duplicate);
-    if steps || sends { row.at_process() } else { None }
+    if is_own_step || sends { row.at_process() } else { None }
 }

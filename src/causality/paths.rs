@@ -78,8 +78,8 @@ impl CausalOrder {
 
     /// Hybrid logical timestamp of an event, or of the last one before it that clocks count. `physical` gives the
     /// reading of a process's clock at an event.
-    pub fn hybrid(&self, of: ProcessEvent, physical: impl Fn(u32, ProcessId) -> u64) -> HybridTimestamp {
-        let past = self.past(of);
+    pub fn hybrid(&self, target: ProcessEvent, physical: impl Fn(u32, ProcessId) -> u64) -> HybridTimestamp {
+        let past = self.past(target);
         // Per process the stamp of its newest event so far, and the start's, in which any of them may have sent.
         let start = |process| match self.is_counted(ProcessEvent { event: 0, process }) {
             true => HybridTimestamp::default().next(physical(0, process), None),
@@ -87,9 +87,9 @@ impl CausalOrder {
         };
         let starts: Vec<HybridTimestamp> = ProcessId::all(self.processes()).map(start).collect();
         let mut newest = starts.clone();
-        let mut stamps = vec![HybridTimestamp::default(); of.event as usize + 1];
+        let mut stamps = vec![HybridTimestamp::default(); target.event as usize + 1];
         let mut seen = vec![1u32; newest.len()];
-        for point in (1..=of.event).filter_map(|event| self.point(event)) {
+        for point in (1..=target.event).filter_map(|event| self.point(event)) {
             let lane = point.process.index();
             if seen[lane] >= past.0[lane] {
                 continue;
@@ -107,12 +107,12 @@ impl CausalOrder {
             newest[lane] = newest[lane].next(physical(point.event, point.process), received);
             stamps[point.event as usize] = newest[lane];
         }
-        newest.get(of.process.index()).copied().unwrap_or_default()
+        newest.get(target.process.index()).copied().unwrap_or_default()
     }
 
     /// Lamport time of each event: the length of the longest causal chain that ends there. For an entry that no clock
     /// counts it is that of the process's last event; for an event without a process it is 0.
-    pub fn depths(&self) -> Vec<u32> {
+    pub fn lamport_times(&self) -> Vec<u32> {
         let mut depths = vec![0u32; self.len() as usize];
         let mut newest = vec![0u32; usize::from(self.processes())];
         for event in 0..self.len() {
@@ -124,9 +124,9 @@ impl CausalOrder {
                 depths[0] = newest.iter().copied().max().unwrap_or(0);
             }
             let Some(point) = self.point(event) else { continue };
-            let caused = self.cause(point).map_or(0, |cause| depths[cause.event as usize]);
+            let cause_depth = self.cause(point).map_or(0, |cause| depths[cause.event as usize]);
             let own = &mut newest[point.process.index()];
-            *own = caused.max(*own) + u32::from(self.is_counted(point));
+            *own = cause_depth.max(*own) + u32::from(self.is_counted(point));
             depths[event as usize] = *own;
         }
         depths

@@ -35,11 +35,11 @@ pub struct SentMessageInfo {
 #[derive(Clone, Debug)]
 pub struct TimestampScan {
     newest: Vec<Rc<EventTimestamps>>,
-    /// Timestamps on messages in flight, by serial from `first` on.
-    carried: VecDeque<Option<Rc<EventTimestamps>>>,
-    first: u32,
+    /// Timestamps on messages in flight, by serial from `first_serial` on.
+    in_flight: VecDeque<Option<Rc<EventTimestamps>>>,
+    first_serial: u32,
     /// Reading of each process's clock at the start.
-    started: Vec<u64>,
+    start_readings: Vec<u64>,
 }
 
 impl TimestampScan {
@@ -52,9 +52,9 @@ impl TimestampScan {
         });
         TimestampScan {
             newest: vec![zero; usize::from(processes)],
-            carried: VecDeque::new(),
-            first: 0,
-            started: Vec::new(),
+            in_flight: VecDeque::new(),
+            first_serial: 0,
+            start_readings: Vec::new(),
         }
     }
 
@@ -69,24 +69,24 @@ impl TimestampScan {
     ) -> Option<&EventTimestamps> {
         let serials = row.first_sent..row.first_sent + u32::from(row.sent);
         if row.kind == EventKind::Start {
-            self.started = ProcessId::all(self.newest.len() as u16).map(physical).collect();
-            self.begin(serials.end, sent);
+            self.start_readings = ProcessId::all(self.newest.len() as u16).map(physical).collect();
+            self.stamp_start_messages(serials.end, sent);
             return None;
         }
-        if self.started.is_empty() {
+        if self.start_readings.is_empty() {
             // The beginning of the run is forgotten.
-            (self.first, self.started) = (row.first_sent, vec![0; self.newest.len()]);
+            (self.first_serial, self.start_readings) = (row.first_sent, vec![0; self.newest.len()]);
         }
-        self.begin(row.first_sent, &sent);
+        self.stamp_start_messages(row.first_sent, &sent);
         let stamped = match row.kind {
             EventKind::Duplicate => {
-                let original = self.carried(row.message).cloned();
-                serials.for_each(|_| self.carried.push_back(original.clone()));
+                let original = self.timestamps_on(row.message).cloned();
+                serials.for_each(|_| self.in_flight.push_back(original.clone()));
                 return None;
             }
             _ => process_of(row).filter(|process| process.index() < self.newest.len()),
         };
-        let arrived = if row.message == NO_MESSAGE { None } else { self.take(row) };
+        let arrived = if row.message == NO_MESSAGE { None } else { self.take_timestamps(row) };
         if let Some(process) = stamped.filter(|_| !is_uncounted(row)) {
             let received = arrived.as_deref().map(|stamps| (row.peer, stamps));
             self.tick(process, physical(process), received);
@@ -99,22 +99,22 @@ impl TimestampScan {
         for serial in serials {
             let message = sent(serial).filter(|sent| sent.left);
             let stamps = message.and_then(|sent| self.newest.get(stamped.unwrap_or(sent.from).index()));
-            self.carried.push_back(stamps.cloned());
+            self.in_flight.push_back(stamps.cloned());
         }
         stamped.map(|process| &*self.newest[process.index()])
     }
 
     /// Computes the timestamps of messages that were sent in the start, up to this serial. In a run as one process
     /// knows it, row 0 does not have those messages, and the next row does.
-    fn begin(&mut self, until: u32, sent: impl Fn(u32) -> Option<SentMessageInfo>) {
-        while self.first + (self.carried.len() as u32) < until {
-            let message = sent(self.first + self.carried.len() as u32);
+    fn stamp_start_messages(&mut self, until: u32, sent: impl Fn(u32) -> Option<SentMessageInfo>) {
+        while self.first_serial + (self.in_flight.len() as u32) < until {
+            let message = sent(self.first_serial + self.in_flight.len() as u32);
             let sender = message.map(|message| message.from).filter(|sender| sender.index() < self.newest.len());
             if let Some(sender) = sender.filter(|sender| self.newest[sender.index()].vector.of(*sender) == 0) {
-                self.tick(sender, self.started[sender.index()], None);
+                self.tick(sender, self.start_readings[sender.index()], None);
             }
             let stamps = message.filter(|message| message.left).zip(sender).map(|(_, sender)| sender.index());
-            self.carried.push_back(stamps.map(|sender| self.newest[sender].clone()));
+            self.in_flight.push_back(stamps.map(|sender| self.newest[sender].clone()));
         }
     }
 
@@ -123,20 +123,20 @@ impl TimestampScan {
         self.newest.get(process.index()).map(|stamps| &**stamps)
     }
 
-    fn carried(&self, serial: u32) -> Option<&Rc<EventTimestamps>> {
-        self.carried.get(serial.checked_sub(self.first)? as usize)?.as_ref()
+    fn timestamps_on(&self, serial: u32) -> Option<&Rc<EventTimestamps>> {
+        self.in_flight.get(serial.checked_sub(self.first_serial)? as usize)?.as_ref()
     }
 
     /// Removes and returns the timestamps of the message that ends at this event.
-    fn take(&mut self, row: &EventRow) -> Option<Rc<EventTimestamps>> {
+    fn take_timestamps(&mut self, row: &EventRow) -> Option<Rc<EventTimestamps>> {
         if !matches!(row.kind, EventKind::Deliver | EventKind::Drop) && !row.kind.is_lost_arrival() {
             return None;
         }
-        let place = row.message.checked_sub(self.first)? as usize;
-        let taken = self.carried.get_mut(place)?.take();
-        while let Some(None) = self.carried.front() {
-            self.carried.pop_front();
-            self.first += 1;
+        let index = row.message.checked_sub(self.first_serial)? as usize;
+        let taken = self.in_flight.get_mut(index)?.take();
+        while let Some(None) = self.in_flight.front() {
+            self.in_flight.pop_front();
+            self.first_serial += 1;
         }
         taken
     }

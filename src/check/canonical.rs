@@ -31,20 +31,20 @@ impl Symmetry {
         for process in self.alike() {
             let place = process.index();
             let called = std::mem::replace(&mut names[place], MYSELF);
-            let own = state.world.process_print(process, Some(&names));
+            let own = state.world.process_fingerprint_renamed(process, Some(&names));
             let about = messages.sum(&names, |message| message.id.from == process || message.id.to == process);
-            colours[place] = digest_of(&(called, own, about, state.world.surroundings_print(&names)));
+            colours[place] = digest_of(&(called, own, about, state.world.surroundings_fingerprint_renamed(&names)));
             names[place] = called;
         }
         let mut least = u64::MAX;
         each_order(&colours, &mut Vec::with_capacity(colours.len()), &mut |names| {
             let mut digest = Digest::new();
             let whole = |process: ProcessId| {
-                digest_of(&(names[process.index()], state.world.process_print(process, Some(names))))
+                digest_of(&(names[process.index()], state.world.process_fingerprint_renamed(process, Some(names))))
             };
             digest.mix(ProcessId::all(names.len() as u16).map(whole).fold(0, u64::wrapping_add));
             digest.mix(messages.sum(names, |_| true));
-            digest.mix(state.world.surroundings_print(names));
+            digest.mix(state.world.surroundings_fingerprint_renamed(names));
             digest.mix(digest_of(&state.budget));
             least = least.min(digest.value());
         });
@@ -92,6 +92,8 @@ impl QueuedMessages<'_> {
 
     fn sum(&self, names: &[u64], about: impl Fn(&InFlight) -> bool) -> u64 {
         let those = self.0.iter().filter(|(message, _)| about(message));
-        those.fold(0u64, |sum, (message, ahead)| sum.wrapping_add(digest_of(&(message.print(names), *ahead))))
+        those.fold(0u64, |sum, (message, ahead)| {
+            sum.wrapping_add(digest_of(&(message.fingerprint_renamed(names), *ahead)))
+        })
     }
 }

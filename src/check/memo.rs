@@ -123,7 +123,7 @@ impl WorldSystem {
         observed.mix(state.surroundings);
         observed.mix(if step.indications.is_empty() { u64::from(step.process.0) } else { key });
         let surroundings = self.memo.surroundings.get(observed.value()).unwrap_or_else(|| {
-            let surroundings = state.world.surroundings_after(step.process, &step.host, &step.indications);
+            let surroundings = state.world.surroundings_fingerprint_after(step.process, &step.host, &step.indications);
             self.memo.surroundings.insert(observed.value(), surroundings);
             surroundings
         })?;

@@ -78,7 +78,7 @@ impl SearchQuery {
                 Budget::default().set(BudgetItem::Early, 1).set(BudgetItem::Requests, if asked == 0 { 2 } else { 0 })
             }
             SchedulingMode::Free => Budget::default()
-                .set(BudgetItem::Crashes, acts(|fault| fault.failures() == FailureModel::CrashStop))
+                .set(BudgetItem::Crashes, acts(|fault| fault.failure_model() == FailureModel::CrashStop))
                 .set(BudgetItem::Recoveries, acts(|fault| matches!(fault, Fault::Recover { .. })))
                 .set(BudgetItem::Duplicates, acts(|fault| matches!(fault, Fault::Duplicate { .. })))
                 .set(BudgetItem::Timers, 3)

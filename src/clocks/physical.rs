@@ -19,7 +19,7 @@ pub const MAX_SLEW: i32 = 400_000;
 pub const MAX_OFFSET: i64 = 3_600 * SECOND as i64;
 
 /// Parts in one: rates are in millionths, readings in millionths of a microsecond.
-const PARTS: i128 = 1_000_000;
+const MILLION: i128 = 1_000_000;
 
 /// Error of a process's clock at the start of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -77,8 +77,8 @@ pub fn epoch(settings: &[ClockSetting]) -> Time {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct PhysicalClock {
     /// True time when the rate was last set, and the reading at that time, in millionths of a microsecond.
-    since: Time,
-    reading: i128,
+    base_time: Time,
+    base_reading: i128,
     drift: i32,
     slew: i32,
 }
@@ -86,11 +86,11 @@ pub struct PhysicalClock {
 impl PhysicalClock {
     /// Clock that shows the true time from `start` on.
     pub fn perfect(start: Time) -> PhysicalClock {
-        PhysicalClock { since: start, reading: i128::from(start.0) * PARTS, drift: 0, slew: 0 }
+        PhysicalClock { base_time: start, base_reading: i128::from(start.0) * MILLION, drift: 0, slew: 0 }
     }
 
     /// Clock as a plan sets it, at the start of the run.
-    pub fn set(setting: &ClockSetting, start: Time) -> PhysicalClock {
+    pub fn from_setting(setting: &ClockSetting, start: Time) -> PhysicalClock {
         let mut clock = PhysicalClock::perfect(start);
         clock.step(setting.offset);
         clock.drift = setting.drift;
@@ -100,12 +100,12 @@ impl PhysicalClock {
     /// Reading of the clock at this true time. A clock that was stepped back beyond zero shows zero until it is past
     /// it.
     pub fn at(&self, true_time: Time) -> Time {
-        Time(u64::try_from(self.exact_reading(true_time).max(0) / PARTS).unwrap_or(u64::MAX))
+        Time(u64::try_from(self.exact_reading(true_time).max(0) / MILLION).unwrap_or(u64::MAX))
     }
 
     /// Offset in whole microseconds: ahead of true time, or behind when negative.
     pub fn offset(&self, true_time: Time) -> i64 {
-        let ahead = (self.exact_reading(true_time) - i128::from(true_time.0) * PARTS).div_euclid(PARTS);
+        let ahead = (self.exact_reading(true_time) - i128::from(true_time.0) * MILLION).div_euclid(MILLION);
         i64::try_from(ahead).unwrap_or(if ahead < 0 { i64::MIN } else { i64::MAX })
     }
 
@@ -126,7 +126,7 @@ impl PhysicalClock {
 
     /// Steps the clock forward by this many microseconds, or back when negative.
     pub fn step(&mut self, micros: i64) {
-        self.reading += i128::from(micros) * PARTS;
+        self.base_reading += i128::from(micros) * MILLION;
     }
 
     /// Sets the drift of the oscillator from now on, in parts per million.
@@ -143,31 +143,31 @@ impl PhysicalClock {
 
     /// Least span of true time, in microseconds, in which the clock advances by at least `micros`.
     pub fn true_duration(&self, micros: u64) -> u64 {
-        self.scaled(micros, PARTS, self.rate())
+        self.mul_div_ceil(micros, MILLION, self.rate())
     }
 
     /// Converts the rest of a span of true time that was measured at the rate of `earlier` to this clock's rate.
     /// Rounded up.
     pub fn rescaled(&self, span: u64, earlier: &PhysicalClock) -> u64 {
-        self.scaled(span, earlier.rate(), self.rate())
+        self.mul_div_ceil(span, earlier.rate(), self.rate())
     }
 
-    fn scaled(&self, span: u64, by: i128, over: i128) -> u64 {
-        u64::try_from((i128::from(span) * by + over - 1) / over).unwrap_or(u64::MAX)
+    fn mul_div_ceil(&self, span: u64, numerator: i128, denominator: i128) -> u64 {
+        u64::try_from((i128::from(span) * numerator + denominator - 1) / denominator).unwrap_or(u64::MAX)
     }
 
     /// Rate of the clock: its progress in one true microsecond, in millionths of a microsecond: from
     /// 100,000 to 1,900,000.
     fn rate(&self) -> i128 {
-        PARTS + i128::from(self.drift) + i128::from(self.slew)
+        MILLION + i128::from(self.drift) + i128::from(self.slew)
     }
 
     fn exact_reading(&self, true_time: Time) -> i128 {
-        self.reading + i128::from(true_time.since(self.since)) * self.rate()
+        self.base_reading + i128::from(true_time.since(self.base_time)) * self.rate()
     }
 
     fn rebase(&mut self, true_time: Time) {
-        (self.reading, self.since) = (self.exact_reading(true_time), true_time);
+        (self.base_reading, self.base_time) = (self.exact_reading(true_time), true_time);
     }
 }
 
@@ -181,7 +181,7 @@ mod tests {
     fn a_clock_follows_its_law_to_the_microsecond() {
         for (offset, drift) in [(0, 0), (50_000, 100), (-50_000, -100), (-1, MAX_DRIFT), (MAX_OFFSET, -MAX_DRIFT)] {
             let start = epoch(&[ClockSetting { process: A, offset, drift }]);
-            let clock = PhysicalClock::set(&ClockSetting { process: A, offset, drift }, start);
+            let clock = PhysicalClock::from_setting(&ClockSetting { process: A, offset, drift }, start);
             for elapsed in [0u64, 1, 999, 1_000_003, 86_400_000_000, 100_000_000_000_000] {
                 let true_time = start.after(elapsed);
                 let law = start.0 as f64 + offset as f64 + elapsed as f64 * (1.0 + f64::from(drift) / 1e6);
@@ -209,7 +209,7 @@ mod tests {
         let behind = ClockSetting { process: A, offset: -1_000_001, drift: 0 };
         assert_eq!(epoch(&[behind]), Time(2 * SECOND));
         assert_eq!(epoch(&[ClockSetting { offset: 5, ..behind }]), Time::ZERO);
-        let mut clock = PhysicalClock::set(&behind, Time(2 * SECOND));
+        let mut clock = PhysicalClock::from_setting(&behind, Time(2 * SECOND));
         assert_eq!(clock.at(Time(2 * SECOND)), Time(999_999));
         clock.step(-2_000_000);
         assert_eq!(clock.at(Time(2 * SECOND)), Time::ZERO);

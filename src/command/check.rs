@@ -325,7 +325,7 @@ fn report(
     let properties: Vec<OneProperty> = goals.iter().zip(answers).enumerate().map(one).collect();
     let at_start = properties.iter().position(|property| property.since.is_some());
     let exhausted = answers.iter().all(|answer| matches!(answer, PropertyResult::Nothing(_)));
-    let missing = world.plan().missing_assumptions(&**world.algorithm()).into_iter();
+    let missing = world.plan().all_unmet_assumptions(&**world.algorithm()).into_iter();
     Report {
         verdict: match best {
             Some((place, _)) => properties[place].verdict,

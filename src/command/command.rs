@@ -18,7 +18,7 @@ const UNDECIDED: u8 = 3;
 /// Does what the command line says. `own`: algorithms of the program itself, which are treated like those that come with Orrery, and
 /// found first.
 pub fn main(own: impl IntoIterator<Item = CatalogEntry>) -> ExitCode {
-    catalog::set_own(own);
+    catalog::register_custom(own);
     run_words(std::env::args_os().skip(1), &mut BufWriter::new(io::stdout().lock()))
 }
 

@@ -7,7 +7,7 @@ use crate::history::{
     ClientView, History, HistoryError, HistoryFormat, HistoryLimits, HistoryVerdict, Inconsistency,
     LinearizationPoints, SequentialSpec, broken_guarantees, check, counted, left_out, read,
 };
-use crate::model::shown;
+use crate::model::escape_controls;
 use crate::paint::colours::Colours;
 use crate::scene::charts::operations::{HistoryPicture, bars};
 use crate::scene::draw::text::FontTable;
@@ -192,7 +192,7 @@ fn describe(answer: &Answer<'_>, history: &History, path: &str, out: &mut impl W
     let Answer { verdict, operations, steps, model, consistency, processes, .. } = answer;
     let operations = counted(*operations, "operation", "operations");
     let processes = counted(*processes, "process", "processes");
-    writeln!(out, "{}: {operations} of {processes} on a {model}", shown(path))?;
+    writeln!(out, "{}: {operations} of {processes} on a {model}", escape_controls(path))?;
     if history.skipped > 0 {
         writeln!(out, "left out     {}", left_out(history.skipped))?;
     }
@@ -212,7 +212,7 @@ fn describe(answer: &Answer<'_>, history: &History, path: &str, out: &mut impl W
         Some(Witness::One(order)) => order_of(history, "an order that explains every answer", order, out)?,
         Some(Witness::Each(all)) => {
             for Process { process, order } in all {
-                order_of(history, &format!("as process {} can have seen it", shown(process)), order, out)?;
+                order_of(history, &format!("as process {} can have seen it", escape_controls(process)), order, out)?;
             }
         }
         None => {}
@@ -224,7 +224,11 @@ fn order_of(history: &History, title: &str, order: &[u32], out: &mut impl Write)
     writeln!(out, "\n{title}")?;
     for number in order {
         let operation = &history.operations[*number as usize];
-        writeln!(out, "{number:>7}  process {}: {operation}", shown(&history.clients[operation.client as usize]))?;
+        writeln!(
+            out,
+            "{number:>7}  process {}: {operation}",
+            escape_controls(&history.clients[operation.client as usize])
+        )?;
     }
     Ok(())
 }

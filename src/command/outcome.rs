@@ -2,7 +2,7 @@
 
 use std::io::{self, Write};
 
-use crate::model::shown;
+use crate::model::escape_controls;
 
 /// Outcome of a command that succeeded.
 pub enum ExitOutcome {
@@ -15,5 +15,5 @@ pub enum ExitOutcome {
 
 /// A sentence on standard error. If nobody listens there, there is nobody to tell.
 pub fn say(sentence: &str) {
-    let _unheard = writeln!(io::stderr(), "{}", shown(sentence));
+    let _unheard = writeln!(io::stderr(), "{}", escape_controls(sentence));
 }

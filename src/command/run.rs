@@ -219,7 +219,7 @@ impl Summary {
         self.violations = statuses
             .filter_map(|(info, status)| match status {
                 PropertyStatus::Broken { event, .. } => {
-                    let not_promised = world.plan().not_promised(&**world.algorithm(), info);
+                    let not_promised = world.plan().reasons_not_promised(&**world.algorithm(), info);
                     Some(Violation { property: info.name.to_owned(), event, not_promised })
                 }
                 _ => None,
@@ -240,7 +240,7 @@ impl Summary {
                 Some(NotApplied { entry, act, why: script::trouble(state, over)? })
             })
             .collect();
-        let missing = world.plan().missing_assumptions(&**world.algorithm()).into_iter();
+        let missing = world.plan().all_unmet_assumptions(&**world.algorithm()).into_iter();
         self.unmet_assumptions =
             missing.map(|missing| format!("{} {missing}", world.algorithm().card().name)).collect();
         self.digest = format!("{:016x}", world.digest());

@@ -6,7 +6,7 @@ use crate::document::{
     Warning, open_exercise, open_inputs, open_own_input,
 };
 use crate::links::{Network, PRESETS};
-use crate::model::{name_processes, unmarked};
+use crate::model::{name_processes, strip_bom};
 use crate::program::{Mistake, Place, is_program};
 use crate::recorded::{READABLE, RecordInput, RecordedError};
 use crate::sim::{CURRENT_RULES, Plan, PlanError};
@@ -154,7 +154,7 @@ fn apply(options: &PlanArguments, plan: &mut Plan) {
     plan.timing = options.timing.unwrap_or(plan.timing);
     plan.processes = options.processes.unwrap_or(plan.processes);
     if options.current_rules {
-        plan.set_rules(CURRENT_RULES);
+        plan.set_rules_version(CURRENT_RULES);
     }
     plan.variants.extend(options.variants.iter().cloned());
     plan.parameters.extend(options.settings.iter().cloned());
@@ -190,7 +190,7 @@ const PROGRAM: &str = ".orr";
 
 /// The run that a program begins with.
 fn program(file: &RecordFile) -> Result<(OpenedDocument, Exercise), CommandError> {
-    let text = unmarked(&file.text);
+    let text = strip_bom(&file.text);
     let wrong = |mistakes: Vec<Mistake>| {
         let path = display_name(&file.name);
         CommandError::Program(mistakes.iter().flat_map(|mistake| mistake_lines(path, text, mistake)).collect())

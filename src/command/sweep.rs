@@ -116,7 +116,7 @@ pub fn sweep(options: &SweepArguments, out: &mut impl Write) -> Result<ExitOutco
         .map_err(|error| source::document_error(&options.plan.subject, error))?;
     let algorithm = job.entry.algorithm(&job.plan);
     let properties = algorithm.properties();
-    let missing = job.plan.missing_assumptions(&*algorithm).into_iter();
+    let missing = job.plan.all_unmet_assumptions(&*algorithm).into_iter();
     let missing: Vec<String> = missing.map(|missing| format!("{} {missing}", algorithm.card().name)).collect();
     if !options.json {
         missing.iter().for_each(|missing| say(&format!("orrery: {missing}")));
@@ -130,7 +130,7 @@ pub fn sweep(options: &SweepArguments, out: &mut impl Write) -> Result<ExitOutco
         }
         Ok(())
     })?;
-    let summary = summary(&totals, properties, |info| job.plan.not_promised(&*algorithm, info));
+    let summary = summary(&totals, properties, |info| job.plan.reasons_not_promised(&*algorithm, info));
     if options.json {
         serde_json::to_writer(&mut *out, &SummaryLine { summary: Summary { unmet_assumptions: missing, ..summary } })?;
         writeln!(out)?;

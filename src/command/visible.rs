@@ -2,20 +2,20 @@
 
 use std::io::{self, Write};
 
-use crate::model::{is_hidden, shown};
+use crate::model::{escape_controls, is_control_or_bidi};
 
 /// Passes text on. Control characters other than line ends and tabs are written as in JSON, `\u001b`, where they mean the same.
 pub struct Visible<W>(pub W);
 
 impl<W: Write> Write for Visible<W> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        let acts = |letter: char| is_hidden(letter) && !matches!(letter, '\n' | '\t');
+        let acts = |letter: char| is_control_or_bidi(letter) && !matches!(letter, '\n' | '\t');
         match std::str::from_utf8(bytes) {
             Ok(text) if text.contains(acts) => {
                 for piece in text.split_inclusive(acts) {
                     let (seen, hidden) = piece.split_at(piece.find(acts).unwrap_or(piece.len()));
                     self.0.write_all(seen.as_bytes())?;
-                    self.0.write_all(shown(hidden).as_bytes())?;
+                    self.0.write_all(escape_controls(hidden).as_bytes())?;
                 }
             }
             _ => self.0.write_all(bytes)?,

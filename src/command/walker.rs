@@ -38,8 +38,11 @@ impl RunWalker {
     /// The event at which the walk stands.
     pub fn here(&mut self) -> WalkedEvent<'_> {
         let RunWalker { recording, step, scan, event, .. } = self;
-        let stamps =
-            scan.next(&step.row, |process| recording.clock(*event, process).0, |serial| recording.carries(serial));
+        let stamps = scan.next(
+            &step.row,
+            |process| recording.clock(*event, process).0,
+            |serial| recording.sent_message_info(serial),
+        );
         WalkedEvent { event: *event, row: &step.row, step, recording, stamps }
     }
 
@@ -62,7 +65,7 @@ impl RunWalker {
 
     /// Whether the run ends here because its program has worked for too long.
     pub fn is_exhausted(&self) -> bool {
-        self.recording.is_exhausted()
+        self.recording.is_out_of_fuel()
     }
 
     pub fn world(&self) -> &World {

@@ -243,7 +243,7 @@ impl Document {
         let entry = self.validate()?;
         let rules = u64::from(self.plan.rules_version()).min(version) as u8;
         let corrected = !entry.algorithm(&self.plan).corrections(rules).is_empty();
-        self.plan.set_rules(if corrected { rules } else { CURRENT_RULES });
+        self.plan.set_rules_version(if corrected { rules } else { CURRENT_RULES });
         Ok(())
     }
 

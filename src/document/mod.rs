@@ -36,7 +36,7 @@ pub use replay::{DocumentReplay, ReplayedDocument};
 
 use std::sync::Arc;
 
-use crate::model::unmarked;
+use crate::model::strip_bom;
 use crate::program::is_program;
 use crate::recorded::{self, FieldNames, RecordInput, RecordedError, RecordedForm, RecordedRun, Source};
 
@@ -72,7 +72,7 @@ pub fn open_own(text: &str) -> Option<Result<(OpenedDocument, Exercise), Documen
 
 /// Like [`open_own`], for a text that is read as a record next if it is neither.
 pub(crate) fn open_own_input(input: &RecordInput<'_>) -> Option<Result<(OpenedDocument, Exercise), DocumentError>> {
-    let text = unmarked(input.source.text).trim();
+    let text = strip_bom(input.source.text).trim();
     if file::is_file(text) || (text.starts_with('{') && input.form() == RecordedForm::Text) {
         return Some(file::read(text));
     }

@@ -10,17 +10,19 @@ use serde_json::Value;
 use super::document::entry;
 use super::error::{DocumentError, json_error};
 use crate::links::{Network, PRESETS};
-use crate::model::unmarked;
-use crate::sim::{ActWordsError, DynAlgorithm, Plan, ScriptEntry, read_act, read_entry};
+use crate::model::strip_bom;
+use crate::sim::{DynAlgorithm, ParseActionError, Plan, ScriptEntry, read_action, read_script_entry};
 
 /// Reads entries of a fault script: a JSON list, an object with a `script`, or a line for each entry, of which several may stand in one
 /// line with semicolons between them. What follows `#` at the beginning of a line is a remark.
 pub fn read_script(text: &str, algorithm: &dyn DynAlgorithm, plan: &Plan) -> Result<Vec<ScriptEntry>, String> {
-    let text = unmarked(text).trim();
+    let text = strip_bom(text).trim();
     if !text.starts_with(['[', '{']) {
         let entries =
             text.split(['\n', ';']).map(str::trim).filter(|entry| !entry.is_empty() && !entry.starts_with('#'));
-        return entries.map(|entry| read_entry(entry, algorithm, plan).map_err(|error| error.to_string())).collect();
+        return entries
+            .map(|entry| read_script_entry(entry, algorithm, plan).map_err(|error| error.to_string()))
+            .collect();
     }
     let problem = |problem: DocumentError| match problem {
         DocumentError::Json { problem, .. } => problem,
@@ -153,13 +155,13 @@ fn numbers_of(
     plan: &Plan,
     place: &str,
 ) -> Result<(), DocumentError> {
-    let bad = |error: ActWordsError| wrong(&format!("{place}: {error}"));
+    let bad = |error: ParseActionError| wrong(&format!("{place}: {error}"));
     if let Some(text) = entry.as_str() {
-        *entry = value(&read_entry(text, algorithm, plan).map_err(bad)?)?;
+        *entry = value(&read_script_entry(text, algorithm, plan).map_err(bad)?)?;
     } else if let Some(act) = entry.get_mut(field)
         && let Some(text) = act.as_str()
     {
-        *act = value(&read_act(text, algorithm, plan).map_err(bad)?)?;
+        *act = value(&read_action(text, algorithm, plan).map_err(bad)?)?;
     }
     Ok(())
 }

@@ -4,14 +4,14 @@ use super::document::Document;
 use super::error::DocumentError;
 use super::limits::MAX_TITLE;
 use crate::program::{self, Mistake};
-use crate::program_run::{first_plan, title};
+use crate::program_run::{default_plan, plan_title};
 
 impl Document {
     /// Document of the run that a program begins with. The error lists the mistakes in the order of their places.
     pub fn of_program(text: &str) -> Result<Document, Vec<Mistake>> {
         let program = program::read(text)?;
-        let plan = first_plan(&program);
-        let title: String = title(&program, &plan).chars().take(MAX_TITLE).collect();
+        let plan = default_plan(&program);
+        let title: String = plan_title(&program, &plan).chars().take(MAX_TITLE).collect();
         Ok(Document::of_plan(program::ALGORITHM, &title, plan))
     }
 }

@@ -15,7 +15,8 @@ pub struct Chapter {
 /// All chapters, in the order of the course.
 pub fn chapters() -> impl Iterator<Item = Chapter> {
     catalog::CHAPTERS.iter().map(|&(title, algorithms)| {
-        let also = catalog::ALSO.iter().find(|(chapter, _)| *chapter == title).map_or(&[][..], |(_, ids)| ids);
+        let also =
+            catalog::RELATED_BY_CHAPTER.iter().find(|(chapter, _)| *chapter == title).map_or(&[][..], |(_, ids)| ids);
         Chapter { title, algorithms, also }
     })
 }

@@ -204,7 +204,7 @@ fn shipped(glossary: Glossary) -> impl Iterator<Item = Entry> {
         }
         algorithms.push(text);
         for scenario in all() {
-            if let Some(name) = scenario.expected.unkept() {
+            if let Some(name) = scenario.expected.failed_property() {
                 let thing = Thing::Property(name);
                 let place = properties.iter().position(|entry| entry.found.thing == thing).unwrap_or_else(|| {
                     properties.push(Entry::new(thing, name, ""));

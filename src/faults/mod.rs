@@ -192,7 +192,7 @@ impl Fault {
     }
 
     /// Mildest failure assumption that allows this fault.
-    pub fn failures(&self) -> FailureModel {
+    pub fn failure_model(&self) -> FailureModel {
         match self {
             Fault::Crash { .. } | Fault::CrashAfterSends { .. } | Fault::CrashAfterEffects { .. } => {
                 FailureModel::CrashStop
@@ -235,9 +235,9 @@ impl Fault {
             (Fault::SlewClock { process: a, ppm }, Fault::SlewClock { process: b, ppm: 0 }) => a == b && *ppm != 0,
             (
                 Fault::Byzantine { processes: a, to, kind, strategy },
-                Fault::Byzantine { processes: b, to: of, kind: only, strategy: ByzantineStrategy::Honest },
+                Fault::Byzantine { processes: b, to: other_to, kind: other_kind, strategy: ByzantineStrategy::Honest },
             ) => {
-                let covers = (of.is_empty() || of == to) && (only.is_none() || only == kind);
+                let covers = (other_to.is_empty() || other_to == to) && (other_kind.is_none() || other_kind == kind);
                 *strategy != ByzantineStrategy::Honest && a == b && covers
             }
             (Fault::Slow { process: a, percent }, Fault::Slow { process: b, percent: 100 }) => {

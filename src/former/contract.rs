@@ -306,6 +306,6 @@ impl<A: Algorithm> AlgorithmAdapter<A> {
     /// Erases the types of an algorithm, with the parameters and variants of this plan, on the links that the plan asks
     /// for.
     pub fn behaviour(plan: &Plan) -> Rc<dyn DynAlgorithm> {
-        Self::with(plan, A::options, A::stable_variables)
+        Self::from_plan_with(plan, A::options, A::stable_variables)
     }
 }

@@ -6,7 +6,7 @@ pub use crate::model::{
     FailureModel as Failures, IndicationKind as Mark, LinkGuarantee as Links, LogCell as Cell, LogEntry as Entry,
     MessageFamily as Family, MessageKind as Kind, PerProcess as Each, ProcessSummary as Portrait,
     PseudocodeLine as Line, QuorumProgress as Pips, ReplyVerdict as Sign, StateHasher as Print, Synchrony as Timing,
-    VectorEntry as Count, renamed as name_of,
+    VectorEntry as Count, renamed_process as name_of,
 };
 
 /// Variables of a process: `Vec<Variable>`.

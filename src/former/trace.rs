@@ -73,6 +73,6 @@ impl BranchTree {
         decisions: Vec<Decision>,
         script: Option<Vec<ScriptEntry>>,
     ) {
-        self.replace_branches(name, parent, from, decisions, script);
+        self.add_from_document(name, parent, from, decisions, script);
     }
 }

@@ -16,7 +16,7 @@ use super::reads_from::{ReadsFromChoices, reads_from_choices};
 use super::search::{AnswerProbe, MAX_PROBED_STATES, OrderSearchResult, SearchBudget, SearchItem, search};
 use super::session_guarantees::{SessionGuarantees, program_order, search_item, view};
 use super::spec::SequentialSpec;
-use crate::model::shown;
+use crate::model::escape_controls;
 
 /// Consistency model that a history is checked against.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -308,7 +308,7 @@ impl Checker<'_> {
 
     fn describe(&self, operation: u32) -> String {
         let operation = &self.history.operations[operation as usize];
-        let client = shown(&self.history.clients[operation.client as usize]);
+        let client = escape_controls(&self.history.clients[operation.client as usize]);
         match operation.line {
             0 => format!("process {client}, {operation}"),
             line if line == operation.answer_line => format!("process {client}, line {line}, {operation}"),

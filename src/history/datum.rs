@@ -3,7 +3,7 @@
 use std::fmt;
 
 use super::number::is_number;
-use crate::model::shown;
+use crate::model::escape_controls;
 
 /// A value as it stands in a file. A number with a fraction, or beyond 64 bits, is a text in the shortest form: `1.5`. So is a
 /// map, as JSON.
@@ -23,7 +23,7 @@ impl fmt::Display for Datum {
             Datum::Truth(truth) => write!(f, "{truth}"),
             Datum::Number(number) => write!(f, "{number}"),
             Datum::Text(text) if is_number(text) => f.write_str(text),
-            Datum::Text(text) => write!(f, "“{}”", shown(text)),
+            Datum::Text(text) => write!(f, "“{}”", escape_controls(text)),
             Datum::List(items) => {
                 f.write_str("[")?;
                 for (place, item) in items.iter().enumerate() {

@@ -5,7 +5,7 @@ use super::error::HistoryError;
 use super::operation::{History, Operation, OperationOutcome};
 use super::spec::{EMPTY, NIL, ObjectOperation, OperationKind, SequentialSpec, ValueId, number_of, number_to};
 use super::tables::Interner;
-use crate::model::{Set, digest_of, shown};
+use crate::model::{Set, digest_of, escape_controls};
 
 /// Greatest size of all distinct states together, in 32-bit words.
 const MAX_WORDS: usize = 64 << 20;
@@ -120,7 +120,7 @@ impl IndexedHistory {
             SequentialSpec::Register | SequentialSpec::CasRegister => value(&state[0]),
             SequentialSpec::Kv => {
                 let pieces = state.iter().map(|piece| match &self.values[*piece as usize] {
-                    Datum::Text(text) => shown(text),
+                    Datum::Text(text) => escape_controls(text),
                     other => other.to_string(),
                 });
                 format!("“{}”", pieces.collect::<String>())

@@ -5,7 +5,7 @@ use super::calls::{Call, Callers, EntryType, history};
 use super::error::HistoryError;
 use super::operation::History;
 use super::parser::FormReader;
-use crate::model::timestamp;
+use crate::model::parse_timestamp;
 
 /// The columns of an operation in a line, if it has any.
 pub fn columns(line: &str) -> Option<&str> {
@@ -29,7 +29,7 @@ pub fn columns(line: &str) -> Option<&str> {
 /// Time that stands in front of the columns. Hours without a date are none: a night may lie between them.
 fn time_before(columns: &str, line: &str) -> Option<i128> {
     let begin = &line[..line.len() - columns.len()];
-    begin.split(|letter: char| !letter.is_ascii_digit() && !"-: T.,+Z".contains(letter)).find_map(timestamp)
+    begin.split(|letter: char| !letter.is_ascii_digit() && !"-: T.,+Z".contains(letter)).find_map(parse_timestamp)
 }
 
 /// Reads lines, each with its time if that stands beside it.

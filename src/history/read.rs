@@ -11,7 +11,7 @@ use super::operation::History;
 use super::parser::{Form, FormKind, FormReader};
 use super::spec::SequentialSpec;
 use super::time::time;
-use crate::model::unmarked;
+use crate::model::strip_bom;
 
 /// The longest text that is read, in bytes.
 pub const MAX_TEXT: usize = 8 << 20;
@@ -49,7 +49,7 @@ impl HistoryFormat {
 
     /// Format of a text, by its first characters and lines.
     pub fn of(text: &str) -> Option<HistoryFormat> {
-        let start = unmarked(text).trim_start();
+        let start = strip_bom(text).trim_start();
         let inside = start.trim_start_matches(['[', '(']).trim_start();
         match inside.chars().next() {
             // A map whose first name is a string.
@@ -66,7 +66,7 @@ pub fn read(text: &str, format: Option<HistoryFormat>) -> Result<History, Histor
     if text.len() > MAX_TEXT {
         return Err(HistoryError::Large { limit: MAX_TEXT });
     }
-    let text = &uncoloured(unmarked(text));
+    let text = &uncoloured(strip_bom(text));
     if text.trim().is_empty() {
         return Err(HistoryError::Empty { skipped: 0 });
     }
@@ -94,7 +94,7 @@ pub(crate) fn uncoloured(text: &str) -> Cow<'_, str> {
 
 /// Value, as in EDN; a word stands for itself.
 pub fn value(text: &str) -> Result<Datum, HistoryError> {
-    let mut reader = FormReader::new(unmarked(text), 1);
+    let mut reader = FormReader::new(strip_bom(text), 1);
     let value = reader.form()?.map_or(Datum::Text(String::new()), |form| form.datum());
     match reader.form()? {
         None => Ok(value),

@@ -2,7 +2,7 @@
 
 use super::number::{Number, number};
 use super::parser::FormKind;
-use crate::model::timestamp;
+use crate::model::parse_timestamp;
 
 /// Times are counted in billionths of the file's unit, dates in billionths of a second.
 pub const BILLION: i128 = 1_000_000_000;
@@ -11,7 +11,7 @@ pub fn time(kind: &FormKind) -> Option<i128> {
     match kind {
         FormKind::Number(number) => Some(i128::from(*number) * BILLION),
         FormKind::Text(text) => match number(text) {
-            None => timestamp(text),
+            None => parse_timestamp(text),
             Some(Number::Decimal(text)) => text.split_once('.').and_then(|(whole, part)| exact(whole, part)),
             Some(Number::Whole(whole)) => time(&FormKind::Number(whole)),
         },

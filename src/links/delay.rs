@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::network::NetworkError;
-use super::random::scale;
+use super::random::scale_below;
 use crate::model::SECOND;
 
 /// Greatest delay of a message: one hour of virtual time, in microseconds. A later message is as good as lost, and sums
@@ -30,7 +30,7 @@ pub enum DelayDistribution {
 
 impl DelayDistribution {
     /// Usual delay, µs: the middle of the distribution, or nearly so.
-    pub fn usual(&self) -> u64 {
+    pub fn typical_micros(&self) -> u64 {
         match *self {
             DelayDistribution::Constant { micros } => micros,
             DelayDistribution::Uniform { min, max } => min.midpoint(max),
@@ -73,15 +73,15 @@ impl DelayDistribution {
     }
 
     /// Delay for these random bits, at most [`MAX_DELAY`].
-    pub(super) fn micros(&self, bits: impl FnOnce() -> u64) -> u64 {
+    pub(super) fn sample_micros(&self, bits: impl FnOnce() -> u64) -> u64 {
         // By inversion, from u in (0, 1]. `libm` because the platform's functions differ in the last bit.
         let uniform = |bits: u64| ((bits >> 11) + 1) as f64 / (1u64 << 53) as f64;
         let micros = match *self {
             DelayDistribution::Constant { micros } => micros,
-            DelayDistribution::Uniform { min, max } => min + scale(bits(), max.saturating_sub(min) + 1),
+            DelayDistribution::Uniform { min, max } => min + scale_below(bits(), max.saturating_sub(min) + 1),
             DelayDistribution::Exponential { min, mean } => min + (-libm::log(uniform(bits())) * mean as f64) as u64,
             DelayDistribution::LogNormal { min, median, sigma } => {
-                let spread = libm::exp(normal(uniform(bits())) * f64::from(sigma) / 100.0);
+                let spread = libm::exp(normal_quantile(uniform(bits())) * f64::from(sigma) / 100.0);
                 min.saturating_add((median as f64 * spread) as u64)
             }
             DelayDistribution::Pareto { min, alpha, max } => {
@@ -95,18 +95,18 @@ impl DelayDistribution {
 
 /// Standard normal quantile of `p` in (0, 1], to seven digits: M. Wichura, Algorithm AS 241 (PPND7), Applied Statistics
 /// 37(3), 1988.
-fn normal(p: f64) -> f64 {
+fn normal_quantile(p: f64) -> f64 {
     let q = p - 0.5;
     if q.abs() <= 0.425 {
         let r = 0.180_625 - q * q;
-        let above = ((59.109_374_720 * r + 159.291_132_02) * r + 50.434_271_938) * r + 3.387_132_717_9;
-        let below = ((67.187_563_600 * r + 78.757_757_664) * r + 17.895_169_469) * r + 1.0;
-        return q * above / below;
+        let numerator = ((59.109_374_720 * r + 159.291_132_02) * r + 50.434_271_938) * r + 3.387_132_717_9;
+        let denominator = ((67.187_563_600 * r + 78.757_757_664) * r + 17.895_169_469) * r + 1.0;
+        return q * numerator / denominator;
     }
     // The end of the scale is as far out as the next number below it.
     let tail = if q < 0.0 { p } else { (1.0 - p).max(1.0 / (1u64 << 53) as f64) };
     let r = libm::sqrt(-libm::log(tail));
-    let size = if r <= 5.0 {
+    let magnitude = if r <= 5.0 {
         let r = r - 1.6;
         (((0.170_238_211_03 * r + 1.306_728_481_6) * r + 2.756_815_390_0) * r + 1.423_437_277_7)
             / ((0.120_211_329_75 * r + 0.737_001_642_50) * r + 1.0)
@@ -115,7 +115,7 @@ fn normal(p: f64) -> f64 {
         (((0.017_337_203_997 * r + 0.428_682_943_37) * r + 3.081_226_386_0) * r + 6.657_905_115_0)
             / ((0.012_258_202_635 * r + 0.241_978_942_25) * r + 1.0)
     };
-    if q < 0.0 { -size } else { size }
+    if q < 0.0 { -magnitude } else { magnitude }
 }
 
 #[cfg(test)]
@@ -126,8 +126,8 @@ mod tests {
     fn the_normal_quantile_is_that_of_the_tables() {
         let table = [(0.5, 0.0), (0.841_344_746, 1.0), (0.975, 1.959_963_985), (0.001, -3.090_232_306)];
         for (p, z) in table.into_iter().chain([(1e-9, -5.997_807_015), (0.022_750_132, -2.0), (1e-12, -7.034_483_8)]) {
-            assert!((normal(p) - z).abs() < 2e-6, "{p}: {} instead of {z}", normal(p));
+            assert!((normal_quantile(p) - z).abs() < 2e-6, "{p}: {} instead of {z}", normal_quantile(p));
         }
-        assert!(normal(1.0).is_finite());
+        assert!(normal_quantile(1.0).is_finite());
     }
 }

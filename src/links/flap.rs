@@ -50,7 +50,7 @@ impl FlapSchedule {
     }
 
     /// Time for which the link is up in each period, in microseconds.
-    fn up(&self) -> u64 {
+    fn up_micros(&self) -> u64 {
         self.period - self.longest_down()
     }
 
@@ -60,31 +60,31 @@ impl FlapSchedule {
     }
 
     /// Time since the current period began, in microseconds.
-    fn place(&self, at: Time) -> u64 {
+    fn offset_in_period(&self, at: Time) -> u64 {
         (at.0 % self.period + self.phase) % self.period
     }
 
     pub fn is_down(&self, at: Time) -> bool {
-        self.place(at) >= self.up()
+        self.offset_in_period(at) >= self.up_micros()
     }
 
-    /// Arrival time of a message that leaves at `leaves` and travels for `micros`; `None` when it is lost.
-    pub fn carries(&self, leaves: Time, micros: u64) -> Option<Time> {
-        let (place, up) = (self.place(leaves), self.up());
+    /// Arrival time of a message that leaves at `departure` and travels for `micros`; `None` when it is lost.
+    pub fn arrival_time(&self, departure: Time, micros: u64) -> Option<Time> {
+        let (offset, up) = (self.offset_in_period(departure), self.up_micros());
         let lost = match self.in_transit {
-            CutPolicy::Lose => place.saturating_add(micros) >= up,
-            CutPolicy::Arrive => place >= up,
+            CutPolicy::Lose => offset.saturating_add(micros) >= up,
+            CutPolicy::Arrive => offset >= up,
             CutPolicy::Wait => false,
         };
         if lost {
             return None;
         }
-        if self.in_transit == CutPolicy::Arrive || place.saturating_add(micros) < up {
-            return Some(leaves.after(micros));
+        if self.in_transit == CutPolicy::Arrive || offset.saturating_add(micros) < up {
+            return Some(departure.after(micros));
         }
-        // It travels only while the link is up. Seen from the beginning of its period, it has travelled `place` by now.
-        let travelled = place.min(up) + micros;
-        let whole = (travelled / up) * self.period + travelled % up;
-        Some(leaves.after(whole - place))
+        // It travels only while the link is up. Seen from the beginning of its period, it has travelled `offset` by now.
+        let travelled = offset.min(up) + micros;
+        let arrival_offset = (travelled / up) * self.period + travelled % up;
+        Some(departure.after(arrival_offset - offset))
     }
 }

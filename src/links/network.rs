@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
-use super::random::scale;
+use super::random::scale_below;
 use super::{DelayDistribution, FlapSchedule, RandomPurpose, keyed_random};
 use crate::model::{MILLISECOND, MessageId, ProcessId, SECOND, is_default};
 
@@ -68,7 +68,7 @@ pub struct NetworkPreset {
 }
 
 const fn network(delay: DelayDistribution, loss: u16, duplicate: u16, fifo: bool) -> Network {
-    Network { loss, duplicate, fifo, ..Network::of(delay) }
+    Network { loss, duplicate, fifo, ..Network::reliable(delay) }
 }
 
 /// Networks on offer, the most reliable first.
@@ -154,13 +154,13 @@ pub enum NetworkError {
 
 impl Network {
     /// Network with this delay that loses, doubles and damages nothing and keeps order.
-    pub const fn of(delay: DelayDistribution) -> Network {
+    pub const fn reliable(delay: DelayDistribution) -> Network {
         Network { delay, loss: 0, duplicate: 0, fifo: true, corrupt: 0, bandwidth: 0, authenticated: true, flap: None }
     }
 
     /// Whether the network has a rare feature: damage, bandwidth or a schedule. If not, those need not be looked up for
     /// each message.
-    pub fn is_unusual(&self) -> bool {
+    pub fn has_rare_features(&self) -> bool {
         self.corrupt > 0 || self.bandwidth > 0 || self.flap.is_some()
     }
 
@@ -190,31 +190,32 @@ impl Network {
     /// Greatest delay in microseconds within which every message arrives. `None` if the distribution has no longest
     /// delay, or messages may be lost, damaged, queued or stopped.
     pub fn bound(&self) -> Option<u64> {
-        if self.loss > 0 || self.is_unusual() { None } else { self.delay.bounds().1 }
+        if self.loss > 0 || self.has_rare_features() { None } else { self.delay.bounds().1 }
     }
 
     /// Delay of this message in microseconds, at most an hour.
     #[inline]
     pub fn delay_of(&self, seed: u64, message: MessageId) -> u64 {
-        self.delay.micros(|| keyed_random(seed, RandomPurpose::Delay, message))
+        self.delay.sample_micros(|| keyed_random(seed, RandomPurpose::Delay, message))
     }
 
     /// Time for which one message occupies the sender's end of the link, in microseconds.
-    pub fn transmission(&self) -> u64 {
+    pub fn transmission_micros(&self) -> u64 {
         if self.bandwidth == 0 { 0 } else { SECOND.div_ceil(u64::from(self.bandwidth)) }
     }
 
     pub fn corrupts(&self, seed: u64, message: MessageId) -> bool {
-        self.corrupt > 0 && scale(keyed_random(seed, RandomPurpose::Corrupt, message), 1000) < u64::from(self.corrupt)
+        self.corrupt > 0
+            && scale_below(keyed_random(seed, RandomPurpose::Corrupt, message), 1000) < u64::from(self.corrupt)
     }
 
     pub fn loses(&self, seed: u64, message: MessageId) -> bool {
-        self.loss > 0 && scale(keyed_random(seed, RandomPurpose::Loss, message), 1000) < u64::from(self.loss)
+        self.loss > 0 && scale_below(keyed_random(seed, RandomPurpose::Loss, message), 1000) < u64::from(self.loss)
     }
 
     pub fn duplicates(&self, seed: u64, message: MessageId) -> bool {
         self.duplicate > 0
-            && scale(keyed_random(seed, RandomPurpose::Duplicate, message), 1000) < u64::from(self.duplicate)
+            && scale_below(keyed_random(seed, RandomPurpose::Duplicate, message), 1000) < u64::from(self.duplicate)
     }
 }
 

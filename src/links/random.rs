@@ -24,27 +24,27 @@ pub enum RandomPurpose {
 /// Random number of 64 bits for this message and purpose.
 pub fn keyed_random(seed: u64, purpose: RandomPurpose, message: MessageId) -> u64 {
     let link = u64::from(message.from.0) << 16 | u64::from(message.to.0);
-    keyed(seed, purpose, link, u64::from(message.copy) << 32 | u64::from(message.nth))
+    hash_key(seed, purpose, link, u64::from(message.copy) << 32 | u64::from(message.nth))
 }
 
 /// Random number below `bound` (at least 1) for this message and purpose.
 pub fn keyed_random_below(seed: u64, purpose: RandomPurpose, message: MessageId, bound: u64) -> u64 {
-    scale(keyed_random(seed, purpose, message), bound)
+    scale_below(keyed_random(seed, purpose, message), bound)
 }
 
 /// Random number below `bound` (at least 1): the `nth` that this process draws.
 pub fn process_random_below(seed: u64, process: ProcessId, nth: u32, bound: u64) -> u64 {
-    scale(keyed(seed, RandomPurpose::Draw, u64::from(process.0), u64::from(nth)), bound)
+    scale_below(hash_key(seed, RandomPurpose::Draw, u64::from(process.0), u64::from(nth)), bound)
 }
 
 /// Maps 64 random bits to 0..bound by taking the high half of the product; the bias is below bound / 2^64.
-pub(super) fn scale(bits: u64, bound: u64) -> u64 {
+pub(super) fn scale_below(bits: u64, bound: u64) -> u64 {
     ((u128::from(bits) * u128::from(bound.max(1))) >> 64) as u64
 }
 
-fn keyed(seed: u64, purpose: RandomPurpose, who: u64, nth: u64) -> u64 {
+fn hash_key(seed: u64, purpose: RandomPurpose, owner: u64, nth: u64) -> u64 {
     let mut word = scramble(seed ^ 0x9E37_79B9_7F4A_7C15);
-    word = scramble(word ^ who ^ (purpose as u64) << 56);
+    word = scramble(word ^ owner ^ (purpose as u64) << 56);
     scramble(word ^ nth)
 }
 

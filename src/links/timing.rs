@@ -59,7 +59,7 @@ impl TimingModel {
     }
 
     /// Delay in microseconds after the stretching before GST.
-    pub fn stretched(&self, sent: Time, micros: u64) -> u64 {
+    pub fn stretched_delay(&self, sent: Time, micros: u64) -> u64 {
         match *self {
             TimingModel::PartiallySynchronous { gst, before, .. } if sent < gst => {
                 (micros * u64::from(before) / 100).min(MAX_DELAY)
@@ -69,7 +69,7 @@ impl TimingModel {
     }
 
     /// Latest arrival of a message that is sent at this time; `None` if there is no bound.
-    pub fn latest(&self, sent: Time) -> Option<Time> {
+    pub fn latest_arrival(&self, sent: Time) -> Option<Time> {
         match *self {
             TimingModel::Asynchronous => None,
             TimingModel::PartiallySynchronous { gst, bound, .. } => Some(sent.max(gst).after(bound)),

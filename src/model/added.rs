@@ -20,9 +20,9 @@ impl<T: Hash + Default + PartialEq> Hash for Added<T> {
 /// Field for observers only: no handler reads it. It is never hashed, so a search takes two states that differ only in
 /// it for the same state.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Aside<T>(pub T);
+pub struct Unhashed<T>(pub T);
 
-impl<T> Hash for Aside<T> {
+impl<T> Hash for Unhashed<T> {
     fn hash<H: Hasher>(&self, _: &mut H) {}
 }
 
@@ -40,7 +40,7 @@ impl<T> DerefMut for Added<T> {
     }
 }
 
-impl<T> Deref for Aside<T> {
+impl<T> Deref for Unhashed<T> {
     type Target = T;
 
     fn deref(&self) -> &T {
@@ -48,7 +48,7 @@ impl<T> Deref for Aside<T> {
     }
 }
 
-impl<T> DerefMut for Aside<T> {
+impl<T> DerefMut for Unhashed<T> {
     fn deref_mut(&mut self) -> &mut T {
         &mut self.0
     }
@@ -63,6 +63,6 @@ mod tests {
     fn what_was_added_shows_in_a_digest_only_once_it_is_used() {
         assert_eq!(digest_of(&(7u32, Added(false))), digest_of(&(7u32,)));
         assert_ne!(digest_of(&(7u32, Added(true))), digest_of(&(7u32,)));
-        assert_eq!(digest_of(&(7u32, Aside(9u32))), digest_of(&(7u32,)));
+        assert_eq!(digest_of(&(7u32, Unhashed(9u32))), digest_of(&(7u32,)));
     }
 }

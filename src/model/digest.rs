@@ -10,7 +10,7 @@ use std::hash::{Hash, Hasher};
 pub struct Digest(u64);
 
 /// Multiplier of the hash: the fractional part of the golden ratio.
-const ODD: u64 = 0x9E37_79B9_7F4A_7C15;
+const MULTIPLIER: u64 = 0x9E37_79B9_7F4A_7C15;
 
 impl Digest {
     pub fn new() -> Self {
@@ -19,7 +19,7 @@ impl Digest {
 
     pub fn mix(&mut self, word: u64) {
         // Multiply, then fold the well-mixed high half into the low one, which the next word meets.
-        let product = (self.0 ^ word).wrapping_mul(ODD);
+        let product = (self.0 ^ word).wrapping_mul(MULTIPLIER);
         self.0 = product.rotate_left(29) ^ (product >> 32);
     }
 
@@ -32,10 +32,10 @@ impl Digest {
     }
 
     pub fn value(&self) -> u64 {
-        let mut end = self.0;
-        end ^= end >> 31;
-        end = end.wrapping_mul(0xBF58_476D_1CE4_E5B9);
-        end ^ (end >> 29)
+        let mut hash = self.0;
+        hash ^= hash >> 31;
+        hash = hash.wrapping_mul(0xBF58_476D_1CE4_E5B9);
+        hash ^ (hash >> 29)
     }
 }
 
@@ -60,26 +60,26 @@ pub struct StateHasher<'a> {
     /// Set while the next slice holds one number for each process.
     is_per_process: bool,
     /// Number of words that were hashed, and how many of them belong to values that take little room.
-    words: usize,
-    compact: usize,
-    /// Value of `words` before such a value, while it is hashed.
+    hashed_words: usize,
+    compact_words: usize,
+    /// Value of `word_counts` before such a value, while it is hashed.
     compact_start: Option<usize>,
 }
 
 /// Upper 64 bits of every marker for a process or a collection. No number of a program has them.
-const MARK: u128 = 0x6f72_7265_7279_3a3a << 64;
+const MARKER_PREFIX: u128 = 0x6f72_7265_7279_3a3a << 64;
 /// Begins a collection whose order does not matter.
-pub(super) const OPEN: u128 = MARK;
+pub(super) const BEGIN_UNORDERED: u128 = MARKER_PREFIX;
 /// Ends one element.
-pub(super) const NEXT: u128 = MARK | 1;
+pub(super) const END_ELEMENT: u128 = MARKER_PREFIX | 1;
 /// Ends the collection.
-pub(super) const CLOSE: u128 = MARK | 2;
+pub(super) const END_UNORDERED: u128 = MARKER_PREFIX | 2;
 /// Announces a slice with one number for each process, in order.
-pub(super) const EACH: u128 = MARK | 3;
+pub(super) const PER_PROCESS_MARKER: u128 = MARKER_PREFIX | 3;
 /// Begins and ends a part of a value that takes no memory of its own, however much of it there is to hash.
-pub(super) const COMPACT: u128 = MARK | 4;
+pub(super) const TOGGLE_COMPACT: u128 = MARKER_PREFIX | 4;
 /// Announces a process: the lowest 16 bits are its number.
-pub(super) const PROCESS: u128 = MARK | 1 << 16;
+pub(super) const PROCESS_MARKER: u128 = MARKER_PREFIX | 1 << 16;
 
 impl<'a> StateHasher<'a> {
     pub fn new(names: Option<&'a [u64]>) -> Self {
@@ -88,46 +88,46 @@ impl<'a> StateHasher<'a> {
             names,
             open_collections: Vec::new(),
             is_per_process: false,
-            words: 0,
-            compact: 0,
+            hashed_words: 0,
+            compact_words: 0,
             compact_start: None,
         }
     }
 
     pub fn mix(&mut self, word: u64) {
-        self.words += 1;
+        self.hashed_words += 1;
         self.digest.mix(word);
     }
 
     /// Number of 8-byte words that were hashed, and roughly how many it takes to copy what was hashed.
-    pub fn words(&self) -> (usize, usize) {
-        (self.words, self.words - self.compact)
+    pub fn word_counts(&self) -> (usize, usize) {
+        (self.hashed_words, self.hashed_words - self.compact_words)
     }
 
     /// Handles one of the markers above.
-    fn mark(&mut self, mark: u128) {
-        if mark & PROCESS == PROCESS {
-            return self.mix(self.name(mark as u16));
+    fn handle_marker(&mut self, marker: u128) {
+        if marker & PROCESS_MARKER == PROCESS_MARKER {
+            return self.mix(self.name(marker as u16));
         }
-        if mark == COMPACT {
+        if marker == TOGGLE_COMPACT {
             match self.compact_start.take() {
-                Some(compact_start) => self.compact += self.words - compact_start,
-                None => self.compact_start = Some(self.words),
+                Some(compact_start) => self.compact_words += self.hashed_words - compact_start,
+                None => self.compact_start = Some(self.hashed_words),
             }
             return;
         }
         if self.names.is_none() {
             return;
         }
-        match mark {
-            OPEN => self.open_collections.push((std::mem::take(&mut self.digest), 0)),
-            NEXT => {
+        match marker {
+            BEGIN_UNORDERED => self.open_collections.push((std::mem::take(&mut self.digest), 0)),
+            END_ELEMENT => {
                 let value = std::mem::take(&mut self.digest).value();
                 if let Some((_, sum)) = self.open_collections.last_mut() {
                     *sum = sum.wrapping_add(value);
                 }
             }
-            CLOSE => {
+            END_UNORDERED => {
                 let (before, sum) = self.open_collections.pop().unwrap_or_default();
                 self.digest = before;
                 self.mix(sum);
@@ -138,12 +138,12 @@ impl<'a> StateHasher<'a> {
 
     /// Name of a process under the names of this hasher.
     pub fn name(&self, process: u16) -> u64 {
-        renamed(self.names, process)
+        renamed_process(self.names, process)
     }
 }
 
 /// Name of a process under these names; without names its number.
-pub fn renamed(names: Option<&[u64]>, process: u16) -> u64 {
+pub fn renamed_process(names: Option<&[u64]>, process: u16) -> u64 {
     names.and_then(|names| names.get(usize::from(process))).map_or(u64::from(process), |name| *name)
 }
 
@@ -163,13 +163,13 @@ impl Hasher for StateHasher<'_> {
             });
             return self.mix(sum);
         }
-        self.words += bytes.len() / 8;
+        self.hashed_words += bytes.len() / 8;
         self.digest.mix_bytes(bytes);
     }
 
     fn write_u128(&mut self, n: u128) {
-        if n >> 64 == MARK >> 64 {
-            self.mark(n);
+        if n >> 64 == MARKER_PREFIX >> 64 {
+            self.handle_marker(n);
         } else {
             self.write(&n.to_le_bytes());
         }

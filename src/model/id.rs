@@ -10,7 +10,7 @@ use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
 
-use super::digest::PROCESS;
+use super::digest::PROCESS_MARKER;
 use super::is_default;
 
 /// Process, by its number. Shown as a letter (A to Z), beyond that as P27, P28 … or by the name that it has in a recorded run
@@ -23,7 +23,7 @@ pub struct ProcessId(pub u16);
 /// [`StateHasher`](super::StateHasher).
 impl Hash for ProcessId {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        state.write_u128(PROCESS | u128::from(self.0));
+        state.write_u128(PROCESS_MARKER | u128::from(self.0));
     }
 }
 

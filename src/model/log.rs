@@ -12,7 +12,7 @@ use super::digest_of;
 
 /// Number of entries in a chunk. Appending to a shared log copies its newest chunk, and the list of all others when
 /// that is full.
-const CHUNK: usize = 64;
+const CHUNK_LEN: usize = 64;
 
 /// Entry of a log. The first has index 1, as in the papers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -27,8 +27,8 @@ type Chunk = Vec<(LogEntry, u64)>;
 /// Replicated log: a sequence of entries, indexed from 1.
 #[derive(Clone, Debug, Default)]
 pub struct Log {
-    full: Rc<Vec<Rc<Chunk>>>,
-    /// Newest entries, fewer than [`CHUNK`].
+    full_chunks: Rc<Vec<Rc<Chunk>>>,
+    /// Newest entries, fewer than [`CHUNK_LEN`].
     tail: Rc<Chunk>,
 }
 
@@ -39,7 +39,7 @@ impl Log {
 
     /// Index of the last entry; 0 when there is none.
     pub fn last_index(&self) -> u32 {
-        (self.full.len() * CHUNK + self.tail.len()) as u32
+        (self.full_chunks.len() * CHUNK_LEN + self.tail.len()) as u32
     }
 
     /// Term of the last entry; 0 when there is none.
@@ -57,16 +57,16 @@ impl Log {
     }
 
     /// Digest of the first `index` entries.
-    pub fn prefix(&self, index: u32) -> u64 {
+    pub fn prefix_digest(&self, index: u32) -> u64 {
         self.entry_with_digest(index).map_or(0, |(_, prefix)| *prefix)
     }
 
     pub fn push(&mut self, entry: LogEntry) {
-        let prefix = digest_of(&(self.prefix(self.last_index()), entry));
-        unshared(&mut self.tail).push((entry, prefix));
-        if self.tail.len() == CHUNK {
+        let prefix = digest_of(&(self.prefix_digest(self.last_index()), entry));
+        make_unique(&mut self.tail).push((entry, prefix));
+        if self.tail.len() == CHUNK_LEN {
             let chunk = std::mem::take(&mut self.tail);
-            Rc::make_mut(&mut self.full).push(chunk);
+            Rc::make_mut(&mut self.full_chunks).push(chunk);
         }
     }
 
@@ -76,49 +76,49 @@ impl Log {
         if length >= self.last_index() as usize {
             return;
         }
-        let chunks = length / CHUNK;
-        if chunks < self.full.len() {
-            let full = Rc::make_mut(&mut self.full);
+        let chunks = length / CHUNK_LEN;
+        if chunks < self.full_chunks.len() {
+            let full = Rc::make_mut(&mut self.full_chunks);
             self.tail = full[chunks].clone();
             full.truncate(chunks);
         }
-        unshared(&mut self.tail).truncate(length % CHUNK);
+        make_unique(&mut self.tail).truncate(length % CHUNK_LEN);
     }
 
     /// Entries from `index` (from 1) to the end.
-    pub fn from(&self, index: u32) -> impl Iterator<Item = LogEntry> + '_ {
+    pub fn entries_from(&self, index: u32) -> impl Iterator<Item = LogEntry> + '_ {
         (index.max(1)..=self.last_index()).filter_map(|at| self.get(at))
     }
 
     pub fn iter(&self) -> impl Iterator<Item = LogEntry> + '_ {
-        self.from(1)
+        self.entries_from(1)
     }
 
     /// Greatest index at which the two logs have the same term but differ there or before. `None` means that the
     /// log-matching property holds.
     pub fn mismatch(&self, other: &Log) -> Option<u32> {
         let shorter = self.last_index().min(other.last_index());
-        if self.prefix(shorter) == other.prefix(shorter) {
+        if self.prefix_digest(shorter) == other.prefix_digest(shorter) {
             return None; // Nearly always, and one comparison.
         }
-        let agreed = (1..=shorter).rev().find(|&index| self.term_at(index) == other.term_at(index))?;
-        (self.prefix(agreed) != other.prefix(agreed)).then_some(agreed)
+        let same_term_index = (1..=shorter).rev().find(|&index| self.term_at(index) == other.term_at(index))?;
+        (self.prefix_digest(same_term_index) != other.prefix_digest(same_term_index)).then_some(same_term_index)
     }
 
     fn entry_with_digest(&self, index: u32) -> Option<&(LogEntry, u64)> {
-        let at = (index as usize).checked_sub(1)?;
-        match self.full.get(at / CHUNK) {
-            Some(chunk) => chunk.get(at % CHUNK),
-            None => self.tail.get(at - self.full.len() * CHUNK),
+        let offset = (index as usize).checked_sub(1)?;
+        match self.full_chunks.get(offset / CHUNK_LEN) {
+            Some(chunk) => chunk.get(offset % CHUNK_LEN),
+            None => self.tail.get(offset - self.full_chunks.len() * CHUNK_LEN),
         }
     }
 }
 
 /// Chunk that no other log shares, with room to grow. `Rc::make_mut` would copy it twice: once to own it and once to
 /// append.
-fn unshared(chunk: &mut Rc<Chunk>) -> &mut Chunk {
+fn make_unique(chunk: &mut Rc<Chunk>) -> &mut Chunk {
     if Rc::get_mut(chunk).is_none() {
-        let mut copy = Vec::with_capacity(CHUNK);
+        let mut copy = Vec::with_capacity(CHUNK_LEN);
         copy.extend_from_slice(chunk);
         *chunk = Rc::new(copy);
     }
@@ -137,7 +137,7 @@ impl Hash for Log {
     /// Hashes the length and the digest of the whole log, which stand for all entries.
     fn hash<H: Hasher>(&self, state: &mut H) {
         state.write_u32(self.last_index());
-        state.write_u64(self.prefix(self.last_index()));
+        state.write_u64(self.prefix_digest(self.last_index()));
     }
 }
 
@@ -167,7 +167,7 @@ mod tests {
         for length in [150, 128, 64, 63, 1, 0] {
             long.truncate(length);
             assert_eq!(long, log(&vec![1; length as usize]));
-            assert_eq!(long.prefix(length), log(&vec![1; length as usize]).prefix(length));
+            assert_eq!(long.prefix_digest(length), log(&vec![1; length as usize]).prefix_digest(length));
         }
     }
 

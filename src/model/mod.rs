@@ -18,19 +18,19 @@ mod value;
 
 #[doc(hidden)]
 pub use crate::former::model::*;
-pub use added::{Added, Aside};
+pub use added::{Added, Unhashed};
 pub use card::{
     Card, CardOf, FailureModel, LinkGuarantee, Parameter, ProcessRange, PseudocodeLine, Synchrony, Variant, line,
 };
-pub use digest::{Digest, StateHasher, digest_of, renamed};
+pub use digest::{Digest, StateHasher, digest_of, renamed_process};
 pub use id::{MILLISECOND, MessageId, ProcessId, SECOND, Time, name_processes};
 pub use log::{Log, LogEntry};
 pub use per_process::PerProcess;
 pub use range_set::RangeSet;
 pub use sorted::{Map, Set};
 pub use summary::{Badge, KeyRing, LogCell, ProcessSummary, QuorumProgress, Role, RoleStyle, VectorEntry};
-pub use text::{NotText, decoded, interned, is_hidden, shown, unmarked};
-pub use timestamp::timestamp;
+pub use text::{NotText, decode_text, escape_controls, interned, is_control_or_bidi, strip_bom};
+pub use timestamp::parse_timestamp;
 pub use value::{Value, Variable};
 
 use serde::{Deserialize, Serialize};

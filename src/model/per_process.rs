@@ -3,7 +3,7 @@
 use std::hash::{Hash, Hasher};
 use std::ops::{Deref, DerefMut};
 
-use super::digest::EACH;
+use super::digest::PER_PROCESS_MARKER;
 
 /// Vector with one number for each process, in their order. It has a type of its own because its elements change places
 /// when the processes are renamed ([`StateHasher`](super::StateHasher)).
@@ -18,7 +18,7 @@ impl PerProcess {
 
 impl Hash for PerProcess {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        state.write_u128(EACH);
+        state.write_u128(PER_PROCESS_MARKER);
         self.0.hash(state);
     }
 }

@@ -6,7 +6,7 @@
 use std::hash::{Hash, Hasher};
 
 use super::ProcessId;
-use super::digest::{CLOSE, COMPACT, NEXT, OPEN};
+use super::digest::{BEGIN_UNORDERED, END_ELEMENT, END_UNORDERED, TOGGLE_COMPACT};
 
 /// Set of pairs of a process and a number, in ascending order. For thousands of them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -24,7 +24,7 @@ impl RangeSet {
     pub fn insert(&mut self, pair: (ProcessId, u32)) -> bool {
         let new = !self.contains(&pair);
         if new {
-            self.join(pair.0, pair.1, pair.1);
+            self.insert_range(pair.0, pair.1, pair.1);
         }
         new
     }
@@ -32,21 +32,21 @@ impl RangeSet {
     /// Adds all pairs of the other set.
     pub fn extend(&mut self, other: &RangeSet) {
         for &(process, first, last) in &other.ranges {
-            if self.last_from((process, first)).is_none_or(|held| held < last) {
-                self.join(process, first, last);
+            if self.end_of_range_with((process, first)).is_none_or(|end| end < last) {
+                self.insert_range(process, first, last);
             }
         }
     }
 
     pub fn contains(&self, pair: &(ProcessId, u32)) -> bool {
-        self.last_from(*pair).is_some()
+        self.end_of_range_with(*pair).is_some()
     }
 
     /// First pair that this set holds and the other one does not.
     pub fn first_missing_in(&self, other: &RangeSet) -> Option<(ProcessId, u32)> {
-        self.ranges.iter().find_map(|&(process, first, last)| match other.last_from((process, first)) {
+        self.ranges.iter().find_map(|&(process, first, last)| match other.end_of_range_with((process, first)) {
             None => Some((process, first)),
-            Some(held) => (held < last).then(|| (process, held + 1)),
+            Some(end) => (end < last).then(|| (process, end + 1)),
         })
     }
 
@@ -55,14 +55,14 @@ impl RangeSet {
     }
 
     /// End of the range that holds this pair.
-    fn last_from(&self, pair: (ProcessId, u32)) -> Option<u32> {
-        let place = self.ranges.partition_point(|&(process, _, last)| (process, last) < pair);
-        let (process, first, last) = *self.ranges.get(place)?;
+    fn end_of_range_with(&self, pair: (ProcessId, u32)) -> Option<u32> {
+        let index = self.ranges.partition_point(|&(process, _, last)| (process, last) < pair);
+        let (process, first, last) = *self.ranges.get(index)?;
         (process == pair.0 && first <= pair.1).then_some(last)
     }
 
     /// Adds a range and merges it with all that it touches.
-    fn join(&mut self, process: ProcessId, mut first: u32, mut last: u32) {
+    fn insert_range(&mut self, process: ProcessId, mut first: u32, mut last: u32) {
         let from = self.ranges.partition_point(|&(other, _, end)| (other, end.saturating_add(1)) < (process, first));
         let to = self.ranges.partition_point(|&(other, begin, _)| (other, begin) <= (process, last.saturating_add(1)));
         for &(_, begin, end) in &self.ranges[from..to] {
@@ -76,19 +76,19 @@ impl RangeSet {
 impl Hash for RangeSet {
     fn hash<H: Hasher>(&self, state: &mut H) {
         state.write_usize(self.ranges.iter().map(|(_, first, last)| (last - first) as usize + 1).sum());
-        state.write_u128(OPEN);
+        state.write_u128(BEGIN_UNORDERED);
         for &(process, first, last) in &self.ranges {
             for number in first..=last {
                 (process, number).hash(state);
-                state.write_u128(NEXT);
+                state.write_u128(END_ELEMENT);
                 // Only the first takes room.
                 if number == first {
-                    state.write_u128(COMPACT);
+                    state.write_u128(TOGGLE_COMPACT);
                 }
             }
-            state.write_u128(COMPACT);
+            state.write_u128(TOGGLE_COMPACT);
         }
-        state.write_u128(CLOSE);
+        state.write_u128(END_UNORDERED);
     }
 }
 

@@ -14,7 +14,7 @@ use std::ops::RangeInclusive;
 use serde::de::{Error as _, MapAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-use super::digest::{CLOSE, NEXT, OPEN};
+use super::digest::{BEGIN_UNORDERED, END_ELEMENT, END_UNORDERED};
 
 /// Ordered set. For tens of elements, not for thousands.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -36,25 +36,25 @@ impl<T: Hash + 'static> Hash for Set<T> {
             // Numbers name nobody, and a vector of them is hashed as one piece.
             self.items.hash(state);
         } else {
-            hash_each(&self.items, state);
+            hash_unordered(&self.items, state);
         }
     }
 }
 
 impl<K: Hash, V: Hash> Hash for Map<K, V> {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        hash_each(&self.items, state);
+        hash_unordered(&self.items, state);
     }
 }
 
-fn hash_each<T: Hash, H: Hasher>(items: &[T], state: &mut H) {
+fn hash_unordered<T: Hash, H: Hasher>(items: &[T], state: &mut H) {
     state.write_usize(items.len());
-    state.write_u128(OPEN);
+    state.write_u128(BEGIN_UNORDERED);
     for item in items {
         item.hash(state);
-        state.write_u128(NEXT);
+        state.write_u128(END_ELEMENT);
     }
-    state.write_u128(CLOSE);
+    state.write_u128(END_UNORDERED);
 }
 
 impl<T> Default for Set<T> {
@@ -78,8 +78,8 @@ impl<T: Ord> Set<T> {
     pub fn insert(&mut self, item: T) -> bool {
         match self.items.binary_search(&item) {
             Ok(_) => false,
-            Err(place) => {
-                self.items.insert(place, item);
+            Err(index) => {
+                self.items.insert(index, item);
                 true
             }
         }
@@ -90,15 +90,15 @@ impl<T: Ord> Set<T> {
     where
         T: Borrow<Q>,
     {
-        let place = self.place(item);
-        place.map(|place| self.items.remove(place)).is_ok()
+        let index = self.search(item);
+        index.map(|index| self.items.remove(index)).is_ok()
     }
 
     pub fn contains<Q: Ord + ?Sized>(&self, item: &Q) -> bool
     where
         T: Borrow<Q>,
     {
-        self.place(item).is_ok()
+        self.search(item).is_ok()
     }
 
     pub fn len(&self) -> usize {
@@ -139,7 +139,7 @@ impl<T: Ord> Set<T> {
         self.iter().all(|item| other.contains(item))
     }
 
-    fn place<Q: Ord + ?Sized>(&self, item: &Q) -> Result<usize, usize>
+    fn search<Q: Ord + ?Sized>(&self, item: &Q) -> Result<usize, usize>
     where
         T: Borrow<Q>,
     {
@@ -154,46 +154,46 @@ impl<K: Ord, V> Map<K, V> {
 
     /// Sets the value of a key. Returns the value that it had before.
     pub fn insert(&mut self, key: K, value: V) -> Option<V> {
-        match self.place(&key) {
-            Ok(place) => Some(std::mem::replace(&mut self.items[place].1, value)),
-            Err(place) => {
-                self.items.insert(place, (key, value));
+        match self.search(&key) {
+            Ok(index) => Some(std::mem::replace(&mut self.items[index].1, value)),
+            Err(index) => {
+                self.items.insert(index, (key, value));
                 None
             }
         }
     }
 
     pub fn remove(&mut self, key: &K) -> Option<V> {
-        let place = self.place(key).ok()?;
-        Some(self.items.remove(place).1)
+        let index = self.search(key).ok()?;
+        Some(self.items.remove(index).1)
     }
 
     pub fn get<Q: Ord + ?Sized>(&self, key: &Q) -> Option<&V>
     where
         K: Borrow<Q>,
     {
-        self.place(key).ok().map(|place| &self.items[place].1)
+        self.search(key).ok().map(|index| &self.items[index].1)
     }
 
     pub fn get_mut(&mut self, key: &K) -> Option<&mut V> {
-        let place = self.place(key).ok()?;
-        Some(&mut self.items[place].1)
+        let index = self.search(key).ok()?;
+        Some(&mut self.items[index].1)
     }
 
     /// Value of this key; a missing one is made first.
     pub fn get_or_insert_with(&mut self, key: K, make: impl FnOnce() -> V) -> &mut V {
-        let place = match self.place(&key) {
-            Ok(place) => place,
-            Err(place) => {
-                self.items.insert(place, (key, make()));
-                place
+        let index = match self.search(&key) {
+            Ok(index) => index,
+            Err(index) => {
+                self.items.insert(index, (key, make()));
+                index
             }
         };
-        &mut self.items[place].1
+        &mut self.items[index].1
     }
 
     pub fn contains_key(&self, key: &K) -> bool {
-        self.place(key).is_ok()
+        self.search(key).is_ok()
     }
 
     pub fn len(&self) -> usize {
@@ -234,7 +234,7 @@ impl<K: Ord, V> Map<K, V> {
         self.iter().map(|(_, value)| value)
     }
 
-    fn place<Q: Ord + ?Sized>(&self, key: &Q) -> Result<usize, usize>
+    fn search<Q: Ord + ?Sized>(&self, key: &Q) -> Result<usize, usize>
     where
         K: Borrow<Q>,
     {
@@ -330,9 +330,9 @@ impl<K: Serialize, V: Serialize> Serialize for Map<K, V> {
 
 impl<'de, K: Ord + Deserialize<'de>, V: Deserialize<'de>> Deserialize<'de> for Map<K, V> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        struct Entries<K, V>(PhantomData<(K, V)>);
+        struct MapVisitor<K, V>(PhantomData<(K, V)>);
 
-        impl<'de, K: Ord + Deserialize<'de>, V: Deserialize<'de>> Visitor<'de> for Entries<K, V> {
+        impl<'de, K: Ord + Deserialize<'de>, V: Deserialize<'de>> Visitor<'de> for MapVisitor<K, V> {
             type Value = Map<K, V>;
 
             fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -350,7 +350,7 @@ impl<'de, K: Ord + Deserialize<'de>, V: Deserialize<'de>> Deserialize<'de> for M
             }
         }
 
-        deserializer.deserialize_map(Entries(PhantomData))
+        deserializer.deserialize_map(MapVisitor(PhantomData))
     }
 }
 

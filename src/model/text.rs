@@ -14,13 +14,13 @@ pub struct NotText {
 }
 
 /// Byte-order mark: it may begin a text to tell the encoding, and is no part of the text.
-const MARK: char = '\u{feff}';
+const BOM: char = '\u{feff}';
 
 /// Decodes the text of a file: UTF-8 or UTF-16, with a byte-order mark or without, as editors, shells and spreadsheets
 /// save it.
-pub fn decoded(bytes: Vec<u8>) -> Result<String, NotText> {
+pub fn decode_text(bytes: Vec<u8>) -> Result<String, NotText> {
     // UTF-16 without a mark shows by its zeros: what we read begins with a character of ASCII.
-    let unit: fn([u8; 2]) -> u16 = match bytes.as_slice() {
+    let to_code_unit: fn([u8; 2]) -> u16 = match bytes.as_slice() {
         [0xff, 0xfe, 0, 0, ..] => return Err(NotText { line: 1 }),
         [0xff, 0xfe, ..] | [1..=0xff, 0, ..] => u16::from_le_bytes,
         [0xfe, 0xff, ..] | [0, 1..=0xff, ..] => u16::from_be_bytes,
@@ -29,24 +29,24 @@ pub fn decoded(bytes: Vec<u8>) -> Result<String, NotText> {
                 let valid = &error.as_bytes()[..error.utf8_error().valid_up_to()];
                 NotText { line: 1 + valid.iter().filter(|byte| **byte == b'\n').count() }
             })?;
-            return Ok(tidy(text));
+            return Ok(normalise(text));
         }
     };
     let mut text = String::with_capacity(bytes.len() / 2);
     let units = bytes.chunks(2).map(|pair| match pair {
-        [first, second] => unit([*first, *second]),
+        [first, second] => to_code_unit([*first, *second]),
         // Half a unit at the end is no letter.
         _ => 0xdc00,
     });
     for letter in char::decode_utf16(units) {
         text.push(letter.map_err(|_| NotText { line: 1 + text.matches('\n').count() })?);
     }
-    Ok(tidy(text))
+    Ok(normalise(text))
 }
 
 /// Removes the byte-order mark, and replaces carriage returns by line feeds where they alone end the lines.
-fn tidy(mut text: String) -> String {
-    if text.starts_with(MARK) {
+fn normalise(mut text: String) -> String {
+    if text.starts_with(BOM) {
         text.remove(0);
     }
     if text.contains('\r') && !text.contains('\n') {
@@ -56,8 +56,8 @@ fn tidy(mut text: String) -> String {
 }
 
 /// Text without its byte-order mark, which may be left in decoded or pasted text.
-pub fn unmarked(text: &str) -> &str {
-    text.strip_prefix(MARK).unwrap_or(text)
+pub fn strip_bom(text: &str) -> &str {
+    text.strip_prefix(BOM).unwrap_or(text)
 }
 
 thread_local! {
@@ -70,28 +70,28 @@ pub fn interned(text: &str) -> &'static str {
     INTERNED.with_borrow_mut(|known| match known.get(text) {
         Some(known) => known,
         None => {
-            let kept: &'static str = Box::leak(text.to_owned().into_boxed_str());
-            known.insert(kept);
-            kept
+            let leaked: &'static str = Box::leak(text.to_owned().into_boxed_str());
+            known.insert(leaked);
+            leaked
         }
     })
 }
 
 /// Whether a character acts on the terminal instead of being seen: control characters, and those that reverse the order
 /// of others.
-pub fn is_hidden(letter: char) -> bool {
+pub fn is_control_or_bidi(letter: char) -> bool {
     letter.is_control() || matches!(letter, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
 }
 
 /// Text on one line, with hidden characters written as in JSON, so that a terminal shows them and does not act on them.
-pub fn shown(text: &str) -> String {
+pub fn escape_controls(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for letter in text.chars() {
         match letter {
             '\n' => out.push_str("\\n"),
             '\r' => out.push_str("\\r"),
             '\t' => out.push_str("\\t"),
-            letter if is_hidden(letter) => {
+            letter if is_control_or_bidi(letter) => {
                 // A string takes everything that is written to it.
                 let _always_fits = write!(out, "\\u{:04x}", letter as u32);
             }
@@ -109,7 +109,7 @@ mod tests {
     fn files_are_read_however_they_were_saved() {
         let text = "{\"title\": \"Gleich – 😀\"}\r\n";
         let wide = |unit: fn(u16) -> [u8; 2], text: &str| text.encode_utf16().flat_map(unit).collect::<Vec<u8>>();
-        let marked = format!("{MARK}{text}");
+        let marked = format!("{BOM}{text}");
         for bytes in [
             text.as_bytes().to_vec(),
             marked.as_bytes().to_vec(),
@@ -118,24 +118,24 @@ mod tests {
             wide(u16::to_le_bytes, text),
             wide(u16::to_be_bytes, text),
         ] {
-            assert_eq!(decoded(bytes).as_deref(), Ok(text));
+            assert_eq!(decode_text(bytes).as_deref(), Ok(text));
         }
-        assert_eq!(decoded(b"a\rb\r".to_vec()).as_deref(), Ok("a\nb\n"));
-        assert_eq!(decoded(Vec::new()).as_deref(), Ok(""));
-        assert_eq!(decoded(vec![b'7']).as_deref(), Ok("7"));
+        assert_eq!(decode_text(b"a\rb\r".to_vec()).as_deref(), Ok("a\nb\n"));
+        assert_eq!(decode_text(Vec::new()).as_deref(), Ok(""));
+        assert_eq!(decode_text(vec![b'7']).as_deref(), Ok("7"));
     }
 
     #[test]
     fn what_is_no_text_is_refused_with_its_line() {
         // Windows-1252, half a letter of UTF-16, UTF-32.
-        assert_eq!(decoded(b"a\nb\n\xe9t\xe9".to_vec()), Err(NotText { line: 3 }));
-        assert_eq!(decoded(vec![0xff, 0xfe, b'a', 0, b'\n', 0, b'b']), Err(NotText { line: 2 }));
-        assert_eq!(decoded(vec![0xff, 0xfe, 0, 0, b'a', 0, 0, 0]), Err(NotText { line: 1 }));
+        assert_eq!(decode_text(b"a\nb\n\xe9t\xe9".to_vec()), Err(NotText { line: 3 }));
+        assert_eq!(decode_text(vec![0xff, 0xfe, b'a', 0, b'\n', 0, b'b']), Err(NotText { line: 2 }));
+        assert_eq!(decode_text(vec![0xff, 0xfe, 0, 0, b'a', 0, 0, 0]), Err(NotText { line: 1 }));
     }
 
     #[test]
     fn hidden_characters_are_written_out() {
-        assert_eq!(shown("\u{1b}[2Jred\u{7}\u{9b}1m\u{202e}"), "\\u001b[2Jred\\u0007\\u009b1m\\u202e");
-        assert_eq!(shown("a\r\n\tété 😀"), "a\\r\\n\\tété 😀");
+        assert_eq!(escape_controls("\u{1b}[2Jred\u{7}\u{9b}1m\u{202e}"), "\\u001b[2Jred\\u0007\\u009b1m\\u202e");
+        assert_eq!(escape_controls("a\r\n\tété 😀"), "a\\r\\n\\tété 😀");
     }
 }

@@ -2,7 +2,7 @@
 
 /// Nanoseconds since 1970 of a time as in RFC 3339: `2026-12-23T22:44:03.5Z`, with a blank instead of the T, with a comma before
 /// the fraction, without seconds, or without an offset.
-pub fn timestamp(text: &str) -> Option<i128> {
+pub fn parse_timestamp(text: &str) -> Option<i128> {
     let text = text.trim();
     let (date, time) = text.split_once(['T', 't', ' '])?;
     let mut date = date.split('-').map(str::parse::<i64>);
@@ -29,12 +29,12 @@ pub fn timestamp(text: &str) -> Option<i128> {
             sign * (hours * 60 + digits.get(2..4).map_or(Some(0), |minutes| minutes.parse().ok())?)
         }
     };
-    let seconds = ((days(year, month, day) * 24 + hours) * 60 + minutes - offset) * 60 + seconds;
+    let seconds = ((days_since_epoch(year, month, day) * 24 + hours) * 60 + minutes - offset) * 60 + seconds;
     Some(i128::from(seconds) * 1_000_000_000 + nanos)
 }
 
 /// Days from 1970-01-01 to a date of the Gregorian calendar. Years begin in March, so that the leap day is their last.
-fn days(year: i64, month: i64, day: i64) -> i64 {
+fn days_since_epoch(year: i64, month: i64, day: i64) -> i64 {
     let (year, month) = if month > 2 { (year, month - 3) } else { (year - 1, month + 9) };
     365 * year + year.div_euclid(4) - year.div_euclid(100) + year.div_euclid(400) + (153 * month + 2) / 5 + day
         - 1
@@ -54,9 +54,9 @@ mod tests {
             "2000-02-29t14:00:00.000+02:00",
             "2000-02-29T07:00:00,0000000001-0500",
         ] {
-            assert_eq!(timestamp(text), Some(noon), "{text}");
+            assert_eq!(parse_timestamp(text), Some(noon), "{text}");
         }
-        assert_eq!(timestamp("1970-01-01T00:00:00.25Z"), Some(250_000_000));
+        assert_eq!(parse_timestamp("1970-01-01T00:00:00.25Z"), Some(250_000_000));
         for text in [
             "",
             "yesterday",
@@ -66,7 +66,7 @@ mod tests {
             "14.03.2026 09:26:10",
             "é026-03-14T09:26:10",
         ] {
-            assert_eq!(timestamp(text), None, "{text}");
+            assert_eq!(parse_timestamp(text), None, "{text}");
         }
     }
 }

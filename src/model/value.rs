@@ -31,7 +31,7 @@ impl Value {
     }
 
     /// Text that follows the name of the variable: “x not set”.
-    pub fn words(&self) -> String {
+    pub fn to_phrase(&self) -> String {
         if *self == Value::Nothing { "not set".to_owned() } else { self.to_string() }
     }
 
@@ -87,15 +87,15 @@ impl fmt::Display for Value {
             Value::Number(number) => write!(f, "{number}"),
             Value::Text(text) => f.write_str(text),
             Value::Process(process) => write!(f, "{process}"),
-            Value::Processes(set) => braces(f, "{", set, "}"),
+            Value::Processes(set) => write_list(f, "{", set, "}"),
             Value::Stamp { clock, process } => write!(f, "({clock}, {process})"),
             Value::Time(time) => write!(f, "{time}"),
-            Value::List(list) => braces(f, "[", list, "]"),
+            Value::List(list) => write_list(f, "[", list, "]"),
         }
     }
 }
 
-fn braces<T: fmt::Display>(f: &mut fmt::Formatter<'_>, open: &str, items: &[T], close: &str) -> fmt::Result {
+fn write_list<T: fmt::Display>(f: &mut fmt::Formatter<'_>, open: &str, items: &[T], close: &str) -> fmt::Result {
     f.write_str(open)?;
     for (index, item) in items.iter().enumerate() {
         if index > 0 {

@@ -4,39 +4,39 @@ use std::cell::Cell;
 use std::panic::Location;
 use std::rc::Rc;
 
-use super::facts::{Source, label};
-use super::kept::kept;
-use super::process::{Observed, ProcessState, ProcessSurroundings, env_at_start};
-use super::settings::parameters;
-use super::words::{Names, ProgramIndication};
+use super::facts::{ProgramWithFacts, line_label};
+use super::kept::intern_bounded;
+use super::process::{ObserverState, ProcessState, ProcessSurroundings, env_at_start};
+use super::settings::parameter_values;
+use super::words::{InternedNames, ProgramIndication};
 use crate::history::OperationKind;
 use crate::model::{Badge, IndicationKind, ProcessId, ProcessSummary, ReplyVerdict, Role, Value, Variable};
 use crate::program::{Datum, Interpreter, Note, Outcome, Passage, Program, ProgramEffect};
 use crate::sim::{
     AlgorithmFacts, ClientResponse, DynAlgorithm, DynGlobalState, DynValue, Effect, Evidence, ExecutedStep,
-    FirstViolation, HandlerEffects, HandlerEnv, Held, IgnoredEvent, LivenessProgress, Own, Plan, ProcessStep,
-    ProcessStepCause, on_links,
+    FirstViolation, HandlerEffects, HandlerEnv, Holdings, IgnoredEvent, LivenessProgress, LocalEnv, Plan, ProcessStep,
+    ProcessStepCause, with_link_layer,
 };
 
 /// Algorithm of this program, for the processes of this plan: with the plan's parameters, on the links that it asks for.
 pub fn algorithm(program: &Rc<Program>, plan: &Plan) -> Rc<dyn DynAlgorithm> {
-    on_links(Rc::new(ProgramAlgorithm::new(program.clone(), parameters(program, plan))), plan.stack)
+    with_link_layer(Rc::new(ProgramAlgorithm::new(program.clone(), parameter_values(program, plan))), plan.stack)
 }
 
 thread_local! {
     /// Steps that all programs of this thread have taken so far.
-    static STEPS: Cell<u64> = const { Cell::new(0) };
+    static FUEL_USED: Cell<u64> = const { Cell::new(0) };
 }
 
 /// Counts the steps of one event, condition or property.
-pub fn count_steps(steps: u32) {
-    STEPS.set(STEPS.get().wrapping_add(u64::from(steps)));
+pub fn add_fuel_used(steps: u32) {
+    FUEL_USED.set(FUEL_USED.get().wrapping_add(u64::from(steps)));
 }
 
 /// Event of a process, as the simulator hands it over.
 pub enum HandlerCall<'a> {
     /// Start, or with a stored record the recovery.
-    Begin(Option<&'a [Datum]>),
+    StartOrRecover(Option<&'a [Datum]>),
     Message(ProcessId, &'a Note),
     Timer(u32),
     Request(u8, u32),
@@ -44,60 +44,78 @@ pub enum HandlerCall<'a> {
 
 /// Algorithm that follows a program.
 pub struct ProgramAlgorithm {
-    pub source: Source,
+    pub program_with_facts: ProgramWithFacts,
     pub parameters: Vec<i64>,
-    pub names: Names,
+    pub names: InternedNames,
     /// Label of each line, from line 1 on.
-    labels: Vec<&'static str>,
+    line_labels: Vec<&'static str>,
     /// What the observer knows at first.
-    pub observed: Observed,
+    pub initial_observer: ObserverState,
     /// Place in the Rust source that steps name: every line of a program is run from here.
-    at: &'static Location<'static>,
+    rust_location: &'static Location<'static>,
 }
 
 impl ProgramAlgorithm {
     fn new(program: Rc<Program>, parameters: Vec<i64>) -> ProgramAlgorithm {
-        let labels = (1..).zip(program.text.lines()).map(|(number, text)| label(number, text)).collect();
-        let names = Names::of(&program);
-        let observed = super::properties::first_observed(&program, &parameters);
-        let source = Source::of(program);
-        ProgramAlgorithm { source, parameters, names, labels, observed, at: Location::caller() }
+        let labels = (1..).zip(program.text.lines()).map(|(number, text)| line_label(number, text)).collect();
+        let names = InternedNames::new(&program);
+        let observed = super::properties::initial_observer_state(&program, &parameters);
+        let program_with_facts = ProgramWithFacts::from_program(program);
+        ProgramAlgorithm {
+            program_with_facts,
+            parameters,
+            names,
+            line_labels: labels,
+            initial_observer: observed,
+            rust_location: Location::caller(),
+        }
     }
 
     pub fn program(&self) -> &Program {
-        self.source.program()
+        self.program_with_facts.program()
     }
 
     /// Runs one event, and hands on what the process asks for.
-    fn run(&self, state: &mut ProcessState, event: &HandlerCall<'_>, env: &HandlerEnv, effects: &mut HandlerEffects) {
-        if state.failed.is_some() {
-            effects.ignored =
-                Some(IgnoredEvent { reason: "a mistake in the program has ended it", at: self.at, layer: 0 });
+    fn run_handler(
+        &self,
+        state: &mut ProcessState,
+        event: &HandlerCall<'_>,
+        env: &HandlerEnv,
+        effects: &mut HandlerEffects,
+    ) {
+        if state.error.is_some() {
+            effects.ignored = Some(IgnoredEvent {
+                reason: "a mistake in the program has ended it",
+                at: self.rust_location,
+                layer: 0,
+            });
             return;
         }
         let program = self.program();
         let mut surroundings = ProcessSurroundings { env, parameters: &self.parameters, draws: effects.draws };
         let mut observed = Vec::new();
         let mut interpreter = Interpreter::new(program, &mut surroundings, &mut state.variables, &mut observed);
-        let done = call_handler(program, event, &mut interpreter);
-        let (asked, lines) = (std::mem::take(&mut interpreter.effects), std::mem::take(&mut interpreter.lines));
-        count_steps(interpreter.steps);
+        let outcome = call_handler(program, event, &mut interpreter);
+        let (program_effects, lines) =
+            (std::mem::take(&mut interpreter.effects), std::mem::take(&mut interpreter.lines));
+        add_fuel_used(interpreter.steps);
         effects.draws = surroundings.draws;
-        let step = |line: u16| self.labels.get(usize::from(line).checked_sub(1)?).copied();
-        let steps = lines.into_iter().filter_map(step).map(|label| ExecutedStep { label, at: self.at, layer: 0 });
+        let step = |line: u16| self.line_labels.get(usize::from(line).checked_sub(1)?).copied();
+        let steps =
+            lines.into_iter().filter_map(step).map(|label| ExecutedStep { label, at: self.rust_location, layer: 0 });
         effects.steps.extend(steps);
-        match done {
+        match outcome {
             Ok(true) => {}
             Ok(false) => {
-                let reason = kept(&format!("only when {}", condition(program, event)));
-                effects.ignored = Some(IgnoredEvent { reason, at: self.at, layer: 0 });
+                let reason = intern_bounded(&format!("only when {}", condition_text(program, event)));
+                effects.ignored = Some(IgnoredEvent { reason, at: self.rust_location, layer: 0 });
             }
-            Err(mistake) => state.failed = Some(Rc::new(*mistake)),
+            Err(mistake) => state.error = Some(Rc::new(*mistake)),
         }
-        asked.into_iter().for_each(|effect| effects.push(self.effect(effect)));
+        program_effects.into_iter().for_each(|effect| effects.push(self.convert_effect(effect)));
     }
 
-    fn effect(&self, effect: ProgramEffect) -> Effect {
+    fn convert_effect(&self, effect: ProgramEffect) -> Effect {
         match effect {
             ProgramEffect::Send { to, message, line } => {
                 let sign = self.verdict_of(&message);
@@ -107,7 +125,7 @@ impl ProgramAlgorithm {
             ProgramEffect::CancelTimer { timer } => Effect::CancelTimer { timer: u32::from(timer) },
             ProgramEffect::Store(record) => Effect::Store(Rc::new(record)),
             ProgramEffect::Indicate(note) => Effect::Indicate {
-                mark: self.names.mark(note.kind),
+                mark: self.names.indication_kind(note.kind),
                 indication: Rc::new(ProgramIndication::Indicated(note)),
             },
             ProgramEffect::Answer(value) => {
@@ -135,14 +153,14 @@ fn call_handler<'p>(
     interpreter: &mut Interpreter<'p, '_>,
 ) -> Outcome<bool> {
     match event {
-        HandlerCall::Begin(stored) => interpreter.begin(*stored).map(|()| true),
+        HandlerCall::StartOrRecover(stored) => interpreter.begin(*stored).map(|()| true),
         HandlerCall::Message(from, note) => match program.messages.get(usize::from(note.kind)) {
             Some(message) => {
-                let mut brings = note.fields.clone();
-                if message.handler.brings.len() > brings.len() {
-                    brings.push(Datum::Process(*from));
+                let mut arguments = note.fields.clone();
+                if message.handler.brings.len() > arguments.len() {
+                    arguments.push(Datum::Process(*from));
                 }
-                interpreter.handle(&message.handler, &brings)
+                interpreter.handle(&message.handler, &arguments)
             }
             None => Ok(true),
         },
@@ -151,19 +169,21 @@ fn call_handler<'p>(
             timer.map_or(Ok(true), |timer| interpreter.handle(&timer.handler, &[]))
         }
         HandlerCall::Request(offer, argument) => match program.requests.get(usize::from(*offer)) {
-            Some(request) => interpreter.handle(&request.handler, &brings(request.argument.is_some(), *argument)),
+            Some(request) => {
+                interpreter.handle(&request.handler, &request_arguments(request.argument.is_some(), *argument))
+            }
             None => Ok(true),
         },
     }
 }
 
 /// Number that a request brings, if it brings one.
-fn brings(has_argument: bool, argument: u32) -> Vec<Datum> {
+fn request_arguments(has_argument: bool, argument: u32) -> Vec<Datum> {
     if has_argument { vec![Datum::Number(i64::from(argument))] } else { Vec::new() }
 }
 
 /// Condition of an event's handler, as it is written.
-fn condition<'p>(program: &'p Program, event: &HandlerCall<'_>) -> &'p str {
+fn condition_text<'p>(program: &'p Program, event: &HandlerCall<'_>) -> &'p str {
     match event {
         HandlerCall::Message(_, note) => program.messages.get(usize::from(note.kind)).map_or("", |on| &on.only_when),
         HandlerCall::Request(offer, _) => program.requests.get(usize::from(*offer)).map_or("", |on| &on.only_when),
@@ -174,15 +194,15 @@ fn condition<'p>(program: &'p Program, event: &HandlerCall<'_>) -> &'p str {
 /// Lines that a step of a process went through, with the values that they left, in the order of their first time.
 ///
 /// The step is run once more. Random numbers are those of the step; a clock that is not perfect is taken for one.
-pub fn passages(program: &Program, plan: &Plan, step: &ProcessStep<'_>) -> Vec<Passage> {
-    let before = step.before.and_then(ProcessState::of);
+pub fn trace_lines(program: &Program, plan: &Plan, step: &ProcessStep<'_>) -> Vec<Passage> {
+    let before = step.before.and_then(ProcessState::downcast);
     // What was stored is what the process has after it, unless the step changed it.
-    let after = ProcessState::of(step.after).map_or(&[][..], |state| &state.variables);
-    let durable = program.variables.iter().zip(after).filter(|(known, _)| known.durable);
+    let after = ProcessState::downcast(step.after).map_or(&[][..], |state| &state.variables);
+    let durable = program.variables.iter().zip(after).filter(|(declaration, _)| declaration.durable);
     let stored: Vec<Datum> = durable.map(|(_, value)| value.clone()).collect();
     let event = match step.cause {
-        ProcessStepCause::Start => HandlerCall::Begin(None),
-        ProcessStepCause::Recovery => HandlerCall::Begin(Some(&stored)),
+        ProcessStepCause::Start => HandlerCall::StartOrRecover(None),
+        ProcessStepCause::Recovery => HandlerCall::StartOrRecover(Some(&stored)),
         ProcessStepCause::Message { from, message } => match message.as_any().downcast_ref() {
             Some(note) => HandlerCall::Message(from, note),
             None => return Vec::new(),
@@ -195,23 +215,23 @@ pub fn passages(program: &Program, plan: &Plan, step: &ProcessStep<'_>) -> Vec<P
         count: step.processes,
         now: step.step.row.at,
         seed: plan.seed,
-        is_former: false,
+        has_legacy_rules: false,
     };
-    let parameters = parameters(program, plan);
-    let drawn = step.step.effects.draws;
+    let parameters = parameter_values(program, plan);
+    let draws_after = step.step.effects.draws;
     let (mut found, mut draws) = (Vec::new(), 0);
     // How many numbers the step drew is known once it has been run.
     for _ in 0..2 {
         let mut variables = before.map_or_else(Vec::new, |state| state.variables.clone());
         let mut observed = Vec::new();
-        let first = drawn.saturating_sub(draws);
-        let mut surroundings = ProcessSurroundings { env: &env, parameters: &parameters, draws: first };
+        let draws_before = draws_after.saturating_sub(draws);
+        let mut surroundings = ProcessSurroundings { env: &env, parameters: &parameters, draws: draws_before };
         let mut interpreter = Interpreter::new(program, &mut surroundings, &mut variables, &mut observed);
         interpreter.explain();
         // A mistake ends the step where it ended before.
         let _as_before = call_handler(program, &event, &mut interpreter);
         found = interpreter.passages.take().unwrap_or_default();
-        draws = surroundings.draws - first;
+        draws = surroundings.draws - draws_before;
         if draws == 0 {
             break;
         }
@@ -221,12 +241,12 @@ pub fn passages(program: &Program, plan: &Plan, step: &ProcessStep<'_>) -> Vec<P
 
 impl DynAlgorithm for ProgramAlgorithm {
     fn facts(&self) -> &AlgorithmFacts<'_> {
-        self.source.borrow_dependent()
+        self.program_with_facts.borrow_dependent()
     }
 
     fn start(&self, env: &HandlerEnv, effects: &mut HandlerEffects) -> Rc<dyn DynValue> {
-        let mut state = ProcessState { me: env.me, count: env.count, variables: Vec::new(), failed: None };
-        self.run(&mut state, &HandlerCall::Begin(None), env, effects);
+        let mut state = ProcessState { me: env.me, process_count: env.count, variables: Vec::new(), error: None };
+        self.run_handler(&mut state, &HandlerCall::StartOrRecover(None), env, effects);
         Rc::new(state)
     }
 
@@ -237,9 +257,9 @@ impl DynAlgorithm for ProgramAlgorithm {
         effects: &mut HandlerEffects,
     ) -> Rc<dyn DynValue> {
         let record = stable.and_then(|stable| stable.as_any().downcast_ref::<Vec<Datum>>());
-        let mut state = ProcessState { me: env.me, count: env.count, variables: Vec::new(), failed: None };
+        let mut state = ProcessState { me: env.me, process_count: env.count, variables: Vec::new(), error: None };
         let record = record.map_or(&[][..], Vec::as_slice);
-        self.run(&mut state, &HandlerCall::Begin(Some(record)), env, effects);
+        self.run_handler(&mut state, &HandlerCall::StartOrRecover(Some(record)), env, effects);
         Rc::new(state)
     }
 
@@ -251,14 +271,14 @@ impl DynAlgorithm for ProgramAlgorithm {
         env: &HandlerEnv,
         effects: &mut HandlerEffects,
     ) {
-        if let (Some(state), Some(note)) = (ProcessState::of_mut(state), (*message).as_any().downcast_ref()) {
-            self.run(state, &HandlerCall::Message(from, note), env, effects);
+        if let (Some(state), Some(note)) = (ProcessState::downcast_mut(state), (*message).as_any().downcast_ref()) {
+            self.run_handler(state, &HandlerCall::Message(from, note), env, effects);
         }
     }
 
     fn timer(&self, state: &mut dyn DynValue, timer: u32, env: &HandlerEnv, effects: &mut HandlerEffects) {
-        if let Some(state) = ProcessState::of_mut(state) {
-            self.run(state, &HandlerCall::Timer(timer), env, effects);
+        if let Some(state) = ProcessState::downcast_mut(state) {
+            self.run_handler(state, &HandlerCall::Timer(timer), env, effects);
         }
     }
 
@@ -270,35 +290,36 @@ impl DynAlgorithm for ProgramAlgorithm {
         env: &HandlerEnv,
         effects: &mut HandlerEffects,
     ) {
-        if let Some(state) = ProcessState::of_mut(state) {
-            self.run(state, &HandlerCall::Request(offer, argument), env, effects);
+        if let Some(state) = ProcessState::downcast_mut(state) {
+            self.run_handler(state, &HandlerCall::Request(offer, argument), env, effects);
         }
     }
 
     fn refusal(&self, state: &dyn DynValue, offer: u8, argument: u32) -> Option<&'static str> {
-        let (state, program) = (ProcessState::of(state)?, self.program());
+        let (state, program) = (ProcessState::downcast(state)?, self.program());
         let request = program.requests.get(usize::from(offer))?;
         request.handler.condition.as_ref()?;
-        let env = env_at_start(state.me, state.count);
+        let env = env_at_start(state.me, state.process_count);
         let mut surroundings = ProcessSurroundings { env: &env, parameters: &self.parameters, draws: 0 };
         let (mut variables, mut observed) = (state.variables.clone(), Vec::new());
         let mut interpreter = Interpreter::new(program, &mut surroundings, &mut variables, &mut observed);
         // A mistake in the condition shows when the request is made.
-        let is_allowed =
-            interpreter.allows(&request.handler, &brings(request.argument.is_some(), argument)).unwrap_or(true);
-        (!is_allowed).then(|| kept(&format!("only when {}", request.only_when)))
+        let is_allowed = interpreter
+            .allows(&request.handler, &request_arguments(request.argument.is_some(), argument))
+            .unwrap_or(true);
+        (!is_allowed).then(|| intern_bounded(&format!("only when {}", request.only_when)))
     }
 
     fn ghost(&self) -> Rc<dyn DynValue> {
-        Rc::new(self.observed.clone())
+        Rc::new(self.initial_observer.clone())
     }
 
     fn watch(&self, global: &DynGlobalState<'_>) -> Option<Rc<dyn DynValue>> {
-        self.watched(global).map(|observed| Rc::new(observed) as Rc<dyn DynValue>)
+        self.run_observer(global).map(|observed| Rc::new(observed) as Rc<dyn DynValue>)
     }
 
     fn check(&self, global: &DynGlobalState<'_>, event: u32, violations: &mut Rc<Vec<FirstViolation>>) {
-        self.check_all(global, event, violations);
+        self.check_safety(global, event, violations);
     }
 
     fn progress(&self, property: u8, global: &DynGlobalState<'_>) -> Option<LivenessProgress> {
@@ -306,24 +327,25 @@ impl DynAlgorithm for ProgramAlgorithm {
     }
 
     fn role_and_badge(&self, state: &dyn DynValue) -> (Role, Option<Badge>) {
-        (self.names.role(ProcessState::of(state)), None)
+        (self.names.role(ProcessState::downcast(state)), None)
     }
 
     fn variables(&self, state: &dyn DynValue) -> Vec<Variable> {
-        ProcessState::of(state).map_or_else(Vec::new, |state| self.names.variables(self.program(), state))
+        ProcessState::downcast(state).map_or_else(Vec::new, |state| self.names.variables(self.program(), state))
     }
 
     fn stable_variables(&self, stable: Option<&dyn DynValue>) -> Vec<Variable> {
         let record = stable.and_then(|stable| stable.as_any().downcast_ref::<Vec<Datum>>());
-        record.map_or_else(Vec::new, |record| self.names.stored(self.program(), record))
+        record.map_or_else(Vec::new, |record| self.names.stable_variables(self.program(), record))
     }
 
     fn summary(&self, state: &dyn DynValue, _: u16) -> ProcessSummary {
-        ProcessState::of(state).map_or_else(ProcessSummary::default, |state| self.names.summary(self.program(), state))
+        ProcessState::downcast(state)
+            .map_or_else(ProcessSummary::default, |state| self.names.summary(self.program(), state))
     }
 
-    fn held(&self, state: &dyn DynValue, _: &Own) -> Option<Held> {
-        ProcessState::of(state).map(|state| self.held_by(state))
+    fn holdings(&self, state: &dyn DynValue, _: &LocalEnv) -> Option<Holdings> {
+        ProcessState::downcast(state).map(|state| self.holdings_of(state))
     }
 
     fn evidence(&self, property: u8, global: &DynGlobalState<'_>) -> Option<Evidence> {
@@ -342,7 +364,7 @@ impl DynAlgorithm for ProgramAlgorithm {
 
     fn indication(&self, indication: &dyn DynValue) -> (&'static str, IndicationKind, String) {
         match indication.as_any().downcast_ref() {
-            Some(indication) => self.names.indication(self.program(), indication),
+            Some(indication) => self.names.describe_indication(self.program(), indication),
             None => ("event", IndicationKind::Note, String::new()),
         }
     }
@@ -364,11 +386,11 @@ impl DynAlgorithm for ProgramAlgorithm {
         }
     }
 
-    fn steps_taken(&self) -> u64 {
-        STEPS.get()
+    fn fuel_used(&self) -> u64 {
+        FUEL_USED.get()
     }
 
     fn tell(&self, step: &ProcessStep<'_>) -> Option<String> {
-        self.names.tell(self.program(), step)
+        self.names.describe_step(self.program(), step)
     }
 }

@@ -1,11 +1,11 @@
 //! What stands beside a program's run: what each process holds, and who contradicts whom where a promise is broken.
 
 use super::algorithm::ProgramAlgorithm;
-use super::kept::kept;
-use super::process::{ProcessState, first_values};
+use super::kept::intern_bounded;
+use super::process::{ProcessState, initial_values};
 use crate::model::ProcessId;
 use crate::program::Datum;
-use crate::sim::{DynGlobalState, Evidence, Held, HeldCell};
+use crate::sim::{DynGlobalState, Evidence, HeldCell, Holdings};
 
 /// Most variables beside a process.
 const MAX_CELLS: usize = 3;
@@ -14,26 +14,27 @@ const MAX_CELL_LENGTH: usize = 14;
 
 impl ProgramAlgorithm {
     /// Role of a process, and its variables that no longer have their first value.
-    pub fn held_by(&self, state: &ProcessState) -> Held {
-        let (program, role) = (self.program(), self.names.role_place());
-        let first =
-            first_values(program, &program.variables, &self.parameters, state.me, state.count).unwrap_or_default();
-        let known = program.variables.iter().zip(&state.variables).enumerate();
-        let changed = known.filter(|(place, (_, value))| Some(*place) != role && first.get(*place) != Some(*value));
+    pub fn holdings_of(&self, state: &ProcessState) -> Holdings {
+        let (program, role) = (self.program(), self.names.role_variable());
+        let initial = initial_values(program, &program.variables, &self.parameters, state.me, state.process_count)
+            .unwrap_or_default();
+        let declared = program.variables.iter().zip(&state.variables).enumerate();
+        let changed =
+            declared.filter(|(index, (_, value))| Some(*index) != role && initial.get(*index) != Some(*value));
         // What properties read comes first.
-        let is_read = |place: usize| {
-            program.promises.iter().flat_map(|promise| &promise.reads).any(|read| usize::from(*read) == place)
+        let is_read = |index: usize| {
+            program.promises.iter().flat_map(|promise| &promise.reads).any(|read| usize::from(*read) == index)
         };
-        let (read, others): (Vec<_>, Vec<_>) = changed.partition(|(place, _)| is_read(*place));
+        let (read, others): (Vec<_>, Vec<_>) = changed.partition(|(index, _)| is_read(*index));
         let cells = read
             .into_iter()
             .chain(others)
-            .map(|(_, (known, value))| HeldCell::new(&known.name.name, value.written(&program.words)));
+            .map(|(_, (declared, value))| HeldCell::new(&declared.name.name, value.written(&program.words)));
         let word = role.and_then(|role| state.variables.get(role)).map(|word| word.written(&program.words));
-        Held {
-            words: word.unwrap_or_default(),
+        Holdings {
+            label: word.unwrap_or_default(),
             cells: cells.filter(|cell| cell.value.chars().count() <= MAX_CELL_LENGTH).take(MAX_CELLS).collect(),
-            ..Held::default()
+            ..Holdings::default()
         }
     }
 
@@ -42,16 +43,16 @@ impl ProgramAlgorithm {
     pub fn evidence_of(&self, property: u8, global: &DynGlobalState<'_>) -> Option<Evidence> {
         let program = self.program();
         let promise = program.promises.get(usize::from(property.checked_sub(1)?))?;
-        let named = Evidence { words: kept(&promise.name.name), ..Evidence::default() };
+        let named = Evidence { label: intern_bounded(&promise.name.name), ..Evidence::default() };
         let [variable] = promise.reads.as_slice() else { return Some(named) };
         let Some(first) = program.variables.get(usize::from(*variable))?.words.first() else { return Some(named) };
         let differs = |process: &ProcessId| {
-            let state = global.hosts().get(process.index()).and_then(|host| ProcessState::at(host));
+            let state = global.hosts().get(process.index()).and_then(|host| ProcessState::of_host(host));
             let value = state.and_then(|state| state.variables.get(usize::from(*variable)));
             matches!(value, Some(Datum::Word(word)) if word != first)
         };
         let mut others = ProcessId::all(global.hosts().len() as u16).filter(differs);
         let pair = others.next().zip(others.next()).filter(|_| others.next().is_none());
-        Some(Evidence { words: named.words, ..Evidence::between(pair) })
+        Some(Evidence { label: named.label, ..Evidence::between(pair) })
     }
 }

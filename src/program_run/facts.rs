@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use self_cell::self_cell;
 
-use super::kept::kept;
+use super::kept::intern_bounded;
 use super::settings::CARD;
 use crate::history::SequentialSpec;
 use crate::model::{
@@ -25,35 +25,38 @@ pub const NO_MISTAKE: PropertyInfo = PropertyInfo {
 };
 
 /// Longest short name of a message, in letters.
-const SHORT: usize = 4;
+const MAX_SHORT_NAME_CHARS: usize = 4;
 
 /// Lists that a card refers to.
-pub struct Lists<'a> {
+pub struct CardLists<'a> {
     pseudocode: Vec<PseudocodeLine<&'a str>>,
     parameters: Vec<Parameter<&'a str>>,
 }
 
 self_cell! {
-    pub struct Listing {
+    pub struct ProgramWithLists {
         owner: Rc<Program>,
         #[covariant]
-        dependent: Lists,
+        dependent: CardLists,
     }
 }
 
 self_cell! {
     /// Program with its facts.
-    pub struct Source {
-        owner: Listing,
+    pub struct ProgramWithFacts {
+        owner: ProgramWithLists,
         #[covariant]
         dependent: AlgorithmFacts,
     }
 }
 
-impl Source {
-    pub fn of(program: Rc<Program>) -> Source {
-        let clients_see = program.clients_see.map(|(object, initial, _)| ClientObject { spec: spec(object), initial });
-        Source::new(Listing::new(program, |program| lists(program)), |listing| facts(listing, clients_see))
+impl ProgramWithFacts {
+    pub fn from_program(program: Rc<Program>) -> ProgramWithFacts {
+        let clients_see =
+            program.clients_see.map(|(object, initial, _)| ClientObject { spec: sequential_spec(object), initial });
+        ProgramWithFacts::new(ProgramWithLists::new(program, |program| card_lists(program)), |listing| {
+            facts(listing, clients_see)
+        })
     }
 
     pub fn program(&self) -> &Rc<Program> {
@@ -61,27 +64,27 @@ impl Source {
     }
 }
 
-fn lists(program: &Program) -> Lists<'_> {
-    let parameters = program.parameters.iter().map(|known| {
-        let (unit, meaning) = (known.unit(), if known.has_unit { "in ms" } else { "" });
-        let (default, min, max) = (known.default / unit, known.min / unit, known.max / unit);
-        Parameter { name: known.name.name.as_str(), meaning, default, min, max }
+fn card_lists(program: &Program) -> CardLists<'_> {
+    let parameters = program.parameters.iter().map(|parameter| {
+        let (unit, meaning) = (parameter.unit(), if parameter.has_unit { "in ms" } else { "" });
+        let (default, min, max) = (parameter.default / unit, parameter.min / unit, parameter.max / unit);
+        Parameter { name: parameter.name.name.as_str(), meaning, default, min, max }
     });
     let lines = (1..).zip(program.text.lines());
-    Lists {
-        pseudocode: lines.map(|(number, text)| PseudocodeLine { label: label(number, text), text }).collect(),
+    CardLists {
+        pseudocode: lines.map(|(number, text)| PseudocodeLine { label: line_label(number, text), text }).collect(),
         parameters: parameters.collect(),
     }
 }
 
 /// Label of a line: its number, unless there is nothing in it.
-pub fn label(number: u32, text: &str) -> &'static str {
-    if text.trim().is_empty() { "" } else { kept(&number.to_string()) }
+pub fn line_label(number: u32, text: &str) -> &'static str {
+    if text.trim().is_empty() { "" } else { intern_bounded(&number.to_string()) }
 }
 
-fn facts(listing: &Listing, clients_see: Option<ClientObject>) -> AlgorithmFacts<'_> {
+fn facts(listing: &ProgramWithLists, clients_see: Option<ClientObject>) -> AlgorithmFacts<'_> {
     let program: &Program = listing.borrow_owner();
-    let Lists { pseudocode, parameters } = listing.borrow_dependent();
+    let CardLists { pseudocode, parameters } = listing.borrow_dependent();
     let card = card(program, pseudocode, parameters);
     let properties = program.promises.iter().map(|promise| PropertyInfo {
         name: promise.name.name.as_str(),
@@ -104,7 +107,7 @@ fn facts(listing: &Listing, clients_see: Option<ClientObject>) -> AlgorithmFacts
     });
     let kinds = program.messages.iter().map(|message| {
         let name = message.name.name.as_str();
-        let short = name.char_indices().nth(SHORT).map_or(name, |(end, _)| &name[..end]);
+        let short = name.char_indices().nth(MAX_SHORT_NAME_CHARS).map_or(name, |(end, _)| &name[..end]);
         MessageKind::new(name, short, if message.is_answer { MessageFamily::Answer } else { MessageFamily::Ask })
     });
     AlgorithmFacts {
@@ -128,15 +131,15 @@ fn card<'a>(
     pseudocode: &'a [PseudocodeLine<&'a str>],
     parameters: &'a [Parameter<&'a str>],
 ) -> CardOf<'a> {
-    let bears_crashes = program.recover.is_some() || program.variables.iter().any(|variable| variable.durable);
-    let usual = if bears_crashes { FailureModel::CrashRecovery } else { FailureModel::None };
+    let can_recover = program.recover.is_some() || program.variables.iter().any(|variable| variable.durable);
+    let default_failures = if can_recover { FailureModel::CrashRecovery } else { FailureModel::None };
     let default = if program.processes == 0 { CARD.processes.default } else { program.processes };
     CardOf {
         id: CARD.id,
         name: if program.name.is_empty() { CARD.name } else { &program.name },
         purpose: &program.purpose,
         timing: program.assumptions.timing.unwrap_or(Synchrony::Asynchronous),
-        failures: program.assumptions.failures.unwrap_or(usual),
+        failures: program.assumptions.failures.unwrap_or(default_failures),
         links: program.assumptions.links.unwrap_or(LinkGuarantee::Perfect),
         pseudocode,
         parameters,
@@ -145,7 +148,7 @@ fn card<'a>(
     }
 }
 
-fn spec(object: ClientsObject) -> SequentialSpec {
+fn sequential_spec(object: ClientsObject) -> SequentialSpec {
     match object {
         ClientsObject::Register => SequentialSpec::Register,
         ClientsObject::Counter => SequentialSpec::Counter,

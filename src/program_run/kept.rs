@@ -11,27 +11,27 @@ use crate::model::interned;
 const MAX_BYTES: usize = 1_000_000;
 
 /// Name of whatever came after the limit.
-const NAMELESS: &str = "…";
+const PLACEHOLDER: &str = "…";
 
 thread_local! {
-    static KEPT: Cell<BTreeSet<&'static str>> = const { Cell::new(BTreeSet::new()) };
-    static SIZE: Cell<usize> = const { Cell::new(0) };
+    static INTERNED: Cell<BTreeSet<&'static str>> = const { Cell::new(BTreeSet::new()) };
+    static INTERNED_BYTES: Cell<usize> = const { Cell::new(0) };
 }
 
 /// The same text, for as long as the program runs; “…” once there are too many.
-pub fn kept(text: &str) -> &'static str {
-    let mut known = KEPT.take();
+pub fn intern_bounded(text: &str) -> &'static str {
+    let mut known = INTERNED.take();
     let found = known.get(text).copied().unwrap_or_else(|| {
-        let size = SIZE.get() + text.len();
+        let size = INTERNED_BYTES.get() + text.len();
         if size > MAX_BYTES {
-            return NAMELESS;
+            return PLACEHOLDER;
         }
-        SIZE.set(size);
+        INTERNED_BYTES.set(size);
         let text = interned(text);
         known.insert(text);
         text
     });
-    KEPT.set(known);
+    INTERNED.set(known);
     found
 }
 
@@ -41,9 +41,9 @@ mod tests {
 
     #[test]
     fn names_are_kept_once_and_not_without_end() {
-        assert!(std::ptr::eq(kept("clock"), kept("clock")));
+        assert!(std::ptr::eq(intern_bounded("clock"), intern_bounded("clock")));
         let names = (0..200_000).map(|number| format!("name{number}")).collect::<Vec<_>>();
-        assert_eq!(names.iter().map(|name| kept(name)).filter(|name| *name != NAMELESS).count(), 111_110);
-        assert_eq!(kept("clock"), "clock");
+        assert_eq!(names.iter().map(|name| intern_bounded(name)).filter(|name| *name != PLACEHOLDER).count(), 111_110);
+        assert_eq!(intern_bounded("clock"), "clock");
     }
 }

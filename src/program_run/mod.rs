@@ -15,9 +15,9 @@ mod properties;
 mod settings;
 mod words;
 
-pub use algorithm::{algorithm, passages};
+pub use algorithm::{algorithm, trace_lines};
 pub use planned::{algorithm_of, program_of, validate_plan};
-pub use settings::{CARD, first_plan, title, validate};
+pub use settings::{CARD, default_plan, plan_title, validate};
 
 #[cfg(doc)]
 use crate::program::Program;

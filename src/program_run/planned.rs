@@ -10,20 +10,20 @@ use crate::sim::{DynAlgorithm, Plan, PlanError};
 
 thread_local! {
     /// The program that was read last. A run, its forks and its sweeps have the same one.
-    static LAST: RefCell<Option<(ProgramText, Rc<Program>)>> = const { RefCell::new(None) };
+    static CACHED_PROGRAM: RefCell<Option<(ProgramText, Rc<Program>)>> = const { RefCell::new(None) };
 }
 
 /// Program that a plan carries. The error names its first mistake.
 pub fn program_of(plan: &Plan) -> Result<Rc<Program>, PlanError> {
     let text = plan.program.as_ref().ok_or(PlanError::NoProgram)?;
-    let known =
-        LAST.with_borrow(|last| last.as_ref().filter(|(known, _)| known == text).map(|(_, program)| program.clone()));
-    if let Some(program) = known {
+    let cached = CACHED_PROGRAM
+        .with_borrow(|last| last.as_ref().filter(|(cached, _)| cached == text).map(|(_, program)| program.clone()));
+    if let Some(program) = cached {
         return Ok(program);
     }
     let first = |mistakes: Vec<Mistake>| mistakes.first().map_or_else(String::new, Mistake::to_string);
     let program = Rc::new(text.read().map_err(|mistakes| PlanError::Program { mistake: first(mistakes) })?);
-    LAST.set(Some((text.clone(), program.clone())));
+    CACHED_PROGRAM.set(Some((text.clone(), program.clone())));
     Ok(program)
 }
 

@@ -13,39 +13,39 @@ use crate::sim::{DynGlobalState, DynValue, HandlerEnv, Host};
 pub struct ProcessState {
     pub me: ProcessId,
     /// Number of processes.
-    pub count: u16,
+    pub process_count: u16,
     pub variables: Vec<Datum>,
     /// Mistake that has ended the process: it does nothing any more.
-    pub failed: Option<Rc<Mistake>>,
+    pub error: Option<Rc<Mistake>>,
 }
 
 /// What the observer remembers.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Observed {
+pub struct ObserverState {
     pub variables: Vec<Datum>,
     /// Mistake that has ended the observer.
-    pub failed: Option<Rc<Mistake>>,
+    pub error: Option<Rc<Mistake>>,
 }
 
 impl ProcessState {
     /// The state behind a value of the simulator; `None` if it belongs to another algorithm.
-    pub fn of(state: &dyn DynValue) -> Option<&ProcessState> {
+    pub fn downcast(state: &dyn DynValue) -> Option<&ProcessState> {
         state.as_any().downcast_ref().or_else(|| state.without_links().downcast_ref())
     }
 
-    pub fn of_mut(state: &mut dyn DynValue) -> Option<&mut ProcessState> {
+    pub fn downcast_mut(state: &mut dyn DynValue) -> Option<&mut ProcessState> {
         let state: &mut dyn Any = state;
         state.downcast_mut()
     }
 
     /// State of a process in a world; `None` while it is down.
-    pub fn at(host: &Host) -> Option<&ProcessState> {
-        ProcessState::of(&**host.state.as_ref()?)
+    pub fn of_host(host: &Host) -> Option<&ProcessState> {
+        ProcessState::downcast(&**host.state.as_ref()?)
     }
 }
 
 /// Microseconds as a number of the language.
-fn number(time: Time) -> i64 {
+fn time_as_number(time: Time) -> i64 {
     i64::try_from(time.0).unwrap_or(i64::MAX)
 }
 
@@ -67,7 +67,7 @@ impl Surroundings for ProcessSurroundings<'_> {
     }
 
     fn now(&self) -> i64 {
-        number(self.env.now)
+        time_as_number(self.env.now)
     }
 
     fn random_below(&mut self, bound: u64) -> u64 {
@@ -101,7 +101,7 @@ impl Surroundings for PropertySurroundings<'_> {
     }
 
     fn now(&self) -> i64 {
-        number(self.global.now)
+        time_as_number(self.global.now)
     }
 
     /// A property draws no numbers; the reader sees to that.
@@ -114,18 +114,18 @@ impl Surroundings for PropertySurroundings<'_> {
     }
 
     fn variables(&self, process: ProcessId) -> Option<&[Datum]> {
-        let state = ProcessState::at(self.global.hosts().get(process.index())?)?;
+        let state = ProcessState::of_host(self.global.hosts().get(process.index())?)?;
         Some(&state.variables)
     }
 }
 
 /// Environment at time 0 with seed 0, for first values and conditions that are evaluated outside an event.
 pub fn env_at_start(me: ProcessId, count: u16) -> HandlerEnv {
-    HandlerEnv { me, count, now: Time::ZERO, seed: 0, is_former: false }
+    HandlerEnv { me, count, now: Time::ZERO, seed: 0, has_legacy_rules: false }
 }
 
 /// First values of these variables, for the process `me` of `count`.
-pub fn first_values(
+pub fn initial_values(
     program: &Program,
     declarations: &[VariableDeclaration],
     parameters: &[i64],

@@ -2,52 +2,53 @@
 
 use std::rc::Rc;
 
-use super::algorithm::{ProgramAlgorithm, count_steps};
-use super::process::{Observed, ProcessState, PropertySurroundings, first_values};
+use super::algorithm::{ProgramAlgorithm, add_fuel_used};
+use super::process::{ObserverState, ProcessState, PropertySurroundings, initial_values};
 use crate::model::{FailureModel, ProcessId};
 use crate::program::{Interpreter, Mistake, Outcome, Problem, Program, Promise, PromiseKind};
 use crate::sim::{DynGlobalState, FirstViolation, LivenessProgress, Violation};
 
 /// Place of the property that no line fails.
-const NO_MISTAKE: u8 = 0;
+const NO_MISTAKE_INDEX: u8 = 0;
 
 /// What the observer of a program knows before anything happens.
-pub fn first_observed(program: &Program, parameters: &[i64]) -> Observed {
-    match first_values(program, &program.observed, parameters, ProcessId(0), 0) {
-        Ok(variables) => Observed { variables, failed: None },
-        Err(mistake) => Observed { variables: Vec::new(), failed: Some(Rc::new(*mistake)) },
+pub fn initial_observer_state(program: &Program, parameters: &[i64]) -> ObserverState {
+    match initial_values(program, &program.observed, parameters, ProcessId(0), 0) {
+        Ok(variables) => ObserverState { variables, error: None },
+        Err(mistake) => ObserverState { variables: Vec::new(), error: Some(Rc::new(*mistake)) },
     }
 }
 
 impl ProgramAlgorithm {
     /// What the observer knows after an event, if that is new.
-    pub fn watched(&self, global: &DynGlobalState<'_>) -> Option<Observed> {
-        let before: &Observed = global.ghost.as_any().downcast_ref()?;
-        if self.program().observer.is_none() || before.failed.is_some() {
+    pub fn run_observer(&self, global: &DynGlobalState<'_>) -> Option<ObserverState> {
+        let before: &ObserverState = global.ghost.as_any().downcast_ref()?;
+        if self.program().observer.is_none() || before.error.is_some() {
             return None;
         }
         let mut after = before.clone();
         let mut surroundings = PropertySurroundings { global, parameters: &self.parameters };
         let mut variables = Vec::new();
-        let done = Interpreter::new(self.program(), &mut surroundings, &mut variables, &mut after.variables).observe();
-        after.failed = done.err().filter(|mistake| !is_down(mistake)).map(|mistake| Rc::new(*mistake));
+        let outcome =
+            Interpreter::new(self.program(), &mut surroundings, &mut variables, &mut after.variables).observe();
+        after.error = outcome.err().filter(|mistake| !is_read_of_crashed(mistake)).map(|mistake| Rc::new(*mistake));
         (after != *before).then_some(after)
     }
 
     /// Whether a property is true at this moment.
     fn holds(&self, promise: &Promise, global: &DynGlobalState<'_>) -> Outcome<bool> {
         let mut observed =
-            global.ghost.as_any().downcast_ref().map_or_else(Vec::new, |ghost: &Observed| ghost.variables.clone());
+            global.ghost.as_any().downcast_ref().map_or_else(Vec::new, |ghost: &ObserverState| ghost.variables.clone());
         let mut surroundings = PropertySurroundings { global, parameters: &self.parameters };
         let mut variables = Vec::new();
         let mut interpreter = Interpreter::new(self.program(), &mut surroundings, &mut variables, &mut observed);
         let holds = interpreter.holds(promise);
-        count_steps(interpreter.steps);
+        add_fuel_used(interpreter.steps);
         holds
     }
 
     /// Evaluates every safety property that is not broken yet.
-    pub fn check_all(&self, global: &DynGlobalState<'_>, event: u32, violations: &mut Rc<Vec<FirstViolation>>) {
+    pub fn check_safety(&self, global: &DynGlobalState<'_>, event: u32, violations: &mut Rc<Vec<FirstViolation>>) {
         let is_broken =
             |violations: &Rc<Vec<FirstViolation>>, property| violations.iter().any(|one| one.property == property);
         let mut violate = |property: u8, process, variable, sentence| {
@@ -56,10 +57,10 @@ impl ProgramAlgorithm {
                 Rc::make_mut(violations).push(FirstViolation { property, event, violation });
             }
         };
-        if let Some((process, mistake)) = self.failed(global) {
-            violate(NO_MISTAKE, process, "", failure_sentence(&mistake));
+        if let Some((process, mistake)) = self.find_error(global) {
+            violate(NO_MISTAKE_INDEX, process, "", failure_sentence(&mistake));
         }
-        for (property, promise) in (NO_MISTAKE + 1..).zip(&self.program().promises) {
+        for (property, promise) in (NO_MISTAKE_INDEX + 1..).zip(&self.program().promises) {
             if promise.kind != PromiseKind::Always {
                 continue;
             }
@@ -67,32 +68,32 @@ impl ProgramAlgorithm {
                 Ok(true) => {}
                 Ok(false) => {
                     let variable = promise.reads.first().map_or("", |variable| self.names.variable(*variable));
-                    violate(property, global.touched, variable, self.reason(promise, global));
+                    violate(property, global.touched, variable, self.describe_values(promise, global));
                 }
                 // Nobody can say what a process holds that is down.
-                Err(mistake) if is_down(&mistake) => {}
-                Err(mistake) => violate(NO_MISTAKE, None, "", failure_sentence(&mistake)),
+                Err(mistake) if is_read_of_crashed(&mistake) => {}
+                Err(mistake) => violate(NO_MISTAKE_INDEX, None, "", failure_sentence(&mistake)),
             }
         }
     }
 
     /// Mistake that has ended a process or the observer.
-    fn failed(&self, global: &DynGlobalState<'_>) -> Option<(Option<ProcessId>, Rc<Mistake>)> {
-        let observed = || global.ghost.as_any().downcast_ref::<Observed>()?.failed.clone();
-        let of = |process: ProcessId| {
-            let state = ProcessState::at(global.hosts().get(process.index())?)?;
-            Some((Some(process), state.failed.clone()?))
+    fn find_error(&self, global: &DynGlobalState<'_>) -> Option<(Option<ProcessId>, Rc<Mistake>)> {
+        let observer_error = || global.ghost.as_any().downcast_ref::<ObserverState>()?.error.clone();
+        let error_at = |process: ProcessId| {
+            let state = ProcessState::of_host(global.hosts().get(process.index())?)?;
+            Some((Some(process), state.error.clone()?))
         };
         // After an event only the process that moved can have failed anew.
         let found = match global.touched {
-            Some(touched) => of(touched),
-            None => (0..).map(ProcessId).zip(global.hosts()).find_map(|(process, _)| of(process)),
+            Some(touched) => error_at(touched),
+            None => (0..).map(ProcessId).zip(global.hosts()).find_map(|(process, _)| error_at(process)),
         };
-        found.or_else(|| Some((None, observed()?)))
+        found.or_else(|| Some((None, observer_error()?)))
     }
 
     pub fn progress_of(&self, property: u8, global: &DynGlobalState<'_>) -> Option<LivenessProgress> {
-        let promise = self.program().promises.get(usize::from(property.checked_sub(NO_MISTAKE + 1)?))?;
+        let promise = self.program().promises.get(usize::from(property.checked_sub(NO_MISTAKE_INDEX + 1)?))?;
         if promise.kind == PromiseKind::Always {
             return None;
         }
@@ -100,26 +101,26 @@ impl ProgramAlgorithm {
             Ok(true) => LivenessProgress::Reached,
             Ok(false) => match self.unexpectedly_down(global) {
                 Some(down) => LivenessProgress::Blocked(format!("{down} is down")),
-                None => LivenessProgress::NotYet(self.reason(promise, global)),
+                None => LivenessProgress::NotYet(self.describe_values(promise, global)),
             },
-            Err(mistake) if is_down(&mistake) => LivenessProgress::Blocked(mistake.problem.to_string()),
+            Err(mistake) if is_read_of_crashed(&mistake) => LivenessProgress::Blocked(mistake.problem.to_string()),
             Err(mistake) => LivenessProgress::NotYet(failure_sentence(&mistake)),
         })
     }
 
     /// Process that is down although the program assumes that none is.
     fn unexpectedly_down(&self, global: &DynGlobalState<'_>) -> Option<ProcessId> {
-        if self.source.borrow_dependent().card.failures != FailureModel::None {
+        if self.program_with_facts.borrow_dependent().card.failures != FailureModel::None {
             return None;
         }
         (0..).map(ProcessId).zip(global.hosts()).find(|(_, host)| host.state.is_none()).map(|(process, _)| process)
     }
 
     /// What the processes hold in the variables that a property reads.
-    fn reason(&self, promise: &Promise, global: &DynGlobalState<'_>) -> String {
+    fn describe_values(&self, promise: &Promise, global: &DynGlobalState<'_>) -> String {
         let words = &self.program().words;
-        let of = |(process, host): (u16, &Rc<crate::sim::Host>)| {
-            let state = ProcessState::at(host)?;
+        let describe_process = |(process, host): (u16, &Rc<crate::sim::Host>)| {
+            let state = ProcessState::of_host(host)?;
             let read = promise.reads.iter().filter_map(|variable| {
                 let value = state.variables.get(usize::from(*variable))?;
                 Some(format!("{} = {}", self.names.variable(*variable), value.written(words)))
@@ -127,12 +128,12 @@ impl ProgramAlgorithm {
             let read: Vec<String> = read.collect();
             (!read.is_empty()).then(|| format!("{}: {}", ProcessId(process), read.join(", ")))
         };
-        let all: Vec<String> = (0..).zip(global.hosts()).filter_map(of).collect();
+        let all: Vec<String> = (0..).zip(global.hosts()).filter_map(describe_process).collect();
         if all.is_empty() { format!("{} is false", promise.written) } else { all.join("; ") }
     }
 }
 
-fn is_down(mistake: &Mistake) -> bool {
+fn is_read_of_crashed(mistake: &Mistake) -> bool {
     matches!(mistake.problem, Problem::Down { .. })
 }
 

@@ -1,6 +1,6 @@
 //! Plans for programs.
 
-use super::kept::kept;
+use super::kept::intern_bounded;
 use super::process::ProcessSurroundings;
 use crate::faults::When;
 use crate::model::{Card, FailureModel, MILLISECOND, Map, ProcessId, ProcessRange, Time};
@@ -18,32 +18,32 @@ pub const CARD: Card = Card {
 };
 
 /// Time of the first request in a plan that a program begins with.
-const FIRST_REQUEST: Time = Time(MILLISECOND);
+const FIRST_REQUEST_TIME: Time = Time(MILLISECOND);
 
 /// Plan that a program begins with: something happens, even if the program waits for requests. The first one is then asked of the
 /// first two processes that take it.
-pub fn first_plan(program: &Program) -> Plan {
+pub fn default_plan(program: &Program) -> Plan {
     let processes = if program.processes == 0 { CARD.processes.default } else { program.processes };
     let plan = Plan { program: Some(ProgramText::new(&*program.text)), ..Plan::new(&CARD).processes(processes) };
     let Some(request) = program.requests.first() else { return plan };
     let argument = request.argument.as_ref().map_or(0, |(_, min, _)| *min);
     let takes_it = |process: &ProcessId| takes_request(program, &plan, *process, argument);
-    let asked: Vec<ProcessId> = ProcessId::all(processes).filter(takes_it).take(2).collect();
-    asked
-        .into_iter()
-        .fold(plan, |plan, process| plan.then(When::At(FIRST_REQUEST), Action::Request { process, offer: 0, argument }))
+    let requesters: Vec<ProcessId> = ProcessId::all(processes).filter(takes_it).take(2).collect();
+    requesters.into_iter().fold(plan, |plan, process| {
+        plan.then(When::At(FIRST_REQUEST_TIME), Action::Request { process, offer: 0, argument })
+    })
 }
 
 /// What is asked first in a plan, as a title: “A and B want to enter”.
-pub fn title(program: &Program, plan: &Plan) -> String {
-    let asked = |entry: &ScriptEntry| match entry.act {
+pub fn plan_title(program: &Program, plan: &Plan) -> String {
+    let requests = |entry: &ScriptEntry| match entry.act {
         Action::Request { process, offer, .. } => Some((process, offer)),
         _ => None,
     };
-    let asked: Vec<(ProcessId, u8)> = plan.script.iter().filter_map(asked).collect();
-    let first = asked.first().and_then(|(_, offer)| Some((*offer, program.requests.get(usize::from(*offer))?)));
+    let requests: Vec<(ProcessId, u8)> = plan.script.iter().filter_map(requests).collect();
+    let first = requests.first().and_then(|(_, offer)| Some((*offer, program.requests.get(usize::from(*offer))?)));
     let Some((first, request)) = first else { return "It begins by itself".to_owned() };
-    let same = asked.iter().take_while(|(_, offer)| *offer == first).map(|(process, _)| process.to_string());
+    let same = requests.iter().take_while(|(_, offer)| *offer == first).map(|(process, _)| process.to_string());
     let mut names: Vec<String> = same.collect();
     let wants = if names.len() == 1 { "wants" } else { "want" };
     let last = names.pop().unwrap_or_default();
@@ -53,14 +53,14 @@ pub fn title(program: &Program, plan: &Plan) -> String {
 
 /// Whether a process takes the first request right after its start.
 fn takes_request(program: &Program, plan: &Plan, me: ProcessId, argument: u32) -> bool {
-    let env = HandlerEnv { me, count: plan.processes, now: Time::ZERO, seed: plan.seed, is_former: false };
-    let parameters = parameters(program, plan);
+    let env = HandlerEnv { me, count: plan.processes, now: Time::ZERO, seed: plan.seed, has_legacy_rules: false };
+    let parameters = parameter_values(program, plan);
     let mut surroundings = ProcessSurroundings { env: &env, parameters: &parameters, draws: 0 };
     let (mut variables, mut observed) = (Vec::new(), Vec::new());
     let mut interpreter = Interpreter::new(program, &mut surroundings, &mut variables, &mut observed);
     let Some(request) = program.requests.first() else { return false };
-    let brings: Vec<Datum> = request.argument.iter().map(|_| Datum::Number(i64::from(argument))).collect();
-    interpreter.begin(None).is_ok() && interpreter.allows(&request.handler, &brings).unwrap_or(false)
+    let arguments: Vec<Datum> = request.argument.iter().map(|_| Datum::Number(i64::from(argument))).collect();
+    interpreter.begin(None).is_ok() && interpreter.allows(&request.handler, &arguments).unwrap_or(false)
 }
 
 /// Checks that a plan fits a program.
@@ -73,14 +73,14 @@ pub fn validate(program: &Program, plan: &Plan) -> Result<(), PlanError> {
         let unit = parameter.unit();
         let (min, max) = (parameter.min / unit, parameter.max / unit);
         if !(min..=max).contains(&given) {
-            return Err(PlanError::Parameter { name: kept(name), min, max, given });
+            return Err(PlanError::Parameter { name: intern_bounded(name), min, max, given });
         }
     }
     Ok(())
 }
 
 /// Values of a program's parameters in a plan, in their order. What is out of range is brought into it.
-pub fn parameters(program: &Program, plan: &Plan) -> Vec<i64> {
+pub fn parameter_values(program: &Program, plan: &Plan) -> Vec<i64> {
     let value = |parameter: &ParameterDeclaration| {
         let given =
             plan.parameters.get(parameter.name.name.as_str()).map(|given| given.saturating_mul(parameter.unit()));

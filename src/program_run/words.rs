@@ -1,6 +1,6 @@
 //! What a program's processes look like and say, in the names of the program.
 
-use super::kept::kept;
+use super::kept::intern_bounded;
 use super::process::ProcessState;
 use crate::model::{IndicationKind, ProcessSummary, Role, RoleStyle, Value, Variable};
 use crate::program::{Datum, Note, Program};
@@ -15,33 +15,37 @@ pub enum ProgramIndication {
 }
 
 /// Names of a program that recorded events keep.
-pub struct Names {
+pub struct InternedNames {
     variables: Vec<&'static str>,
     /// Variable whose word is the role of a process.
-    role: Option<usize>,
+    role_variable: Option<usize>,
     /// Words that variables can be, with their looks.
-    words: Vec<Role>,
+    roles: Vec<Role>,
     /// Names of the fields, by kind of message.
     fields: Vec<Vec<&'static str>>,
     indications: Vec<(&'static str, IndicationKind)>,
 }
 
 /// Most variables that stand beside a process in a picture.
-const NOTES: usize = 3;
+const MAX_NOTES: usize = 3;
 
-impl Names {
-    pub fn of(program: &Program) -> Names {
+impl InternedNames {
+    pub fn new(program: &Program) -> InternedNames {
         let look = |word: &String| {
             let look = program.looks.iter().find(|(name, _)| name.name == *word);
-            Role { name: kept(word), style: look.map_or(RoleStyle::Plain, |(_, look)| *look) }
+            Role { name: intern_bounded(word), style: look.map_or(RoleStyle::Plain, |(_, look)| *look) }
         };
-        let fields = |names: &Vec<String>| names.iter().map(|name| kept(name)).collect();
-        Names {
-            variables: program.variables.iter().map(|variable| kept(&variable.name.name)).collect(),
-            role: program.variables.iter().position(|variable| !variable.words.is_empty()),
-            words: program.words.iter().map(look).collect(),
+        let fields = |names: &Vec<String>| names.iter().map(|name| intern_bounded(name)).collect();
+        InternedNames {
+            variables: program.variables.iter().map(|variable| intern_bounded(&variable.name.name)).collect(),
+            role_variable: program.variables.iter().position(|variable| !variable.words.is_empty()),
+            roles: program.words.iter().map(look).collect(),
             fields: program.messages.iter().map(|message| fields(&message.fields)).collect(),
-            indications: program.indications.iter().map(|name| (kept(name), mark(name))).collect(),
+            indications: program
+                .indications
+                .iter()
+                .map(|name| (intern_bounded(name), indication_kind_named(name)))
+                .collect(),
         }
     }
 
@@ -50,45 +54,45 @@ impl Names {
     }
 
     /// Mark of an indication in the pictures.
-    pub fn mark(&self, kind: u16) -> IndicationKind {
+    pub fn indication_kind(&self, kind: u16) -> IndicationKind {
         self.indications.get(usize::from(kind)).map_or(IndicationKind::Note, |(_, mark)| *mark)
     }
 
     /// Place of the variable whose word is the role of a process.
-    pub fn role_place(&self) -> Option<usize> {
-        self.role
+    pub fn role_variable(&self) -> Option<usize> {
+        self.role_variable
     }
 
     pub fn role(&self, state: Option<&ProcessState>) -> Role {
-        let word = state.zip(self.role).and_then(|(state, role)| state.variables.get(role));
+        let word = state.zip(self.role_variable).and_then(|(state, role)| state.variables.get(role));
         let role = match word {
-            Some(Datum::Word(word)) => self.words.get(usize::from(*word)).copied(),
+            Some(Datum::Word(word)) => self.roles.get(usize::from(*word)).copied(),
             _ => None,
         };
         role.unwrap_or(Role { name: "process", style: RoleStyle::Plain })
     }
 
     pub fn variables(&self, program: &Program, state: &ProcessState) -> Vec<Variable> {
-        let known = program.variables.iter().zip(&self.variables).zip(&state.variables);
-        let shown = known.map(|((known, name), value)| Variable {
-            durable: known.durable,
+        let declared = program.variables.iter().zip(&self.variables).zip(&state.variables);
+        let shown = declared.map(|((declared, name), value)| Variable {
+            durable: declared.durable,
             ..Variable::volatile(name, value.shown(&program.words))
         });
-        let failed = state.failed.iter().map(|mistake| Variable::volatile("mistake", Value::text(mistake.to_string())));
+        let failed = state.error.iter().map(|mistake| Variable::volatile("mistake", Value::text(mistake.to_string())));
         shown.chain(failed).collect()
     }
 
     /// Variables of a stored record.
-    pub fn stored(&self, program: &Program, record: &[Datum]) -> Vec<Variable> {
-        let durable = program.variables.iter().zip(&self.variables).filter(|(known, _)| known.durable);
+    pub fn stable_variables(&self, program: &Program, record: &[Datum]) -> Vec<Variable> {
+        let durable = program.variables.iter().zip(&self.variables).filter(|(declared, _)| declared.durable);
         durable.zip(record).map(|((_, name), value)| Variable::durable(name, value.shown(&program.words))).collect()
     }
 
     /// Variables beside a process: those that no longer have their first value come first.
     pub fn summary(&self, program: &Program, state: &ProcessState) -> ProcessSummary {
-        let is_role = |place: usize| Some(place) == self.role;
-        let known = self.variables.iter().zip(&state.variables).enumerate().filter(|(place, _)| !is_role(*place));
-        let notes = known.take(NOTES).map(|(_, (name, value))| (*name, value.shown(&program.words)));
+        let is_role = |index: usize| Some(index) == self.role_variable;
+        let known = self.variables.iter().zip(&state.variables).enumerate().filter(|(index, _)| !is_role(*index));
+        let notes = known.take(MAX_NOTES).map(|(_, (name, value))| (*name, value.shown(&program.words)));
         ProcessSummary { notes: notes.collect(), ..ProcessSummary::default() }
     }
 
@@ -99,14 +103,14 @@ impl Names {
     }
 
     /// Name, mark and sentence of an indication. The sentence follows the name of the process.
-    pub fn indication(
+    pub fn describe_indication(
         &self,
         program: &Program,
         indication: &ProgramIndication,
     ) -> (&'static str, IndicationKind, String) {
         let written =
             |fields: &[Datum]| fields.iter().map(|field| field.written(&program.words)).collect::<Vec<_>>().join(", ");
-        let (name, mark, fields) = match indication {
+        let (name, kind, fields) = match indication {
             ProgramIndication::Answered(Datum::Nothing) => {
                 return ("answer", IndicationKind::Note, "tells its client: done".to_owned());
             }
@@ -116,11 +120,11 @@ impl Names {
             }
             ProgramIndication::Indicated(note) => {
                 let known = self.indications.get(usize::from(note.kind)).copied();
-                let (name, mark) = known.unwrap_or(("event", IndicationKind::Note));
-                (name, mark, written(&note.fields))
+                let (name, kind) = known.unwrap_or(("event", IndicationKind::Note));
+                (name, kind, written(&note.fields))
             }
         };
-        let does = match mark {
+        let verb = match kind {
             IndicationKind::Enter => "enters the critical section",
             IndicationKind::Leave => "leaves the critical section",
             IndicationKind::Elected => "is elected",
@@ -128,14 +132,14 @@ impl Names {
             IndicationKind::Decide => "decides",
             IndicationKind::Learn => "learns",
             IndicationKind::Abort => "aborts",
-            _ => return (name, mark, format!("notes “{name}” {fields}").trim_end().to_owned()),
+            _ => return (name, kind, format!("notes “{name}” {fields}").trim_end().to_owned()),
         };
-        let fields = if mark == IndicationKind::Elected && !fields.is_empty() { format!("({fields})") } else { fields };
-        (name, mark, format!("{does} {fields}").trim_end().to_owned())
+        let fields = if kind == IndicationKind::Elected && !fields.is_empty() { format!("({fields})") } else { fields };
+        (name, kind, format!("{verb} {fields}").trim_end().to_owned())
     }
 
     /// Step in a sentence: what happened, and what changed because of it.
-    pub fn tell(&self, program: &Program, step: &ProcessStep<'_>) -> Option<String> {
+    pub fn describe_step(&self, program: &Program, step: &ProcessStep<'_>) -> Option<String> {
         let me = step.process;
         let cause = match step.cause {
             ProcessStepCause::Message { from, message } => {
@@ -151,18 +155,18 @@ impl Names {
             }
             ProcessStepCause::Start | ProcessStepCause::Recovery => return None,
         };
-        let (before, after) = (ProcessState::of(step.before?)?, ProcessState::of(step.after)?);
+        let (before, after) = (ProcessState::downcast(step.before?)?, ProcessState::downcast(step.after)?);
         let changed = self.variables.iter().zip(before.variables.iter().zip(&after.variables)).enumerate();
         let mut changes: Vec<(bool, String)> = changed
             .filter(|(_, (_, (before, after)))| before != after)
-            .map(|(place, (name, (before, after)))| {
-                let is_role = Some(place) == self.role;
+            .map(|(index, (name, (before, after)))| {
+                let is_role = Some(index) == self.role_variable;
                 (
                     !is_role,
                     if is_role {
                         format!("is now {}", after.written(&program.words))
                     } else {
-                        change(program, name, before, after)
+                        describe_change(program, name, before, after)
                     },
                 )
             })
@@ -178,7 +182,7 @@ impl Names {
 }
 
 /// Change of a variable, in words that follow the name of the process.
-fn change(program: &Program, name: &str, before: &Datum, after: &Datum) -> String {
+fn describe_change(program: &Program, name: &str, before: &Datum, after: &Datum) -> String {
     if let (Datum::Set(old), Datum::Set(new)) = (before, after) {
         let mut added = new.items.iter().filter(|item| !old.items.contains(*item));
         if let (Some(only), None, true) = (added.next(), added.next(), old.items.is_subset(&new.items)) {
@@ -189,7 +193,7 @@ fn change(program: &Program, name: &str, before: &Datum, after: &Datum) -> Strin
 }
 
 /// Mark of an indication of this name.
-fn mark(name: &str) -> IndicationKind {
+fn indication_kind_named(name: &str) -> IndicationKind {
     match name {
         "enter" => IndicationKind::Enter,
         "leave" => IndicationKind::Leave,

@@ -36,7 +36,7 @@ impl Judge {
         };
         let frontier = Frontier(lanes.to_vec());
         let history = self.run.causal_order();
-        let drawn = history.at(self.stop);
+        let drawn = history.frontier_at(self.stop);
         let is_drawn =
             lanes.len() == drawn.0.len() && lanes.iter().zip(&drawn.0).all(|(n, all)| (1..=*all).contains(n));
         if !is_drawn || through.is_some_and(|(process, places)| frontier.of(process) != places) {
@@ -69,6 +69,6 @@ impl Judge {
         let event = self.find(event)?;
         let history = self.run.causal_order();
         let point = history.point(event)?;
-        Some((point.process, history.nth(point)))
+        Some((point.process, history.number_in_lane(point)))
     }
 }

@@ -6,7 +6,7 @@ use super::source::{one_line, words};
 use super::span_forms::{
     Fields, RequestSpan, SpanKind, attributes, failure, hexadecimal, items, of_service, pairs, text, whole,
 };
-use crate::model::timestamp;
+use crate::model::parse_timestamp;
 
 /// Span of one of the consoles; `None` if the value is none.
 pub fn of_console(span: &Value) -> Option<RequestSpan> {
@@ -19,7 +19,7 @@ pub fn of_console(span: &Value) -> Option<RequestSpan> {
 }
 
 fn date(of: &Value, name: &str) -> i64 {
-    timestamp(&text(of, name)).map_or(0, |nanos| (nanos / 1_000) as i64)
+    parse_timestamp(&text(of, name)).map_or(0, |nanos| (nanos / 1_000) as i64)
 }
 
 fn of_python(span: &Value) -> RequestSpan {

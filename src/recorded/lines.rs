@@ -14,7 +14,7 @@ use super::objects::Objects;
 use super::printed::{is_printed, read_printed};
 use super::run::{EventDetails, Note, RecordedEvent, RecordedMessage, RecordedRun, Span, StatedClock};
 use super::source::{Source, words};
-use crate::model::{ProcessId, timestamp};
+use crate::model::{ProcessId, parse_timestamp};
 
 /// Whether a text has JSON lines of events: its objects name a process or an event, and little stands between them.
 pub fn is_lines(text: &str) -> bool {
@@ -314,7 +314,7 @@ fn time(value: &Value) -> Option<i64> {
         Value::String(text) => match text.trim().parse() {
             Ok(number) => number,
             // Go's usual log has strokes in its dates.
-            Err(_) => return i64::try_from(timestamp(&text.replace('/', "-"))? / 1_000).ok(),
+            Err(_) => return i64::try_from(parse_timestamp(&text.replace('/', "-"))? / 1_000).ok(),
         },
         _ => return None,
     };

@@ -40,7 +40,7 @@ mod zipkin;
 use std::cell::OnceCell;
 
 use crate::history::uncoloured;
-use crate::model::{NotText, decoded, unmarked};
+use crate::model::{NotText, decode_text, strip_bom};
 
 #[doc(hidden)]
 pub use crate::former::recorded::*;
@@ -70,7 +70,7 @@ pub fn file_text(bytes: Vec<u8>) -> Result<String, NotText> {
         return Ok(journal);
     }
     // What a console printed may still say its colours.
-    decoded(bytes).map(|text| if text.contains("\u{1b}[") { uncoloured(&text).into_owned() } else { text })
+    decode_text(bytes).map(|text| if text.contains("\u{1b}[") { uncoloured(&text).into_owned() } else { text })
 }
 
 /// Form of a record.
@@ -163,7 +163,7 @@ impl<'a> RecordInput<'a> {
 
     /// File without a byte order mark and without blanks at its ends.
     pub fn trimmed(name: &'a str, text: &'a str) -> RecordInput<'a> {
-        RecordInput::new(Source { name, text: unmarked(text).trim() })
+        RecordInput::new(Source { name, text: strip_bom(text).trim() })
     }
 
     /// Form of the text, recognised at the first call.

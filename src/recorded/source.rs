@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use super::run::MAX_WORDS;
-use crate::model::is_hidden;
+use crate::model::is_control_or_bidi;
 
 /// Greatest size of all files of a run together, in bytes, checked before anything is read.
 pub const MAX_FILES: usize = 64 << 20;
@@ -29,6 +29,6 @@ pub(super) fn one_line(text: &str) -> String {
     if text.len() <= MAX_WORDS && text.bytes().all(|byte| matches!(byte, b' '..=b'~')) {
         return text.to_owned();
     }
-    let shown = text.chars().map(|letter| if is_hidden(letter) { ' ' } else { letter });
+    let shown = text.chars().map(|letter| if is_control_or_bidi(letter) { ' ' } else { letter });
     shown.take(MAX_WORDS).collect()
 }

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use super::arrange::{RecordedError, RunBuilder};
 use super::run::{MAX_WORDS, Note, RecordedCut, RecordedEvent, RecordedMessage, RecordedRun, Remark, Span};
 use super::scan::{Arrow, Scanner, unescaped, without_comment};
-use crate::model::{Map, ProcessId, is_hidden};
+use crate::model::{Map, ProcessId, is_control_or_bidi};
 
 /// Longest text, in bytes.
 pub const MAX_TEXT: usize = 256 << 10;
@@ -97,7 +97,7 @@ impl Reader {
     }
 
     fn read(&mut self, line: &str) -> Result<(), String> {
-        if line.chars().any(|letter| is_hidden(letter) && letter != '\t') {
+        if line.chars().any(|letter| is_control_or_bidi(letter) && letter != '\t') {
             return Err("There is a character in it that cannot be seen; write the line again.".to_owned());
         }
         if line.chars().count() > MAX_WORDS {

@@ -7,7 +7,7 @@ use std::fmt::Write;
 use super::run::{RecordedEvent, RecordedRun, Span};
 use super::scan::ends_name;
 use super::text::MAX_TEXT;
-use crate::model::{ProcessId, is_hidden};
+use crate::model::{ProcessId, is_control_or_bidi};
 
 /// Events in one line of a lane.
 const LINE: usize = 24;
@@ -145,7 +145,7 @@ fn name(name: &str) -> Cow<'_, str> {
 /// Text on one line.
 fn plain(text: &str) -> String {
     text.chars()
-        .map(|letter| if is_hidden(letter) { ' ' } else { letter })
+        .map(|letter| if is_control_or_bidi(letter) { ' ' } else { letter })
         .collect::<String>()
         .trim()
         .replace(" #", " \\#")
@@ -159,7 +159,7 @@ fn in_parentheses(text: &str) -> String {
             '(' | ')' | '\\' => {
                 let _always_fits = write!(out, "\\{letter}");
             }
-            letter if is_hidden(letter) => out.push(' '),
+            letter if is_control_or_bidi(letter) => out.push(' '),
             letter => out.push(letter),
         }
     }

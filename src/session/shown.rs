@@ -190,20 +190,20 @@ impl Shown {
         shown.run.title = format!("what {process} can know");
         shown.view.looks.tracks = false;
         if let Some(asked) = &mut shown.questions.asked {
-            asked.seen_at(|event| known.place(event), last);
+            asked.seen_at(|event| known.known_event_number(event), last);
         }
         // A process has no clock but its own.
         if shown.view.looks.axis == TimeAxis::Real {
             shown.view.looks.axis = TimeAxis::Local;
         }
         shown.selection.selection = match self.selection.selection {
-            Selection::Event(event) => known.place(event).map_or(Selection::Nothing, Selection::Event),
+            Selection::Event(event) => known.known_event_number(event).map_or(Selection::Nothing, Selection::Event),
             Selection::Message(serial) => {
                 known.serial_of(self.recording(), serial).map_or(Selection::Nothing, Selection::Message)
             }
             other => other,
         };
-        shown.causality.pinned = self.causality.pinned.and_then(|pinned| known.place(pinned));
+        shown.causality.pinned = self.causality.pinned.and_then(|pinned| known.known_event_number(pinned));
         // Several events may become known at once, so none is flown to.
         shown.playback.jumps = self.playback.jumps.wrapping_add(self.playback.event);
         shown.lens = Lens { process: Some(process), eyes: Some(known.viewpoint().clone()) };

@@ -15,11 +15,11 @@ use crate::model::{MILLISECOND, MessageId, ProcessId, SECOND, Time};
 
 /// Reason why words mean no action.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-pub enum ActWordsError {
+pub enum ParseActionError {
     #[error(
         "“{given}” does not say when: begin with a time, as in “300ms {given}”, or with “after 17” for right after event 17"
     )]
-    NoMoment { given: String },
+    MissingTime { given: String },
     #[error(
         "“{given}” is neither a fault nor a request: there are crash A, recover A, pause A, resume A, slow A, cut A-B, heal A-B, \
          split A, B | C, new-disk A, drop A->B #1{requests}"
@@ -28,15 +28,15 @@ pub enum ActWordsError {
     #[error("“{given}” is no process: they are called {first} to {last}")]
     NoProcess { given: String, first: ProcessId, last: ProcessId },
     #[error("“{given}” does not say of which process: write “{example}”")]
-    NoPlace { given: String, example: String },
+    MissingProcess { given: String, example: String },
     #[error("“{given}” has a number, and {name} takes none")]
-    NoArgument { given: String, name: String },
+    UnexpectedArgument { given: String, name: String },
     #[error("“{given}” needs a number from {min} to {max}: write “{example}”")]
-    Argument { given: String, min: u32, max: u32, example: String },
+    InvalidArgument { given: String, min: u32, max: u32, example: String },
     #[error("“{given}” names no message: write “{verb} A->B #1” for the first that A sends to B")]
     NoMessage { given: String, verb: String },
     #[error("“{given}” has more words than are understood: write “{example}”")]
-    More { given: String, example: String },
+    ExtraWords { given: String, example: String },
 }
 
 /// A time such as `5s`, `1.5s`, `300ms`, `250us` or `2min`.
@@ -44,37 +44,42 @@ pub fn read_time(text: &str) -> Option<Time> {
     let units = [("ms", MILLISECOND), ("us", 1), ("µs", 1), ("min", 60 * SECOND), ("m", 60 * SECOND), ("s", SECOND)];
     let (number, unit) =
         units.into_iter().find_map(|(unit, micros)| Some((text.strip_suffix(unit)?.trim_end(), micros)))?;
-    let (whole, part) = number.split_once('.').unwrap_or((number, ""));
+    let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));
     let is_number = |digits: &str| digits.bytes().all(|digit| digit.is_ascii_digit());
-    if whole.is_empty() || !is_number(whole) || !is_number(part) || part.len() > 9 || number.ends_with('.') {
+    if whole.is_empty() || !is_number(whole) || !is_number(fraction) || fraction.len() > 9 || number.ends_with('.') {
         return None;
     }
-    let share = 10u64.pow(part.len() as u32);
-    let rest = if part.is_empty() { 0 } else { part.parse::<u64>().ok()?.checked_mul(unit)? / share };
-    whole.parse::<u64>().ok()?.checked_mul(unit)?.checked_add(rest).map(Time)
+    let denominator = 10u64.pow(fraction.len() as u32);
+    let fraction_micros =
+        if fraction.is_empty() { 0 } else { fraction.parse::<u64>().ok()?.checked_mul(unit)? / denominator };
+    whole.parse::<u64>().ok()?.checked_mul(unit)?.checked_add(fraction_micros).map(Time)
 }
 
 /// Reads an entry of a fault script: a moment, then what happens.
-pub fn read_entry(text: &str, algorithm: &dyn DynAlgorithm, plan: &Plan) -> Result<ScriptEntry, ActWordsError> {
+pub fn read_script_entry(
+    text: &str,
+    algorithm: &dyn DynAlgorithm,
+    plan: &Plan,
+) -> Result<ScriptEntry, ParseActionError> {
     let text = text.trim();
-    let (when, act) = moment(text).ok_or_else(|| ActWordsError::NoMoment { given: text.to_owned() })?;
-    Ok(ScriptEntry { when, act: read_act(act, algorithm, plan)? })
+    let (when, act) = read_when(text).ok_or_else(|| ParseActionError::MissingTime { given: text.to_owned() })?;
+    Ok(ScriptEntry { when, act: read_action(act, algorithm, plan)? })
 }
 
 /// `300ms`, `at 300 ms:`, `after event 17,`, and what follows.
-fn moment(text: &str) -> Option<(When, &str)> {
-    let next = |text: &str| -> (String, usize) {
+fn read_when(text: &str) -> Option<(When, &str)> {
+    let next_word = |text: &str| -> (String, usize) {
         let word = text.split_whitespace().next().unwrap_or_default();
         let end = text.find(word).unwrap_or(0) + word.len();
         (word.trim_end_matches([':', ',']).to_owned(), end)
     };
-    let (first, end) = next(text);
+    let (first, end) = next_word(text);
     match first.as_str() {
-        "at" => return moment(&text[end..]),
+        "at" => return read_when(&text[end..]),
         "after" => {
             let rest = text[end..].trim_start();
             let rest = rest.strip_prefix("event").unwrap_or(rest);
-            let (number, end) = next(rest);
+            let (number, end) = next_word(rest);
             return Some((When::After(number.parse().ok()?), &rest[end..]));
         }
         _ => {}
@@ -83,16 +88,16 @@ fn moment(text: &str) -> Option<(When, &str)> {
         return Some((When::At(time), &text[end..]));
     }
     let rest = &text[end..];
-    let (unit, more) = next(rest);
-    Some((When::At(read_time(&format!("{first}{unit}"))?), &rest[more..]))
+    let (unit, unit_end) = next_word(rest);
+    Some((When::At(read_time(&format!("{first}{unit}"))?), &rest[unit_end..]))
 }
 
 /// Reads a fault or a request.
-pub fn read_act(text: &str, algorithm: &dyn DynAlgorithm, plan: &Plan) -> Result<Action, ActWordsError> {
+pub fn read_action(text: &str, algorithm: &dyn DynAlgorithm, plan: &Plan) -> Result<Action, ParseActionError> {
     let reader = ActionReader { text: text.trim(), algorithm, plan };
-    match reader.fault()? {
+    match reader.read_fault()? {
         Some(fault) => Ok(Action::Fault(fault)),
-        None => reader.request(),
+        None => reader.read_request(),
     }
 }
 
@@ -106,15 +111,16 @@ struct ActionReader<'a> {
 const FILLERS: [&str; 10] = ["the", "link", "links", "between", "and", "from", "to", "network", "network:", "by"];
 
 impl ActionReader<'_> {
-    fn given(&self) -> String {
+    fn given_text(&self) -> String {
         self.text.to_owned()
     }
 
-    fn process(&self, word: &str) -> Result<ProcessId, ActWordsError> {
+    fn read_process(&self, word: &str) -> Result<ProcessId, ParseActionError> {
         let names = self.plan.process_names();
-        let named = names.iter().position(|name| name.as_str() == word).map(|place| ProcessId(place as u16));
-        let known = || ProcessId::all(self.plan.processes).find(|process| process.letter().eq_ignore_ascii_case(word));
-        named.or_else(known).ok_or_else(|| ActWordsError::NoProcess {
+        let by_name = names.iter().position(|name| name.as_str() == word).map(|index| ProcessId(index as u16));
+        let by_letter =
+            || ProcessId::all(self.plan.processes).find(|process| process.letter().eq_ignore_ascii_case(word));
+        by_name.or_else(by_letter).ok_or_else(|| ParseActionError::NoProcess {
             given: word.to_owned(),
             first: ProcessId(0),
             last: ProcessId(self.plan.processes.saturating_sub(1)),
@@ -122,64 +128,67 @@ impl ActionReader<'_> {
     }
 
     /// `A-B`, `A->B`, or two words; and whether only one direction is meant.
-    fn pair(&self, words: &[&str]) -> Result<Option<(ProcessId, ProcessId, bool)>, ActWordsError> {
+    fn read_link(&self, words: &[&str]) -> Result<Option<(ProcessId, ProcessId, bool)>, ParseActionError> {
         let ends =
             ["<->", "->", "→", "–", "-"].into_iter().find_map(|arrow| Some((words.first()?.split_once(arrow)?, arrow)));
         match (ends, words) {
             (Some(((from, to), arrow)), [_]) => {
-                Ok(Some((self.process(from)?, self.process(to)?, ["->", "→"].contains(&arrow))))
+                Ok(Some((self.read_process(from)?, self.read_process(to)?, ["->", "→"].contains(&arrow))))
             }
-            (None, [from, to]) => Ok(Some((self.process(from)?, self.process(to)?, self.text.contains(" from ")))),
+            (None, [from, to]) => {
+                Ok(Some((self.read_process(from)?, self.read_process(to)?, self.text.contains(" from "))))
+            }
             _ => Ok(None),
         }
     }
 
     /// `A->B #1`, the second copy of it `A->B #1 copy 2`.
-    fn message(&self, verb: &str, words: &[&str]) -> Result<(MessageId, usize), ActWordsError> {
-        let none = || ActWordsError::NoMessage { given: self.given(), verb: verb.to_owned() };
-        let place = words.iter().position(|word| word.starts_with('#')).ok_or_else(none)?;
-        let (from, to, _) = self.pair(&words[..place])?.ok_or_else(none)?;
-        let count = |word: &str| word.parse::<u32>().ok().and_then(|number| number.checked_sub(1)).ok_or_else(none);
-        let nth = count(&words[place][1..])?;
-        let (copy, read) = match words.get(place + 1..place + 3) {
-            Some(["copy", number]) => (u8::try_from(count(number)?).map_err(|_| none())?, 3),
+    fn read_message(&self, verb: &str, words: &[&str]) -> Result<(MessageId, usize), ParseActionError> {
+        let no_message = || ParseActionError::NoMessage { given: self.given_text(), verb: verb.to_owned() };
+        let number_index = words.iter().position(|word| word.starts_with('#')).ok_or_else(no_message)?;
+        let (from, to, _) = self.read_link(&words[..number_index])?.ok_or_else(no_message)?;
+        let parse_ordinal =
+            |word: &str| word.parse::<u32>().ok().and_then(|number| number.checked_sub(1)).ok_or_else(no_message);
+        let nth = parse_ordinal(&words[number_index][1..])?;
+        let (copy, consumed) = match words.get(number_index + 1..number_index + 3) {
+            Some(["copy", number]) => (u8::try_from(parse_ordinal(number)?).map_err(|_| no_message())?, 3),
             _ => (0, 1),
         };
-        Ok((MessageId { from, to, nth, copy }, place + read))
+        Ok((MessageId { from, to, nth, copy }, number_index + consumed))
     }
 
-    fn fault(&self) -> Result<Option<Fault>, ActWordsError> {
+    fn read_fault(&self) -> Result<Option<Fault>, ParseActionError> {
         let spaced = self.text.replace('|', " | ");
         let words: Vec<&str> = spaced.split(|letter: char| letter.is_whitespace() || letter == ',').collect();
         let words: Vec<&str> = words.into_iter().filter(|word| !word.is_empty() && !FILLERS.contains(word)).collect();
         let Some((verb, rest)) = words.split_first() else { return Ok(None) };
-        let one = || match rest {
-            [process] => self.process(process),
-            [] => Err(ActWordsError::NoPlace { given: self.given(), example: format!("{verb} A") }),
-            _ => Err(ActWordsError::More { given: self.given(), example: format!("{verb} A") }),
+        let single_process = || match rest {
+            [process] => self.read_process(process),
+            [] => Err(ParseActionError::MissingProcess { given: self.given_text(), example: format!("{verb} A") }),
+            _ => Err(ParseActionError::ExtraWords { given: self.given_text(), example: format!("{verb} A") }),
         };
-        let link = || -> Result<(ProcessId, ProcessId, bool), ActWordsError> {
+        let link = || -> Result<(ProcessId, ProcessId, bool), ParseActionError> {
             let example = format!("{verb} A-B");
-            self.pair(rest)?.ok_or_else(|| ActWordsError::NoPlace { given: self.given(), example })
+            self.read_link(rest)?.ok_or_else(|| ParseActionError::MissingProcess { given: self.given_text(), example })
         };
-        let message = || -> Result<MessageId, ActWordsError> {
-            match self.message(verb, rest)? {
+        let message = || -> Result<MessageId, ParseActionError> {
+            match self.read_message(verb, rest)? {
                 (message, words) if words == rest.len() => Ok(message),
-                _ => Err(ActWordsError::More { given: self.given(), example: format!("{verb} A->B #1") }),
+                _ => Err(ParseActionError::ExtraWords { given: self.given_text(), example: format!("{verb} A->B #1") }),
             }
         };
         Ok(Some(match *verb {
-            "crash" => Fault::Crash { process: one()? },
+            "crash" => Fault::Crash { process: single_process()? },
             "recover" | "restart" => match rest {
                 [process, "with", "a", "new", "disk"] | [process, "with", "new", "disk"] => {
-                    Fault::NewDisk { process: self.process(process)? }
+                    Fault::NewDisk { process: self.read_process(process)? }
                 }
-                _ => Fault::Recover { process: one()? },
+                _ => Fault::Recover { process: single_process()? },
             },
-            "new-disk" => Fault::NewDisk { process: one()? },
-            "pause" => Fault::Pause { process: one()? },
-            "resume" => Fault::Resume { process: one()? },
-            "slow" => Fault::Slow { process: one()?, percent: 200 },
+            "new-disk" => Fault::NewDisk { process: single_process()? },
+            "pause" => Fault::Pause { process: single_process()? },
+            "resume" => Fault::Resume { process: single_process()? },
+            "slow" => Fault::Slow { process: single_process()?, percent: 200 },
             "cut" => {
                 let (from, to, one_way) = link()?;
                 Fault::Cut { from, to, both: !one_way }
@@ -189,29 +198,34 @@ impl ActionReader<'_> {
                 let (from, to, one_way) = link()?;
                 Fault::Heal { from, to, both: !one_way }
             }
-            "split" | "partition" | "isolate" => self.split(rest)?,
+            "split" | "partition" | "isolate" => self.read_partition(rest)?,
             "drop" => Fault::Drop { message: message()? },
             "hold" => Fault::Hold { message: message()? },
             "release" => Fault::Release { message: message()? },
             "duplicate" => Fault::Duplicate { message: message()? },
             "damage" | "corrupt" => Fault::Corrupt { message: message()? },
             "delay" => {
-                let (message, read) = self.message(verb, rest)?;
-                let example =
-                    || ActWordsError::More { given: self.given(), example: "delay A->B #1 by 50ms".to_owned() };
-                Fault::Delay { message, micros: read_time(&rest[read..].concat()).ok_or_else(example)?.0 }
+                let (message, consumed) = self.read_message(verb, rest)?;
+                let example = || ParseActionError::ExtraWords {
+                    given: self.given_text(),
+                    example: "delay A->B #1 by 50ms".to_owned(),
+                };
+                Fault::Delay { message, micros: read_time(&rest[consumed..].concat()).ok_or_else(example)?.0 }
             }
             _ => return Ok(None),
         }))
     }
 
-    fn split(&self, words: &[&str]) -> Result<Fault, ActWordsError> {
-        let is_rest = |side: &&[&str]| !matches!(side, ["all", "others"] | ["others"]);
-        let sides = words.split(|word| *word == "|").filter(is_rest);
-        let side = |side: &[&str]| side.iter().map(|word| self.process(word)).collect::<Result<Vec<_>, _>>();
+    fn read_partition(&self, words: &[&str]) -> Result<Fault, ParseActionError> {
+        let is_explicit = |side: &&[&str]| !matches!(side, ["all", "others"] | ["others"]);
+        let sides = words.split(|word| *word == "|").filter(is_explicit);
+        let side = |side: &[&str]| side.iter().map(|word| self.read_process(word)).collect::<Result<Vec<_>, _>>();
         let mut groups = sides.map(side).collect::<Result<Vec<_>, _>>()?;
         if groups.iter().any(Vec::is_empty) {
-            return Err(ActWordsError::NoPlace { given: self.given(), example: "split A, B | C".to_owned() });
+            return Err(ParseActionError::MissingProcess {
+                given: self.given_text(),
+                example: "split A, B | C".to_owned(),
+            });
         }
         Ok(match groups.len() {
             1 => Fault::Isolate { group: groups.remove(0) },
@@ -220,8 +234,8 @@ impl ActionReader<'_> {
     }
 
     /// The request whose name the text begins with; of several the longest.
-    fn request(&self) -> Result<Action, ActWordsError> {
-        let begins = |name: &str| {
+    fn read_request(&self) -> Result<Action, ParseActionError> {
+        let strip_name = |name: &str| {
             let rest = self
                 .text
                 .get(..name.len())
@@ -230,48 +244,59 @@ impl ActionReader<'_> {
             rest.filter(|rest| rest.is_empty() || rest.starts_with([' ', '=']))
         };
         let offers = (0u8..).zip(self.algorithm.offers());
-        let named = offers.filter_map(|(offer, kind)| Some((offer, kind, begins(kind.name)?)));
+        let named = offers.filter_map(|(offer, kind)| Some((offer, kind, strip_name(kind.name)?)));
         let Some((offer, kind, rest)) = named.max_by_key(|(_, kind, _)| kind.name.len()) else {
             let requests: Vec<String> =
-                self.algorithm.offers().iter().map(|kind| format!(", {}", example(kind))).collect();
-            return Err(ActWordsError::Unknown { given: self.given(), requests: requests.concat() });
+                self.algorithm.offers().iter().map(|kind| format!(", {}", example_request(kind))).collect();
+            return Err(ParseActionError::Unknown { given: self.given_text(), requests: requests.concat() });
         };
         // The name of the number may have several words: “propose time in ms=300 at A”.
         let number = kind.argument.as_ref().and_then(|argument| rest.trim_start().strip_prefix(argument.name));
         let rest = number.map(str::trim_start).filter(|number| number.starts_with('=')).unwrap_or(rest);
         let words: Vec<&str> = rest.split_whitespace().filter(|word| *word != "at").collect();
-        let (number, place) = match words.as_slice() {
-            [] => return Err(ActWordsError::NoPlace { given: self.given(), example: example(kind) }),
-            [number] if number.contains('=') => {
-                return Err(ActWordsError::NoPlace { given: self.given(), example: example(kind) });
+        let (number, process_name) = match words.as_slice() {
+            [] => {
+                return Err(ParseActionError::MissingProcess {
+                    given: self.given_text(),
+                    example: example_request(kind),
+                });
             }
-            [place] => (None, place),
-            [number, place] => (Some(number.rsplit('=').next().unwrap_or_default()), place),
-            _ => return Err(ActWordsError::More { given: self.given(), example: example(kind) }),
+            [number] if number.contains('=') => {
+                return Err(ParseActionError::MissingProcess {
+                    given: self.given_text(),
+                    example: example_request(kind),
+                });
+            }
+            [process_name] => (None, process_name),
+            [number, process_name] => (Some(number.rsplit('=').next().unwrap_or_default()), process_name),
+            _ => return Err(ParseActionError::ExtraWords { given: self.given_text(), example: example_request(kind) }),
         };
         let argument = match (kind.argument, number) {
             (None, None) => 0,
             (None, Some(_)) => {
-                return Err(ActWordsError::NoArgument { given: self.given(), name: kind.name.to_owned() });
+                return Err(ParseActionError::UnexpectedArgument {
+                    given: self.given_text(),
+                    name: kind.name.to_owned(),
+                });
             }
             (Some(range), None) => range.default,
             (Some(range), Some(number)) => {
                 let (min, max) = (range.min, range.max);
                 let given = number.parse().ok().filter(|number| (min..=max).contains(number));
-                given.ok_or_else(|| ActWordsError::Argument {
-                    given: self.given(),
+                given.ok_or_else(|| ParseActionError::InvalidArgument {
+                    given: self.given_text(),
                     min,
                     max,
-                    example: example(kind),
+                    example: example_request(kind),
                 })?
             }
         };
-        Ok(Action::Request { process: self.process(place)?, offer, argument })
+        Ok(Action::Request { process: self.read_process(process_name)?, offer, argument })
     }
 }
 
 /// A request as it may be written: `write x=1 at A`.
-fn example(kind: &RequestKind<&str>) -> String {
+fn example_request(kind: &RequestKind<&str>) -> String {
     match kind.argument {
         Some(argument) => format!("{} {}={} at A", kind.name, argument.name, argument.default),
         None => format!("{} at A", kind.name),
@@ -298,8 +323,8 @@ mod tests {
         for text in ["300", "s", ".5s", "1.s", "-1s", "1e3s", "99999999999999999999s", "18446744073709551615s"] {
             assert_eq!(read_time(text), None, "{text}");
         }
-        assert_eq!(moment("at 300 ms: crash A"), Some((When::At(Time(300_000)), " crash A")));
-        assert_eq!(moment("after event 17, crash A"), Some((When::After(17), " crash A")));
-        assert_eq!(moment("crash A"), None);
+        assert_eq!(read_when("at 300 ms: crash A"), Some((When::At(Time(300_000)), " crash A")));
+        assert_eq!(read_when("after event 17, crash A"), Some((When::After(17), " crash A")));
+        assert_eq!(read_when("crash A"), None);
     }
 }

@@ -1,9 +1,9 @@
 //! Appearance of processes in the pictures.
 
 use super::contract::Algorithm;
-use super::held::{Evidence, Held, Own};
+use super::held::{Evidence, Holdings, LocalEnv};
 use super::property::GlobalState;
-use super::telling::ToldStep;
+use super::telling::StepView;
 use super::world::World;
 use crate::clocks::{ClockKind, Timestamp};
 use crate::model::{Badge, IndicationKind, ProcessId, ProcessSummary, Role, RoleStyle};
@@ -29,7 +29,7 @@ pub trait Appearance: Algorithm {
     const CLOCK: Option<ClockKind> = None;
 
     /// Lesson that a few runs teach: one sentence of at most 90 characters, true to the sources on the card.
-    const LEARNT: &'static str = "";
+    const TAKEAWAY: &'static str = "";
 
     /// The id of the algorithm to look at next.
     const NEXT: &'static str = "";
@@ -53,13 +53,13 @@ pub trait Appearance: Algorithm {
 
     /// State of the process, as drawn to the right of the playhead while a run is watched. By default its next timer
     /// stands there, and its last row of dots or the values of its summary.
-    fn held(&self, own: &Own, options: &Self::Options) -> Option<Held> {
+    fn holdings(&self, own: &LocalEnv, options: &Self::Options) -> Option<Holdings> {
         let _ = (own, options);
         None
     }
 
     /// State of the process as one of many, with a name that follows a number: “with the rumour”. By default its role.
-    fn among_many(&self) -> Role {
+    fn group_role(&self) -> Role {
         self.role()
     }
 
@@ -81,7 +81,7 @@ pub trait Appearance: Algorithm {
 
     /// Sentence that says what happened in a step of this process, and why: cause first, at most 90 characters. Where there is
     /// none, general words do.
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         let _ = step;
         None
     }
@@ -111,7 +111,7 @@ pub enum Shape {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RingShape {
     /// Number of places. Place 0 is at the top, and the others follow clockwise.
-    pub places: u32,
+    pub position_count: u32,
     pub nodes: Vec<RingNode>,
     pub keys: Vec<RingKey>,
     /// Processes to which the one that acted last has a link across the ring.
@@ -123,9 +123,9 @@ pub struct RingShape {
 impl RingShape {
     /// All processes in the order of their names, of whom each sends only to the next.
     pub fn one_way(count: u16, label: impl Fn(ProcessId) -> String) -> RingShape {
-        let node = |process: ProcessId| RingNode { process, place: u32::from(process.0), label: label(process) };
+        let node = |process: ProcessId| RingNode { process, position: u32::from(process.0), label: label(process) };
         let nodes = ProcessId::all(count).map(node).collect();
-        RingShape { places: u32::from(count), nodes, one_way: true, ..RingShape::default() }
+        RingShape { position_count: u32::from(count), nodes, one_way: true, ..RingShape::default() }
     }
 }
 
@@ -133,8 +133,8 @@ impl RingShape {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RingNode {
     pub process: ProcessId,
-    /// From 0 to [`RingShape::places`].
-    pub place: u32,
+    /// From 0 to [`RingShape::position_count`].
+    pub position: u32,
     /// Text beside it, such as its identifier; may be empty.
     pub label: String,
 }
@@ -142,12 +142,12 @@ pub struct RingNode {
 /// Key on a ring.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RingKey {
-    /// From 0 to [`RingShape::places`].
-    pub place: u32,
+    /// From 0 to [`RingShape::position_count`].
+    pub position: u32,
     /// Process that has it, as far as whoever acted last has found out.
     pub owner: Option<ProcessId>,
     /// Whether the run is about this key: it has a name.
-    pub sought: bool,
+    pub is_sought: bool,
 }
 
 /// Processes under those that they depend on.
@@ -159,7 +159,7 @@ pub struct TreeShape {
     /// Texts beside processes, such as how many answers each waits for.
     pub labels: Vec<(ProcessId, String)>,
     /// What is said of processes that no link reaches; empty where there are none.
-    pub outside: &'static str,
+    pub unlinked_label: &'static str,
 }
 
 /// Link between two processes of a tree.
@@ -183,25 +183,28 @@ pub enum TreeLinkKind {
 
 impl World {
     /// Ring or tree of the algorithm, after a step of this process.
-    pub fn shape(&self, acted: Option<ProcessId>) -> Option<Shape> {
-        self.algorithm().shape(&self.global_state(acted))
+    pub fn shape(&self, actor: Option<ProcessId>) -> Option<Shape> {
+        self.algorithm().shape(&self.global_state(actor))
     }
 
     /// State of this process, as drawn to the right of the playhead.
-    pub fn held(&self, process: ProcessId) -> Option<Held> {
+    pub fn holdings(&self, process: ProcessId) -> Option<Holdings> {
         let state = self.host(process)?.state.as_ref()?;
-        let own = Own { me: process, processes: self.plan().processes, clock: self.clock(process)? };
-        self.algorithm().held(&**state, &own)
+        let own = LocalEnv { me: process, processes: self.plan().processes, clock: self.clock(process)? };
+        self.algorithm().holdings(&**state, &own)
     }
 
     /// Evidence for a property that a step of this process has violated.
-    pub fn evidence(&self, property: u8, acted: Option<ProcessId>) -> Evidence {
-        self.algorithm().evidence(property, &self.global_state(acted)).unwrap_or_default()
+    pub fn evidence(&self, property: u8, actor: Option<ProcessId>) -> Evidence {
+        self.algorithm().evidence(property, &self.global_state(actor)).unwrap_or_default()
     }
 
-    /// State of a process for the pictures: from [`World::held`], else from its summary. `None` while it is down.
-    pub fn held_or_summed_up(&self, process: ProcessId) -> Option<Held> {
+    /// State of a process for the pictures: from [`World::holdings`], else from its summary. `None` while it is down.
+    pub fn holdings_or_summary(&self, process: ProcessId) -> Option<Holdings> {
         let state = self.host(process)?.state.as_ref()?;
-        Some(self.held(process).unwrap_or_else(|| Held::of(&self.algorithm().summary(&**state, self.plan().processes))))
+        Some(
+            self.holdings(process)
+                .unwrap_or_else(|| Holdings::from_summary(&self.algorithm().summary(&**state, self.plan().processes))),
+        )
     }
 }

@@ -100,12 +100,12 @@ pub enum UnmetAssumption {
     Unauthenticated { which: AffectedLinks },
     #[error("{0}")]
     Settings(&'static str),
-    #[error("bears {} failures; the script, entry {entry}, holds one that is {}", tolerated(.assumed), .given.label())]
+    #[error("bears {} failures; the script, entry {entry}, holds one that is {}", tolerated_label(.assumed), .given.label())]
     Failure { assumed: FailureModel, given: FailureModel, entry: usize },
 }
 
 /// Failures that an algorithm tolerates, as they are said in a sentence.
-fn tolerated(assumed: &FailureModel) -> &'static str {
+fn tolerated_label(assumed: &FailureModel) -> &'static str {
     if *assumed == FailureModel::None { "no" } else { assumed.label() }
 }
 
@@ -126,20 +126,20 @@ impl UnmetAssumption {
 
 impl Plan {
     /// Assumptions of this algorithm that the plan does not meet: those about settings first.
-    pub fn missing_assumptions(&self, algorithm: &dyn DynAlgorithm) -> Vec<UnmetAssumption> {
+    pub fn all_unmet_assumptions(&self, algorithm: &dyn DynAlgorithm) -> Vec<UnmetAssumption> {
         let settings = algorithm.unmet_assumption().map(UnmetAssumption::Settings);
         settings.into_iter().chain(self.unmet_assumptions(algorithm.card())).collect()
     }
 
     /// Reasons why the algorithm does not promise this property under the plan, each as a sentence without its full stop. There
     /// is none where a rule is off that keeps the property: then that is the reason.
-    pub fn not_promised(&self, algorithm: &dyn DynAlgorithm, property: &PropertyInfo<&str>) -> Vec<String> {
+    pub fn reasons_not_promised(&self, algorithm: &dyn DynAlgorithm, property: &PropertyInfo<&str>) -> Vec<String> {
         let card = algorithm.card();
         let breaks = |variant: &Variant<&str>| variant.breaks == property.name && self.variants.contains(variant.id);
         if card.variants.iter().any(breaks) {
             return Vec::new();
         }
-        let missing = self.missing_assumptions(algorithm).into_iter().filter(|missing| missing.concerns(property));
+        let missing = self.all_unmet_assumptions(algorithm).into_iter().filter(|missing| missing.concerns(property));
         missing.map(|missing| format!("{} {missing}", card.name)).collect()
     }
 
@@ -154,10 +154,10 @@ impl Plan {
     /// microseconds. `None` when there is no such promise.
     pub fn bound(&self) -> Option<(Time, u64)> {
         let longest_delay = self.networks().try_fold(0, |longest: u64, (_, network)| {
-            let whole = network.loss == 0 && !network.is_unusual();
+            let is_reliable = network.loss == 0 && !network.has_rare_features();
             // A timing model is kept whatever the distribution of delays is.
-            let own = network.delay.bounds().1.or(self.timing.bound());
-            own.filter(|_| whole).map(|own| longest.max(own))
+            let link_bound = network.delay.bounds().1.or(self.timing.bound());
+            link_bound.filter(|_| is_reliable).map(|link_bound| longest.max(link_bound))
         })?;
         Some(match self.timing {
             TimingModel::Asynchronous => (Time::ZERO, longest_delay),
@@ -248,9 +248,12 @@ impl Plan {
             found.push(UnmetAssumption::Unfair { which });
         }
         // What is sent again arrives behind what was sent after it.
-        let again = loses && kind != LinkAbstraction::FairLoss;
-        let even = matches!(delay, DelayDistribution::Constant { .. }) && duplicate == 0 && flap.is_none();
-        if card.links == LinkGuarantee::PerfectFifo && kind != LinkAbstraction::PerfectFifo && (!fifo && !even || again)
+        let retransmits = loses && kind != LinkAbstraction::FairLoss;
+        let has_constant_delay =
+            matches!(delay, DelayDistribution::Constant { .. }) && duplicate == 0 && flap.is_none();
+        if card.links == LinkGuarantee::PerfectFifo
+            && kind != LinkAbstraction::PerfectFifo
+            && (!fifo && !has_constant_delay || retransmits)
         {
             found.push(UnmetAssumption::Reordering { which });
         }
@@ -276,9 +279,9 @@ impl Plan {
             _ => None,
         });
         let faults: Vec<(usize, &Fault)> = faults.collect();
-        let failure = faults.iter().find(|(_, fault)| fault.failures() > card.failures);
+        let failure = faults.iter().find(|(_, fault)| fault.failure_model() > card.failures);
         found.extend(failure.map(|&(entry, fault)| {
-            let given = fault.failures();
+            let given = fault.failure_model();
             UnmetAssumption::Failure { assumed: card.failures, given, entry }
         }));
         if card.failures == FailureModel::CrashRecovery
@@ -288,11 +291,11 @@ impl Plan {
                 "assumes that what is stored survives a crash; here a process comes back with a new disk",
             ));
         }
-        let loss = faults.iter().find_map(|(entry, fault)| Some((*entry, loses(fault)?)));
+        let loss = faults.iter().find_map(|(entry, fault)| Some((*entry, loss_clause(fault)?)));
         if card.links >= LinkGuarantee::Perfect && self.stack.is_none() {
             found.extend(loss.map(|(entry, clause)| UnmetAssumption::LossByHand { entry, deed: clause }));
         }
-        let slow = faults.iter().find_map(|(entry, fault)| Some((*entry, delays(fault)?)));
+        let slow = faults.iter().find_map(|(entry, fault)| Some((*entry, delay_clause(fault)?)));
         if card.timing == Synchrony::Synchronous {
             found.extend(slow.map(|(entry, clause)| UnmetAssumption::Interference { entry, deed: clause }));
         }
@@ -300,7 +303,7 @@ impl Plan {
 }
 
 /// Clause that says how a fault loses messages; `None` if it loses none.
-fn loses(fault: &Fault) -> Option<&'static str> {
+fn loss_clause(fault: &Fault) -> Option<&'static str> {
     match fault {
         Fault::Partition { in_transit: CutPolicy::Wait, .. } => None,
         Fault::Cut { .. } | Fault::Isolate { .. } | Fault::Partition { .. } => Some("cuts links"),
@@ -311,7 +314,7 @@ fn loses(fault: &Fault) -> Option<&'static str> {
 }
 
 /// Clause that says how a fault delays messages or their receivers; `None` if it delays none.
-fn delays(fault: &Fault) -> Option<&'static str> {
+fn delay_clause(fault: &Fault) -> Option<&'static str> {
     match fault {
         Fault::Hold { .. } => Some("holds a message back"),
         Fault::Delay { .. } => Some("delays a message"),

@@ -26,7 +26,7 @@ pub struct ByzantineRules {
     /// Rules, the newest last. Of those that fit a message the newest counts.
     rules: Vec<Rc<Rule>>,
     /// Last message on each link, for repetitions.
-    last: Map<ProcessId, MessageContent>,
+    last_sent: Map<ProcessId, MessageContent>,
 }
 
 /// Greatest number of rules for one process.
@@ -45,7 +45,7 @@ struct Rule {
 struct MessageContent {
     payload: Rc<dyn DynValue>,
     kind: u16,
-    sign: Option<ReplyVerdict>,
+    verdict: Option<ReplyVerdict>,
 }
 
 impl ByzantineRules {
@@ -62,7 +62,7 @@ impl ByzantineRules {
         for rule in &self.rules {
             digest.mix(digest_of(&(&rule.to, rule.kind, rule.strategy)));
         }
-        for (to, content) in &self.last {
+        for (to, content) in &self.last_sent {
             digest.mix(u64::from(to.0));
             digest.mix(content.payload.digest());
         }
@@ -99,20 +99,20 @@ impl World {
         kind: Option<u16>,
         strategy: ByzantineStrategy,
     ) -> Option<Refusal> {
-        let of = match strategy {
-            ByzantineStrategy::Replay(of) => Some(of),
+        let replay_source = match strategy {
+            ByzantineStrategy::Replay(replay_source) => Some(replay_source),
             _ => None,
         };
-        let unknown = processes.iter().chain(to).chain(&of).find(|process| process.0 >= self.plan.processes);
+        let unknown = processes.iter().chain(to).chain(&replay_source).find(|process| process.0 >= self.plan.processes);
         if let Some(unknown) = unknown {
             return Some(Refusal::NoProcess(*unknown));
         }
         let forgeries = self.algorithm.forgeries().len();
-        let full = |process: &&ProcessId| {
+        let has_max_rules = |process: &&ProcessId| {
             let byzantine = self.hosts[process.index()].faults().and_then(|faults| faults.byzantine_rules());
             byzantine.is_some_and(|byzantine| byzantine.rules.len() >= MAX_RULES)
         };
-        if let Some(process) = processes.iter().find(full) {
+        if let Some(process) = processes.iter().find(has_max_rules) {
             return Some(Refusal::ManyRules(*process));
         }
         match strategy {
@@ -143,12 +143,12 @@ impl World {
         if !self.hosts[id.from.index()].is_byzantine() {
             return Some(Refusal::Correct(id.from));
         }
-        self.forged(message, forgery).is_none().then_some(Refusal::NoForgery)
+        self.make_forgery(message, forgery).is_none().then_some(Refusal::NoForgery)
     }
 
     /// Replaces the content of a message in flight by a forgery.
     pub(super) fn forge(&mut self, id: MessageId, forgery: u8, step: &mut Step) {
-        let Some(forged) = self.message(id).and_then(|message| self.forged(message, forgery)) else { return };
+        let Some(forged) = self.message(id).and_then(|message| self.make_forgery(message, forgery)) else { return };
         self.digest.mix(forged.payload.digest());
         if let Some(message) = self.message_mut(id) {
             (message.payload, message.kind, message.sign) = (forged.payload, forged.kind, forged.sign);
@@ -157,17 +157,17 @@ impl World {
         }
     }
 
-    fn forged(&self, message: &InFlight, forgery: u8) -> Option<ForgedMessage> {
+    fn make_forgery(&self, message: &InFlight, forgery: u8) -> Option<ForgedMessage> {
         let forged = self.algorithm.forge(forgery, &*message.payload, message.id.to, self.plan.processes)?;
         (!forged.payload.equals(&*message.payload)).then_some(forged)
     }
 
     /// Message that a process really puts on the link where its algorithm sends `message`. `None` if it sends nothing;
     /// that is recorded as an omission.
-    pub(super) fn as_sent(&mut self, mut message: InFlight, step: &mut Step) -> Option<InFlight> {
+    pub(super) fn apply_send_faults(&mut self, mut message: InFlight, step: &mut Step) -> Option<InFlight> {
         let (id, seed) = (message.id, self.plan.seed);
         let Some(faults) = self.hosts[id.from.index()].faults() else { return Some(message) };
-        let omitted = happens(seed, RandomPurpose::OmitSend, id, faults.omission.0);
+        let omitted = is_hit_by_chance(seed, RandomPurpose::OmitSend, id, faults.omission.0);
         let strategy = faults.byzantine_rules().map(|byzantine| byzantine.strategy(id.to, message.kind));
         let strategy = match strategy {
             Some(ByzantineStrategy::Arbitrary) => {
@@ -182,38 +182,38 @@ impl World {
         };
         let content = match strategy {
             ByzantineStrategy::Forge(forgery) => self
-                .forged(&message, forgery)
-                .map(|ForgedMessage { payload, kind, sign }| MessageContent { payload, kind, sign }),
-            ByzantineStrategy::Replay(of) => {
-                faults.byzantine_rules().and_then(|byzantine| byzantine.last.get(&of)).cloned()
+                .make_forgery(&message, forgery)
+                .map(|ForgedMessage { payload, kind, sign }| MessageContent { payload, kind, verdict: sign }),
+            ByzantineStrategy::Replay(replay_source) => {
+                faults.byzantine_rules().and_then(|byzantine| byzantine.last_sent.get(&replay_source)).cloned()
             }
             ByzantineStrategy::Honest | ByzantineStrategy::Silent | ByzantineStrategy::Arbitrary => None,
         };
-        if let Some(MessageContent { payload, kind, sign }) = content {
+        if let Some(MessageContent { payload, kind, verdict: sign }) = content {
             message.forged = !payload.equals(&*message.payload);
             (message.payload, message.kind, message.sign) = (payload, kind, sign);
             self.digest.mix(message.payload.digest());
         }
         if omitted || strategy == ByzantineStrategy::Silent {
-            self.serials += 1;
+            self.next_serial += 1;
             let InFlight { kind, sign, forged, .. } = message;
             step.sent.push(SentMessage { id, kind, sign, due: self.now, fate: DeliveryStatus::Omitted, forged });
             return None;
         }
         if let Some(byzantine) = self.host_mut(id.from).faults_mut().byzantine_rules_mut().as_mut() {
             let InFlight { payload, kind, sign, .. } = &message;
-            byzantine.last.insert(id.to, MessageContent { payload: payload.clone(), kind: *kind, sign: *sign });
+            byzantine.last_sent.insert(id.to, MessageContent { payload: payload.clone(), kind: *kind, verdict: *sign });
         }
         Some(message)
     }
 
     /// Whether the receiver omits to receive this message.
     pub(super) fn omits_to_receive(&self, id: MessageId) -> bool {
-        happens(self.plan.seed, RandomPurpose::OmitReceive, id, self.hosts[id.to.index()].omission().1)
+        is_hit_by_chance(self.plan.seed, RandomPurpose::OmitReceive, id, self.hosts[id.to.index()].omission().1)
     }
 }
 
 /// Whether chance strikes this message, at a rate of `per_mille` in a thousand.
-fn happens(seed: u64, purpose: RandomPurpose, id: MessageId, per_mille: u16) -> bool {
+fn is_hit_by_chance(seed: u64, purpose: RandomPurpose, id: MessageId, per_mille: u16) -> bool {
     per_mille > 0 && keyed_random_below(seed, purpose, id, 1000) < u64::from(per_mille)
 }

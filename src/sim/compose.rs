@@ -15,7 +15,7 @@ use super::context::Context;
 use super::contract::{Algorithm, Indication, Message as _, PlanSettings, Timer as _};
 use super::dyn_value::DynValue;
 use super::effects::{Effect, HandlerEffects};
-use super::erased::typed;
+use super::erased::downcast;
 use crate::model::{Card, IndicationKind};
 
 /// Algorithm that uses the algorithm `L`, and holds its state as a field.
@@ -45,53 +45,53 @@ impl<A: Algorithm> Context<'_, A> {
     where
         A: Uses<L>,
     {
-        let from = self.effects.checkpoint();
+        let checkpoint = self.effects.checkpoint();
         let returned = call(&mut Context::new(self.env, self.effects, A::options_below(self.options)));
-        (returned, wrap_effects::<A, L>(self.effects, from))
+        (returned, wrap_effects::<A, L>(self.effects, checkpoint))
     }
 }
 
 impl PlanSettings<'_> {
     /// Settings for the algorithm that this one uses. Parameters that the uppermost card lists too have its default.
     pub fn below(&self, card: &'static Card) -> PlanSettings<'_> {
-        PlanSettings { plan: self.plan, card, above: self.above.or(Some(self.card)) }
+        PlanSettings { plan: self.plan, card, top_card: self.top_card.or(Some(self.card)) }
     }
 }
 
 /// Extent of a handler's effects before it calls the algorithm below.
 struct Checkpoint {
-    effects: usize,
-    steps: usize,
+    effect_count: usize,
+    step_count: usize,
     ignored: Option<super::effects::IgnoredEvent>,
 }
 
 impl HandlerEffects {
     fn checkpoint(&mut self) -> Checkpoint {
-        Checkpoint { effects: self.list.len(), steps: self.steps.len(), ignored: self.ignored.take() }
+        Checkpoint { effect_count: self.list.len(), step_count: self.steps.len(), ignored: self.ignored.take() }
     }
 
-    /// Moves everything asked for since `from` this many layers down. Only `wrap` knows the types.
-    fn move_to_layer(&mut self, from: Checkpoint, depth: u8, wrap: &mut dyn FnMut(&mut Effect)) {
-        for entry in &mut self.list[from.effects..] {
+    /// Moves everything asked for since `checkpoint` this many layers down. Only `wrap` knows the types.
+    fn nest_effects_since(&mut self, checkpoint: Checkpoint, depth: u8, wrap: &mut dyn FnMut(&mut Effect)) {
+        for entry in &mut self.list[checkpoint.effect_count..] {
             entry.layer += depth;
             wrap(&mut entry.effect);
         }
-        for step in &mut self.steps[from.steps..] {
+        for step in &mut self.steps[checkpoint.step_count..] {
             step.layer += depth;
         }
         match &mut self.ignored {
             Some(ignored) => ignored.layer += depth,
-            none => *none = from.ignored,
+            none => *none = checkpoint.ignored,
         }
     }
 }
 
-/// Turns the effects of `L` since `from` into effects of `A`. Returns the indications of `L`.
-fn wrap_effects<A: Uses<L>, L: Algorithm>(effects: &mut HandlerEffects, from: Checkpoint) -> Vec<L::Indication> {
+/// Turns the effects of `L` since `checkpoint` into effects of `A`. Returns the indications of `L`.
+fn wrap_effects<A: Uses<L>, L: Algorithm>(effects: &mut HandlerEffects, checkpoint: Checkpoint) -> Vec<L::Indication> {
     let mut indications = Vec::new();
-    effects.move_to_layer(from, A::DEPTH, &mut |effect| match effect {
+    effects.nest_effects_since(checkpoint, A::DEPTH, &mut |effect| match effect {
         Effect::Send { message, kind, sign, .. } => {
-            let wrapped = A::wrap_message(typed::<L::Message>(&**message).clone());
+            let wrapped = A::wrap_message(downcast::<L::Message>(&**message).clone());
             (*kind, *sign) = (wrapped.kind(), wrapped.sign());
             *message = Rc::new(wrapped);
         }
@@ -105,9 +105,9 @@ fn wrap_effects<A: Uses<L>, L: Algorithm>(effects: &mut HandlerEffects, from: Ch
         }
         Effect::Amend(change) => *effect = wrap_stable_update::<A, L>(change.clone()),
         Effect::Indicate { indication, mark } => {
-            indications.push(typed::<L::Indication>(&**indication).clone());
+            indications.push(downcast::<L::Indication>(&**indication).clone());
             let (indication, mark) = (indication.clone(), *mark);
-            *effect = Effect::Inner { indication, mark, tell: tell::<L::Indication> };
+            *effect = Effect::Inner { indication, mark, tell: describe_indication::<L::Indication> };
         }
         Effect::AdjustClock { .. } | Effect::SlewClock { .. } | Effect::Inner { .. } => {}
     });
@@ -117,9 +117,9 @@ fn wrap_effects<A: Uses<L>, L: Algorithm>(effects: &mut HandlerEffects, from: Ch
 /// Turns a change of the stored record of `L` into a change of the record of `A` around it.
 fn wrap_stable_update<A: Uses<L>, L: Algorithm>(change: StableUpdate) -> Effect {
     Effect::Amend(Rc::new(move |stable| {
-        let mut stable = stable.map(|stable| typed::<A::Stable>(stable).clone()).unwrap_or_default();
+        let mut stable = stable.map(|stable| downcast::<A::Stable>(stable).clone()).unwrap_or_default();
         let below = A::stable_below(&mut stable).expect("what stands below stores, so it has its place");
-        *below = typed::<L::Stable>(&*change(Some(below))).clone();
+        *below = downcast::<L::Stable>(&*change(Some(below))).clone();
         Rc::new(stable)
     }))
 }
@@ -128,7 +128,7 @@ fn wrap_stable_update<A: Uses<L>, L: Algorithm>(change: StableUpdate) -> Effect 
 pub type StableUpdate = Rc<dyn Fn(Option<&dyn DynValue>) -> Rc<dyn DynValue>>;
 
 /// Name, mark and sentence of an indication, given without its type.
-pub(super) fn tell<I: Indication>(indication: &dyn DynValue) -> (&'static str, IndicationKind, String) {
-    let indication: &I = typed(indication);
+pub(super) fn describe_indication<I: Indication>(indication: &dyn DynValue) -> (&'static str, IndicationKind, String) {
+    let indication: &I = downcast(indication);
     (indication.name(), indication.mark(), indication.sentence())
 }

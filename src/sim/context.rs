@@ -12,7 +12,7 @@ use std::rc::Rc;
 use super::contract::{Algorithm, Indication as _, Message as _, Timer as _};
 use super::dyn_value::DynValue;
 use super::effects::{Effect, ExecutedStep, HandlerEffects, IgnoredEvent};
-use super::erased::typed;
+use super::erased::downcast;
 use super::parts::HandlerEnv;
 use crate::links::process_random_below;
 use crate::model::{ProcessId, Time};
@@ -77,7 +77,7 @@ impl<'a, A: Algorithm> Context<'a, A> {
     #[track_caller]
     pub fn send(&mut self, to: ProcessId, message: A::Message) {
         assert!(to != self.env.me && to.0 < self.env.count, "{} sends to {to}", self.env.me);
-        let kind = if self.env.is_former { message.former_kind() } else { message.kind() };
+        let kind = if self.env.has_legacy_rules { message.former_kind() } else { message.kind() };
         let sign = message.sign();
         let line = Location::caller().line();
         self.effects.push(Effect::Send { to, message: Rc::new(message), kind, sign, line });
@@ -121,7 +121,7 @@ impl<'a, A: Algorithm> Context<'a, A> {
     /// one uses.
     pub fn update_stable(&mut self, change: impl Fn(&mut A::Stable) + 'static) {
         self.effects.push(Effect::Amend(Rc::new(move |stable: Option<&dyn DynValue>| {
-            let mut stable = stable.map(|stable| typed::<A::Stable>(stable).clone()).unwrap_or_default();
+            let mut stable = stable.map(|stable| downcast::<A::Stable>(stable).clone()).unwrap_or_default();
             change(&mut stable);
             Rc::new(stable)
         })));

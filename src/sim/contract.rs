@@ -50,7 +50,7 @@ pub trait Algorithm: Variables + Clone + Eq + Hash + 'static {
     const FORGERIES: &'static [&'static str] = &[];
 
     /// Rules that were corrected since documents of version 1 were written, each as a clause that follows "since then":
-    /// "a useful contact resets the counter". Such documents keep their old rules ([`PlanSettings::rules`]).
+    /// "a useful contact resets the counter". Such documents keep their old rules ([`PlanSettings::rules_version`]).
     const CORRECTIONS: &'static [&'static str] = &[];
 
     /// The same for rules that were corrected since documents of version 2.
@@ -71,13 +71,13 @@ pub trait Algorithm: Variables + Clone + Eq + Hash + 'static {
 
     /// Upon expiry of a timer. By default the algorithm has no timer.
     fn on_timer(&mut self, timer: Self::Timer, ctx: &mut Context<'_, Self>) {
-        const { assert!(has_no_value::<Self::Timer>(), "a timer goes off: write `on_timer`") }
+        const { assert!(is_uninhabited::<Self::Timer>(), "a timer goes off: write `on_timer`") }
         let _ = (timer, ctx);
     }
 
     /// Upon a request. By default the algorithm has none.
     fn on_request(&mut self, request: Self::Request, ctx: &mut Context<'_, Self>) {
-        const { assert!(has_no_value::<Self::Request>(), "a request is made: write `on_request`") }
+        const { assert!(is_uninhabited::<Self::Request>(), "a request is made: write `on_request`") }
         let _ = (request, ctx);
     }
 
@@ -139,16 +139,16 @@ pub trait Algorithm: Variables + Clone + Eq + Hash + 'static {
     /// names matters, as in a ring or as a tie-break, nor where a name hides in a number, such as a timer's key. A list
     /// with an element for each process must be a [`PerProcess`](crate::model::PerProcess) or a map.
     ///
-    /// `asked` tells whether the layer above may make requests of the process. `false` is always right.
+    /// `gets_requests` tells whether the layer above may make requests of the process. `false` is always right.
     /// `tests/checker/symmetry.rs` tests the answers.
-    fn is_interchangeable(options: &Self::Options, process: ProcessId, asked: bool) -> bool {
-        let _ = (options, process, asked);
+    fn is_interchangeable(options: &Self::Options, process: ProcessId, gets_requests: bool) -> bool {
+        let _ = (options, process, gets_requests);
         false
     }
 }
 
 /// Whether the type has no value, as [`NoTimer`] and [`NoRequest`].
-const fn has_no_value<T>() -> bool {
+const fn is_uninhabited<T>() -> bool {
     size_of::<Option<T>>() == 0
 }
 
@@ -219,9 +219,9 @@ pub trait Timer: Copy + Eq + 'static {
 
     /// Number of this timer for the simulator: its place in the list.
     fn key(self) -> u32 {
-        let place = Self::ALL.iter().position(|(known, _)| *known == self);
-        assert!(place.is_some(), "a timer is missing in Timer::ALL");
-        place.unwrap_or(0) as u32
+        let index = Self::ALL.iter().position(|(known, _)| *known == self);
+        assert!(index.is_some(), "a timer is missing in Timer::ALL");
+        index.unwrap_or(0) as u32
     }
 
     /// Timer with this key.
@@ -349,7 +349,7 @@ pub struct PlanSettings<'a> {
     pub(super) plan: &'a Plan,
     pub(super) card: &'a Card,
     /// Card of the algorithm that uses this one.
-    pub(super) above: Option<&'a Card>,
+    pub(super) top_card: Option<&'a Card>,
 }
 
 impl PlanSettings<'_> {
@@ -385,10 +385,10 @@ impl PlanSettings<'_> {
 
     /// Value of a parameter, or its default. Panics if the card does not list it: that is a mistake in the algorithm.
     pub fn number(&self, name: &str) -> i64 {
-        let on = |card: &Card| card.parameters.iter().find(|parameter| parameter.name == name).copied();
-        let own = on(self.card);
+        let parameter_of = |card: &Card| card.parameters.iter().find(|parameter| parameter.name == name).copied();
+        let own = parameter_of(self.card);
         assert!(own.is_some(), "{} has no parameter {name}", self.card.id);
-        let default = self.above.and_then(on).or(own).map_or(0, |parameter| parameter.default);
+        let default = self.top_card.and_then(parameter_of).or(own).map_or(0, |parameter| parameter.default);
         self.plan.parameters.get(name).copied().unwrap_or(default)
     }
 
@@ -399,8 +399,8 @@ impl PlanSettings<'_> {
     }
 
     /// Processes that the script makes fail, each once: they crash, omit messages or lie.
-    pub fn failing(&self) -> Vec<ProcessId> {
-        let of = |fault: &Fault| match fault {
+    pub fn faulty_processes(&self) -> Vec<ProcessId> {
+        let victims = |fault: &Fault| match fault {
             Fault::Crash { process }
             | Fault::CrashAfterSends { process, .. }
             | Fault::CrashAfterEffects { process, .. }
@@ -412,7 +412,7 @@ impl PlanSettings<'_> {
             Action::Fault(fault) => Some(fault),
             _ => None,
         });
-        let mut failing: Vec<ProcessId> = faults.flat_map(of).collect();
+        let mut failing: Vec<ProcessId> = faults.flat_map(victims).collect();
         failing.sort_unstable();
         failing.dedup();
         failing
@@ -420,11 +420,11 @@ impl PlanSettings<'_> {
 
     /// Greatest difference between a clock and the true time, in microseconds; `None` if there is no such bound, because a
     /// clock runs too fast or too slow.
-    pub fn clock_error(&self) -> Option<u64> {
-        let begin = |process| self.plan.clocks.iter().rev().find(|clock| clock.process == process).copied();
+    pub fn max_clock_error(&self) -> Option<u64> {
+        let setting_of = |process| self.plan.clocks.iter().rev().find(|clock| clock.process == process).copied();
         let mut worst = 0;
         for process in ProcessId::all(self.plan.processes) {
-            let (offset, drift) = begin(process).map_or((0, 0), |clock| (clock.offset, clock.drift));
+            let (offset, drift) = setting_of(process).map_or((0, 0), |clock| (clock.offset, clock.drift));
             if drift != 0 {
                 return None;
             }
@@ -432,11 +432,11 @@ impl PlanSettings<'_> {
             worst = error.unsigned_abs().max(worst);
             for entry in &self.plan.script {
                 match entry.act {
-                    Action::Fault(Fault::StepClock { process: whose, micros }) if whose == process => {
+                    Action::Fault(Fault::StepClock { process: target, micros }) if target == process => {
                         error = error.saturating_add(micros);
                         worst = error.unsigned_abs().max(worst);
                     }
-                    Action::Fault(Fault::SlewClock { process: whose, ppm }) if whose == process && ppm != 0 => {
+                    Action::Fault(Fault::SlewClock { process: target, ppm }) if target == process && ppm != 0 => {
                         return None;
                     }
                     _ => {}
@@ -448,26 +448,26 @@ impl PlanSettings<'_> {
 
     /// Whether the same time passes on all clocks and for all timers, whatever time the clocks show.
     pub fn clocks_run_alike(&self) -> bool {
-        let changes =
+        let changes_clock =
             |fault: &Fault| matches!(fault, Fault::StepClock { .. } | Fault::SlewClock { .. } | Fault::Slow { .. });
         let drift = |process| {
-            let set = self.plan.clocks.iter().rev().find(|clock| clock.process == process);
-            set.map_or(0, |clock| clock.drift)
+            let setting = self.plan.clocks.iter().rev().find(|clock| clock.process == process);
+            setting.map_or(0, |clock| clock.drift)
         };
         let mut drifts = ProcessId::all(self.plan.processes).map(drift);
         let first = drifts.next();
         drifts.all(|other| Some(other) == first)
-            && !self.plan.script.iter().any(|entry| matches!(&entry.act, Action::Fault(fault) if changes(fault)))
+            && !self.plan.script.iter().any(|entry| matches!(&entry.act, Action::Fault(fault) if changes_clock(fault)))
     }
 
     /// Version of documents whose rules the run keeps: an algorithm that was corrected since then
     /// ([`Algorithm::CORRECTIONS`]) must behave as it did.
-    pub fn rules(&self) -> u8 {
+    pub fn rules_version(&self) -> u8 {
         self.plan.rules_version()
     }
 
     /// Whether the run keeps the rules of version 1.
     pub fn version_1(&self) -> bool {
-        self.rules() == 1
+        self.rules_version() == 1
     }
 }

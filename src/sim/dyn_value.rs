@@ -31,11 +31,11 @@ impl dyn DynValue {
     }
 
     pub fn digest(&self) -> u64 {
-        self.digest_by(None)
+        self.digest_renamed(None)
     }
 
     /// Digest under other names of the processes.
-    pub fn digest_by(&self, names: Option<&[u64]>) -> u64 {
+    pub fn digest_renamed(&self, names: Option<&[u64]>) -> u64 {
         let mut hasher = StateHasher::new(names);
         self.print(&mut hasher);
         hasher.finish()

@@ -60,7 +60,7 @@ impl Effect {
 pub struct LayeredEffect {
     pub layer: u8,
     /// Whether it is one step with the write before it: no crash comes between them.
-    pub with_write: bool,
+    pub atomic_with_write: bool,
     pub effect: Effect,
 }
 
@@ -109,12 +109,12 @@ impl HandlerEffects {
 
     /// Adds an effect of the algorithm whose handler runs.
     pub fn push(&mut self, effect: Effect) {
-        self.list.push(LayeredEffect { layer: 0, with_write: false, effect });
+        self.list.push(LayeredEffect { layer: 0, atomic_with_write: false, effect });
     }
 
     /// Adds an effect that is one step with the write before it.
     pub(super) fn push_with_write(&mut self, effect: Effect) {
-        self.list.push(LayeredEffect { layer: 0, with_write: true, effect });
+        self.list.push(LayeredEffect { layer: 0, atomic_with_write: true, effect });
     }
 
     /// Uppermost layer that had a part in the event. It is 0, the algorithm itself, also when no layer had one.

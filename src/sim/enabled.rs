@@ -23,13 +23,14 @@ impl World {
         self.next_up(usize::MAX, usize::MAX)
     }
 
-    /// First actions of [`World::enabled`]: up to `most` that can happen, and up to `most_refused` that cannot.
-    pub fn next_up(&self, most: usize, most_refused: usize) -> Vec<NextAction> {
+    /// First actions of [`World::enabled`]: up to `max_count` that can happen, and up to `max_refused` that cannot.
+    pub fn next_up(&self, max_count: usize, max_refused: usize) -> Vec<NextAction> {
         let (mut possible, mut refused) = (Vec::new(), Vec::new());
         for pending in self.pending.iter().rev() {
-            let obstacle = self.obstacle(pending);
-            let (list, most) = if obstacle.is_some() { (&mut refused, most_refused) } else { (&mut possible, most) };
-            if list.len() >= most {
+            let obstacle = self.pending_refusal(pending);
+            let (list, max_count) =
+                if obstacle.is_some() { (&mut refused, max_refused) } else { (&mut possible, max_count) };
+            if list.len() >= max_count {
                 continue;
             }
             let action = match &pending.what {
@@ -41,8 +42,8 @@ impl World {
         let crashed = ProcessId::all(self.plan.processes)
             .filter(|process| self.hosts[process.index()].status() == ProcessStatus::Crashed)
             .map(|process| Action::Fault(Fault::Recover { process }));
-        let room = most - possible.len();
-        possible.extend(crashed.take(room).map(|action| NextAction { action, due: None, refused: None }));
+        let remaining = max_count - possible.len();
+        possible.extend(crashed.take(remaining).map(|action| NextAction { action, due: None, refused: None }));
         possible.extend(refused);
         possible
     }
@@ -62,9 +63,9 @@ impl World {
         self.requests_up_to(usize::MAX, usize::MAX)
     }
 
-    /// First of [`World::requests`]: up to `most` that can be made, and up to `most_refused` that cannot.
-    pub fn requests_up_to(&self, most: usize, most_refused: usize) -> Vec<NextAction> {
-        let (mut choices, mut left, mut left_refused) = (Vec::new(), most, most_refused);
+    /// First of [`World::requests`]: up to `max_count` that can be made, and up to `max_refused` that cannot.
+    pub fn requests_up_to(&self, max_count: usize, max_refused: usize) -> Vec<NextAction> {
+        let (mut choices, mut left, mut left_refused) = (Vec::new(), max_count, max_refused);
         for process in ProcessId::all(self.plan.processes) {
             for (offer, kind) in self.offers_at(process) {
                 let argument = kind.argument.map_or(0, |argument| argument.default);
@@ -85,16 +86,16 @@ impl World {
         match action {
             Action::Deliver { message } => match self.find_message(*message) {
                 None => Some(Refusal::NotInFlight(*message)),
-                Some(place) => self.obstacle(&self.pending[place]),
+                Some(index) => self.pending_refusal(&self.pending[index]),
             },
             Action::Fire { process, timer } => {
-                if let Some(refusal) = self.not_running(*process) {
+                if let Some(refusal) = self.process_refusal(*process) {
                     return Some(refusal);
                 }
                 self.find_timer(*process, *timer).is_none().then_some(Refusal::NotArmed)
             }
             Action::Request { process, offer, argument } => {
-                if let Some(refusal) = self.not_running(*process) {
+                if let Some(refusal) = self.process_refusal(*process) {
                     return Some(refusal);
                 }
                 let Some(kind) = self.algorithm.offers().get(usize::from(*offer)) else {
@@ -113,7 +114,7 @@ impl World {
         }
     }
 
-    fn not_running(&self, process: ProcessId) -> Option<Refusal> {
+    fn process_refusal(&self, process: ProcessId) -> Option<Refusal> {
         match self.host(process).map(|host| host.status()) {
             None => Some(Refusal::NoProcess(process)),
             Some(ProcessStatus::Crashed) => Some(Refusal::Crashed(process)),
@@ -124,7 +125,7 @@ impl World {
 
     /// Reason why something pending cannot happen now; `None` when it can. A message to a crashed process can: it
     /// arrives and is lost.
-    pub(super) fn obstacle(&self, pending: &Pending) -> Option<Refusal> {
+    pub(super) fn pending_refusal(&self, pending: &Pending) -> Option<Refusal> {
         let process = pending.process();
         if self.hosts[process.index()].paused {
             return Some(Refusal::Paused(process));
@@ -136,6 +137,6 @@ impl World {
         if message.waits {
             return Some(Refusal::Waits(message.id.from, message.id.to));
         }
-        self.blocked_by_order(message)
+        self.fifo_refusal(message)
     }
 }

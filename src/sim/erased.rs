@@ -9,7 +9,7 @@ use std::marker::PhantomData;
 use std::rc::Rc;
 
 use super::appearance::{Appearance, Shape};
-use super::compose::tell;
+use super::compose::describe_indication;
 use super::context::Context;
 use super::contract::{
     Algorithm, ClientResponse, Hints, Indication as _, Message as _, PlanSettings, Request as _, Timer as _,
@@ -17,13 +17,13 @@ use super::contract::{
 use super::dyn_value::DynValue;
 use super::effects::HandlerEffects;
 use super::facts::AlgorithmFacts;
-use super::held::{Evidence, Held, Own};
+use super::held::{Evidence, Holdings, LocalEnv};
 use super::parts::HandlerEnv;
 use super::plan::Plan;
 use super::property::{DynGlobalState, FirstViolation, GlobalState, LivenessProgress, PropertyCheck};
 use super::recorded::Delivery;
 use super::stack;
-use super::telling::{ProcessStep, ToldStep};
+use super::telling::{ProcessStep, StepView};
 use super::variables::{Options, Variables as _};
 use crate::clocks::Timestamp;
 use crate::history::OperationKind;
@@ -45,7 +45,7 @@ pub trait DynAlgorithm {
     fn facts(&self) -> &AlgorithmFacts<'_>;
     /// Algorithm that this one carries, if it is a layer of links. What is asked without a process's state is then asked
     /// of it, unless the layer has an answer of its own.
-    fn carried(&self) -> Option<&dyn DynAlgorithm> {
+    fn wrapped(&self) -> Option<&dyn DynAlgorithm> {
         None
     }
 
@@ -94,27 +94,27 @@ pub trait DynAlgorithm {
         let _ = message;
         Vec::new()
     }
-    /// Whether the process is interchangeable with all others for which this is true. `asked` tells whether the layer
+    /// Whether the process is interchangeable with all others for which this is true. `gets_requests` tells whether the layer
     /// above may make requests of it.
-    fn is_interchangeable(&self, process: ProcessId, asked: bool) -> bool {
-        let _ = (process, asked);
+    fn is_interchangeable(&self, process: ProcessId, gets_requests: bool) -> bool {
+        let _ = (process, gets_requests);
         false
     }
 
     /// Initial state of the omniscient observer.
     fn ghost(&self) -> Rc<dyn DynValue> {
-        self.carried().map_or_else(|| Rc::new(()) as Rc<dyn DynValue>, |carried| carried.ghost())
+        self.wrapped().map_or_else(|| Rc::new(()) as Rc<dyn DynValue>, |carried| carried.ghost())
     }
     fn observe(&self, ghost: &mut dyn DynValue, process: ProcessId, state: &dyn DynValue, indication: &dyn DynValue) {
         let _ = (ghost, process, state, indication);
     }
     /// New state of the observer after an event; `None` if nothing changed ([`Algorithm::watch`]).
     fn watch(&self, global: &DynGlobalState<'_>) -> Option<Rc<dyn DynValue>> {
-        self.carried()?.watch(global)
+        self.wrapped()?.watch(global)
     }
     /// Evaluates every safety property that is not broken yet.
     fn check(&self, global: &DynGlobalState<'_>, event: u32, violations: &mut Rc<Vec<FirstViolation>>) {
-        if let Some(carried) = self.carried() {
+        if let Some(carried) = self.wrapped() {
             carried.check(global, event, violations);
         }
     }
@@ -132,18 +132,18 @@ pub trait DynAlgorithm {
     }
     /// Progress of a liveness property; `None` for a safety property.
     fn progress(&self, property: u8, global: &DynGlobalState<'_>) -> Option<LivenessProgress> {
-        self.carried()?.progress(property, global)
+        self.wrapped()?.progress(property, global)
     }
     /// Bound of a liveness property: how many microseconds it may take after the last act from outside, on links whose
     /// longest delay is `delay`; `None` when the algorithm declares no bound.
     fn bound(&self, property: u8, global: &DynGlobalState<'_>, delay: u64) -> Option<u64> {
-        self.carried()?.bound(property, global, delay)
+        self.wrapped()?.bound(property, global, delay)
     }
 
     fn role_and_badge(&self, state: &dyn DynValue) -> (Role, Option<Badge>);
     fn variables(&self, state: &dyn DynValue) -> Vec<Variable>;
     fn stable_variables(&self, stable: Option<&dyn DynValue>) -> Vec<Variable> {
-        self.carried().map_or(Vec::new(), |carried| carried.stable_variables(stable))
+        self.wrapped().map_or(Vec::new(), |carried| carried.stable_variables(stable))
     }
     /// Summary of the process for the pictures.
     fn summary(&self, state: &dyn DynValue, processes: u16) -> ProcessSummary {
@@ -151,21 +151,21 @@ pub trait DynAlgorithm {
         ProcessSummary::default()
     }
     /// State of the process as one of many.
-    fn among_many(&self, state: &dyn DynValue) -> Role {
+    fn group_role(&self, state: &dyn DynValue) -> Role {
         self.role_and_badge(state).0
     }
     /// State of the process, as drawn to the right of the playhead.
-    fn held(&self, state: &dyn DynValue, own: &Own) -> Option<Held> {
+    fn holdings(&self, state: &dyn DynValue, own: &LocalEnv) -> Option<Holdings> {
         let _ = (state, own);
         None
     }
     /// Evidence for a violated property: the values that it has read.
     fn evidence(&self, property: u8, global: &DynGlobalState<'_>) -> Option<Evidence> {
-        self.carried()?.evidence(property, global)
+        self.wrapped()?.evidence(property, global)
     }
     /// Ring or tree that the algorithm works on.
     fn shape(&self, global: &DynGlobalState<'_>) -> Option<Shape> {
-        self.carried()?.shape(global)
+        self.wrapped()?.shape(global)
     }
     /// Timestamp of the last event of a process, if the algorithm is a logical clock.
     fn timestamp(&self, state: &dyn DynValue) -> Option<Timestamp> {
@@ -191,26 +191,26 @@ pub trait DynAlgorithm {
     fn fields(&self, message: &dyn DynValue) -> Vec<(&'static str, Value)>;
     /// Word for a verdict in a message of this kind.
     fn verdict(&self, kind: u16, sign: ReplyVerdict) -> &'static str {
-        self.carried().map_or(sign.word(), |carried| carried.verdict(kind, sign))
+        self.wrapped().map_or(sign.word(), |carried| carried.verdict(kind, sign))
     }
     fn timer_name(&self, timer: u32) -> &str {
-        self.carried().map_or("next", |carried| carried.timer_name(timer))
+        self.wrapped().map_or("next", |carried| carried.timer_name(timer))
     }
     /// Name, mark and sentence of an indication.
     fn indication(&self, indication: &dyn DynValue) -> (&'static str, IndicationKind, String) {
-        self.carried().map_or(("event", IndicationKind::Note, String::new()), |carried| carried.indication(indication))
+        self.wrapped().map_or(("event", IndicationKind::Note, String::new()), |carried| carried.indication(indication))
     }
     /// Operation of a client that a request begins.
     fn call(&self, offer: u8, argument: u32) -> Option<(OperationKind, Option<i64>)> {
-        self.carried()?.call(offer, argument)
+        self.wrapped()?.call(offer, argument)
     }
     /// Meaning of an indication for the client.
     fn answer(&self, indication: &dyn DynValue) -> Option<ClientResponse> {
-        self.carried()?.answer(indication)
+        self.wrapped()?.answer(indication)
     }
     /// Number of the operation that an indication is about, for processes that may have several under way.
     fn operation(&self, indication: &dyn DynValue) -> Option<u64> {
-        self.carried()?.operation(indication)
+        self.wrapped()?.operation(indication)
     }
     /// Sentence that says what happened in a step of a process, and why; none where general words do.
     fn tell(&self, step: &ProcessStep<'_>) -> Option<String> {
@@ -219,12 +219,12 @@ pub trait DynAlgorithm {
     }
     /// Work that algorithms of this kind have done so far in this thread, where an event can take long: in steps, of which a browser
     /// takes some millions a second.
-    fn steps_taken(&self) -> u64 {
-        self.carried().map_or(0, |carried| carried.steps_taken())
+    fn fuel_used(&self) -> u64 {
+        self.wrapped().map_or(0, |carried| carried.fuel_used())
     }
     /// Reason why this variant changes nothing in this plan ([`Algorithm::idle_variant`]).
     fn idle_variant(&self, id: &str, plan: &Plan) -> Option<&'static str> {
-        self.carried()?.idle_variant(id, plan)
+        self.wrapped()?.idle_variant(id, plan)
     }
 }
 
@@ -256,33 +256,33 @@ impl<A: Appearance> AlgorithmAdapter<A> {
         A::Options: Options,
         A::Stable: super::variables::Variables,
     {
-        Self::with(plan, A::Options::from_settings, |stable| {
+        Self::from_plan_with(plan, A::Options::from_settings, |stable| {
             stable.variables().into_iter().map(|variable| Variable { durable: true, ..variable }).collect()
         })
     }
 
     /// Does the same with given functions that read the options and show the stored record.
-    pub(crate) fn with(
+    pub(crate) fn from_plan_with(
         plan: &Plan,
         options: fn(&PlanSettings<'_>) -> A::Options,
         stable_variables: fn(&A::Stable) -> Vec<Variable>,
     ) -> Rc<dyn DynAlgorithm> {
-        let settings = PlanSettings { plan, card: &A::CARD, above: None };
+        let settings = PlanSettings { plan, card: &A::CARD, top_card: None };
         let options = options(&settings);
         let adaptor = AlgorithmAdapter::<A> {
-            facts: Self::declared(&settings, &options),
+            facts: Self::declared_facts(&settings, &options),
             options,
             stable_variables,
             algorithm: PhantomData,
         };
-        stack::on_links(Rc::new(adaptor), plan.stack)
+        stack::with_link_layer(Rc::new(adaptor), plan.stack)
     }
 
     /// Facts that the algorithm declares as constants.
-    fn declared(settings: &PlanSettings<'_>, options: &A::Options) -> AlgorithmFacts<'static> {
+    fn declared_facts(settings: &PlanSettings<'_>, options: &A::Options) -> AlgorithmFacts<'static> {
         // Runs of versions 1 and 2 of documents offer what they knew.
-        let is_former = settings.plan.rules_version() <= 2;
-        let kinds = if is_former { &A::Message::KINDS[..A::Message::FORMER_KINDS] } else { A::Message::KINDS };
+        let has_legacy_rules = settings.plan.rules_version() <= 2;
+        let kinds = if has_legacy_rules { &A::Message::KINDS[..A::Message::FORMER_KINDS] } else { A::Message::KINDS };
         let corrections = [(1, A::CORRECTIONS), (2, A::CORRECTIONS_SINCE_2)];
         let corrections = corrections.iter().flat_map(|(version, rules)| rules.iter().map(|rule| (*version, *rule)));
         let receivers = (0..A::Request::OFFERS.len() as u8).map(A::Request::receiver);
@@ -302,14 +302,14 @@ impl<A: Appearance> AlgorithmAdapter<A> {
             clock: A::CLOCK,
             in_ring: A::IN_RING,
             has_leader: A::HAS_LEADER,
-            learnt: A::LEARNT,
-            next: A::NEXT,
+            takeaway: A::TAKEAWAY,
+            next_algorithm: A::NEXT,
             recorded: None,
         }
     }
 
-    fn view<'a>(&'a self, global: &DynGlobalState<'a>) -> GlobalState<'a, A> {
-        GlobalState::new(*global, typed(global.ghost), &self.options)
+    fn typed_global_state<'a>(&'a self, global: &DynGlobalState<'a>) -> GlobalState<'a, A> {
+        GlobalState::new(*global, downcast(global.ghost), &self.options)
     }
 }
 
@@ -327,18 +327,18 @@ fn check_safety<A: Algorithm>(view: &GlobalState<'_, A>, event: u32, violations:
 }
 
 /// Casts an object to its type. Panics if it belongs to another algorithm; the simulator never mixes them.
-pub(super) fn typed<T: 'static>(object: &dyn DynValue) -> &T {
+pub(super) fn downcast<T: 'static>(object: &dyn DynValue) -> &T {
     let any: &dyn Any = object;
     any.downcast_ref().unwrap_or_else(|| wrong_type())
 }
 
-pub(super) fn typed_mut<T: 'static>(object: &mut dyn DynValue) -> &mut T {
+pub(super) fn downcast_mut<T: 'static>(object: &mut dyn DynValue) -> &mut T {
     let any: &mut dyn Any = object;
     any.downcast_mut().unwrap_or_else(|| wrong_type())
 }
 
 /// Casts a shared object to its type and takes it. It is copied only if a recording holds it too.
-fn into_typed<T: Clone + 'static>(object: Rc<dyn DynValue>) -> T {
+fn downcast_owned<T: Clone + 'static>(object: Rc<dyn DynValue>) -> T {
     let any: Rc<dyn Any> = object;
     any.downcast::<T>().map_or_else(|_| wrong_type(), Rc::unwrap_or_clone)
 }
@@ -359,7 +359,7 @@ impl<A: Appearance> DynAlgorithm for AlgorithmAdapter<A> {
     }
 
     fn idle_variant(&self, id: &str, plan: &Plan) -> Option<&'static str> {
-        A::idle_variant(id, &PlanSettings { plan, card: &A::CARD, above: None })
+        A::idle_variant(id, &PlanSettings { plan, card: &A::CARD, top_card: None })
     }
 
     fn timer_name(&self, timer: u32) -> &str {
@@ -376,7 +376,7 @@ impl<A: Appearance> DynAlgorithm for AlgorithmAdapter<A> {
         env: &HandlerEnv,
         effects: &mut HandlerEffects,
     ) -> Rc<dyn DynValue> {
-        let stable = stable.map(|stable| typed::<A::Stable>(stable).clone()).unwrap_or_default();
+        let stable = stable.map(|stable| downcast::<A::Stable>(stable).clone()).unwrap_or_default();
         Rc::new(A::on_recover(stable, &mut Context::new(env, effects, &self.options)))
     }
 
@@ -388,12 +388,16 @@ impl<A: Appearance> DynAlgorithm for AlgorithmAdapter<A> {
         env: &HandlerEnv,
         effects: &mut HandlerEffects,
     ) {
-        typed_mut::<A>(state).on_message(from, into_typed(message), &mut Context::new(env, effects, &self.options));
+        downcast_mut::<A>(state).on_message(
+            from,
+            downcast_owned(message),
+            &mut Context::new(env, effects, &self.options),
+        );
     }
 
     fn timer(&self, state: &mut dyn DynValue, timer: u32, env: &HandlerEnv, effects: &mut HandlerEffects) {
         if let Some(timer) = A::Timer::from_key(timer) {
-            typed_mut::<A>(state).on_timer(timer, &mut Context::new(env, effects, &self.options));
+            downcast_mut::<A>(state).on_timer(timer, &mut Context::new(env, effects, &self.options));
         }
     }
 
@@ -406,17 +410,17 @@ impl<A: Appearance> DynAlgorithm for AlgorithmAdapter<A> {
         effects: &mut HandlerEffects,
     ) {
         if let Some(request) = A::Request::from_offer(offer, argument) {
-            typed_mut::<A>(state).on_request(request, &mut Context::new(env, effects, &self.options));
+            downcast_mut::<A>(state).on_request(request, &mut Context::new(env, effects, &self.options));
         }
     }
 
     fn refusal(&self, state: &dyn DynValue, offer: u8, argument: u32) -> Option<&'static str> {
         let request = A::Request::from_offer(offer, argument)?;
-        typed::<A>(state).refusal(&request)
+        downcast::<A>(state).refusal(&request)
     }
 
     fn forge(&self, forgery: u8, message: &dyn DynValue, to: ProcessId, processes: u16) -> Option<ForgedMessage> {
-        let message = A::forge(forgery, typed(message), to, processes)?;
+        let message = A::forge(forgery, downcast(message), to, processes)?;
         let (kind, sign) = (message.kind(), message.sign());
         Some(ForgedMessage { payload: Rc::new(message), kind, sign })
     }
@@ -426,15 +430,15 @@ impl<A: Appearance> DynAlgorithm for AlgorithmAdapter<A> {
     }
 
     fn observe(&self, ghost: &mut dyn DynValue, process: ProcessId, state: &dyn DynValue, indication: &dyn DynValue) {
-        A::observe(typed_mut(ghost), process, typed(state), typed(indication));
+        A::observe(downcast_mut(ghost), process, downcast(state), downcast(indication));
     }
 
     fn watch(&self, global: &DynGlobalState<'_>) -> Option<Rc<dyn DynValue>> {
-        Some(Rc::new(A::watch(&self.view(global))?))
+        Some(Rc::new(A::watch(&self.typed_global_state(global))?))
     }
 
     fn check(&self, global: &DynGlobalState<'_>, event: u32, violations: &mut Rc<Vec<FirstViolation>>) {
-        check_safety(&self.view(global), event, violations);
+        check_safety(&self.typed_global_state(global), event, violations);
     }
 
     fn watch_and_check(
@@ -443,7 +447,7 @@ impl<A: Appearance> DynAlgorithm for AlgorithmAdapter<A> {
         event: u32,
         violations: &mut Rc<Vec<FirstViolation>>,
     ) -> Option<Rc<dyn DynValue>> {
-        let view = self.view(global);
+        let view = self.typed_global_state(global);
         let Some(ghost) = A::watch(&view) else {
             check_safety(&view, event, violations);
             return None;
@@ -456,58 +460,59 @@ impl<A: Appearance> DynAlgorithm for AlgorithmAdapter<A> {
     fn progress(&self, property: u8, global: &DynGlobalState<'_>) -> Option<LivenessProgress> {
         let property = A::properties().get(usize::from(property))?;
         match property.check {
-            PropertyCheck::Always(_) => {
-                property.unless.and_then(|unless| unless(&self.view(global))).map(LivenessProgress::Blocked)
-            }
-            PropertyCheck::Eventually(check) => Some(check(&self.view(global))),
+            PropertyCheck::Always(_) => property
+                .exemption
+                .and_then(|unless| unless(&self.typed_global_state(global)))
+                .map(LivenessProgress::Blocked),
+            PropertyCheck::Eventually(check) => Some(check(&self.typed_global_state(global))),
         }
     }
 
     fn bound(&self, property: u8, global: &DynGlobalState<'_>, delay: u64) -> Option<u64> {
         let bound = A::properties().get(usize::from(property))?.bound?;
-        Some(bound(&self.view(global), delay))
+        Some(bound(&self.typed_global_state(global), delay))
     }
 
     fn role_and_badge(&self, state: &dyn DynValue) -> (Role, Option<Badge>) {
-        let state = typed::<A>(state);
+        let state = downcast::<A>(state);
         (state.role(), state.badge())
     }
 
     fn variables(&self, state: &dyn DynValue) -> Vec<Variable> {
-        typed::<A>(state).variables()
+        downcast::<A>(state).variables()
     }
 
     fn stable_variables(&self, stable: Option<&dyn DynValue>) -> Vec<Variable> {
-        let stable = stable.map(|stable| typed::<A::Stable>(stable).clone()).unwrap_or_default();
+        let stable = stable.map(|stable| downcast::<A::Stable>(stable).clone()).unwrap_or_default();
         (self.stable_variables)(&stable)
     }
 
     fn summary(&self, state: &dyn DynValue, processes: u16) -> ProcessSummary {
-        typed::<A>(state).summary(processes)
+        downcast::<A>(state).summary(processes)
     }
 
-    fn among_many(&self, state: &dyn DynValue) -> Role {
-        typed::<A>(state).among_many()
+    fn group_role(&self, state: &dyn DynValue) -> Role {
+        downcast::<A>(state).group_role()
     }
 
-    fn held(&self, state: &dyn DynValue, own: &Own) -> Option<Held> {
-        typed::<A>(state).held(own, &self.options)
+    fn holdings(&self, state: &dyn DynValue, own: &LocalEnv) -> Option<Holdings> {
+        downcast::<A>(state).holdings(own, &self.options)
     }
 
     fn evidence(&self, property: u8, global: &DynGlobalState<'_>) -> Option<Evidence> {
-        Some(A::properties().get(usize::from(property))?.evidence(&self.view(global)))
+        Some(A::properties().get(usize::from(property))?.evidence(&self.typed_global_state(global)))
     }
 
     fn shape(&self, global: &DynGlobalState<'_>) -> Option<Shape> {
-        A::shape(&self.view(global))
+        A::shape(&self.typed_global_state(global))
     }
 
     fn timestamp(&self, state: &dyn DynValue) -> Option<Timestamp> {
-        typed::<A>(state).timestamp()
+        downcast::<A>(state).timestamp()
     }
 
     fn chart_values(&self, state: &dyn DynValue) -> Vec<u32> {
-        typed::<A>(state).chart_values()
+        downcast::<A>(state).chart_values()
     }
 
     fn call(&self, offer: u8, argument: u32) -> Option<(OperationKind, Option<i64>)> {
@@ -515,34 +520,34 @@ impl<A: Appearance> DynAlgorithm for AlgorithmAdapter<A> {
     }
 
     fn answer(&self, indication: &dyn DynValue) -> Option<ClientResponse> {
-        typed::<A::Indication>(indication).answer()
+        downcast::<A::Indication>(indication).answer()
     }
 
     fn operation(&self, indication: &dyn DynValue) -> Option<u64> {
-        typed::<A::Indication>(indication).operation()
+        downcast::<A::Indication>(indication).operation()
     }
 
     fn counts_for(&self, state: &dyn DynValue, from: ProcessId, message: &dyn DynValue) -> Option<u8> {
-        typed::<A>(state).counts_for(from, typed(message))
+        downcast::<A>(state).counts_for(from, downcast(message))
     }
 
     fn holds(&self, state: &dyn DynValue, _: ProcessId, message: &dyn DynValue) -> bool {
-        typed::<A>(state).holds(typed(message))
+        downcast::<A>(state).holds(downcast(message))
     }
 
-    fn is_interchangeable(&self, process: ProcessId, asked: bool) -> bool {
-        A::is_interchangeable(&self.options, process, asked)
+    fn is_interchangeable(&self, process: ProcessId, gets_requests: bool) -> bool {
+        A::is_interchangeable(&self.options, process, gets_requests)
     }
 
     fn fields(&self, message: &dyn DynValue) -> Vec<(&'static str, Value)> {
-        typed::<A::Message>(message).fields()
+        downcast::<A::Message>(message).fields()
     }
 
     fn tell(&self, step: &ProcessStep<'_>) -> Option<String> {
-        A::tell(&ToldStep::of(step)?)
+        A::tell(&StepView::from_erased(step)?)
     }
 
     fn indication(&self, indication: &dyn DynValue) -> (&'static str, IndicationKind, String) {
-        tell::<A::Indication>(indication)
+        describe_indication::<A::Indication>(indication)
     }
 }

@@ -40,9 +40,9 @@ pub struct AlgorithmFacts<'a> {
     pub in_ring: bool,
     pub has_leader: bool,
     /// Lesson that a few runs teach, in one sentence; empty if nothing is said.
-    pub learnt: &'a str,
+    pub takeaway: &'a str,
     /// The id of the algorithm to look at next; empty if there is none.
-    pub next: &'a str,
+    pub next_algorithm: &'a str,
     /// Record that the processes follow, if this is no algorithm.
     pub recorded: Option<&'a RecordedRun>,
 }
@@ -65,8 +65,8 @@ impl AlgorithmFacts<'_> {
         clock: None,
         in_ring: false,
         has_leader: false,
-        learnt: "",
-        next: "",
+        takeaway: "",
+        next_algorithm: "",
         recorded: None,
     };
 }
@@ -153,13 +153,13 @@ impl dyn DynAlgorithm + '_ {
         self.facts().has_leader
     }
 
-    pub fn learnt(&self) -> &str {
-        self.facts().learnt
+    pub fn takeaway(&self) -> &str {
+        self.facts().takeaway
     }
 
     /// The id of the algorithm to look at next.
-    pub fn next(&self) -> &str {
-        self.facts().next
+    pub fn next_algorithm(&self) -> &str {
+        self.facts().next_algorithm
     }
 
     pub fn recorded(&self) -> Option<&RecordedRun> {

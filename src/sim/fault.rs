@@ -50,11 +50,11 @@ impl World {
             }
             Fault::Crash { .. } | Fault::CrashAfterSends { .. } | Fault::CrashAfterEffects { .. } => None,
             Fault::Cut { from, to, both } => self.link_refusal(*from, *to).or_else(|| {
-                let cut = self.is_cut_by_hand(*from, *to) && (!*both || self.is_cut_by_hand(*to, *from));
+                let cut = self.is_cut_by_fault(*from, *to) && (!*both || self.is_cut_by_fault(*to, *from));
                 cut.then_some(Refusal::AlreadyCut(*from, *to))
             }),
             Fault::Heal { from, to, both } => self.link_refusal(*from, *to).or_else(|| {
-                let cut = self.is_cut_by_hand(*from, *to) || (*both && self.is_cut_by_hand(*to, *from));
+                let cut = self.is_cut_by_fault(*from, *to) || (*both && self.is_cut_by_fault(*to, *from));
                 (!cut).then_some(Refusal::NotCut)
             }),
             Fault::Isolate { group } => {
@@ -85,7 +85,7 @@ impl World {
 
     /// Injects a fault. [`World::fault_refusal`] must have allowed it.
     pub(super) fn apply_fault(&mut self, fault: &Fault, cause: Cause, step: &mut Step) {
-        let (kind, at) = (kind_of(fault), fault.process().unwrap_or(NO_PROCESS));
+        let (kind, at) = (event_kind_of(fault), fault.process().unwrap_or(NO_PROCESS));
         self.begin_event(kind, at, cause, step);
         self.digest.mix(digest_of(fault));
         let mut touched = fault.process();
@@ -108,11 +108,11 @@ impl World {
             }
             Fault::Pause { process } => {
                 self.host_mut(*process).paused = true;
-                self.obstacles += 1;
+                self.obstacle_count += 1;
             }
             Fault::Resume { process } => {
                 self.host_mut(*process).paused = false;
-                self.obstacles -= 1;
+                self.obstacle_count -= 1;
             }
             Fault::Slow { process, percent } => self.host_mut(*process).percent = *percent,
             Fault::Omit { process, send, receive } => {
@@ -179,7 +179,7 @@ impl World {
                 if let Some(message) = self.message_mut(*message) {
                     message.held = held;
                 }
-                self.obstacles = if held { self.obstacles + 1 } else { self.obstacles - 1 };
+                self.obstacle_count = if held { self.obstacle_count + 1 } else { self.obstacle_count - 1 };
             }
             Fault::Delay { message, micros } => {
                 self.delay(*message, *micros, step);
@@ -191,9 +191,9 @@ impl World {
             }
             Fault::Duplicate { message } => {
                 if let Some(original) = self.message(*message).cloned() {
-                    let copy = self.copies(*message) + 1;
+                    let copy = self.highest_copy(*message) + 1;
                     let id = MessageId { copy, ..*message };
-                    self.host_mut(id.from).copies.insert((id.to, id.nth), copy);
+                    self.host_mut(id.from).highest_copies.insert((id.to, id.nth), copy);
                     self.put_on_link(
                         InFlight { id, held: false, waits: false, waited: false, ..original },
                         self.now,
@@ -220,7 +220,7 @@ impl World {
     }
 }
 
-fn kind_of(fault: &Fault) -> EventKind {
+fn event_kind_of(fault: &Fault) -> EventKind {
     match fault {
         Fault::Crash { .. } => EventKind::Crash,
         Fault::CrashAfterSends { .. } | Fault::CrashAfterEffects { .. } => EventKind::CrashArmed,

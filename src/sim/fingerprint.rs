@@ -8,21 +8,21 @@ use super::dyn_value::{DynValue, make_mut};
 use super::parts::{Host, InFlight, PendingEvent};
 use super::world::World;
 use crate::links::Network;
-use crate::model::{Digest, ProcessId, digest_of, renamed};
+use crate::model::{Digest, ProcessId, digest_of, renamed_process};
 
 impl World {
     /// Fingerprint of a process: its state, its stable storage, its timers and its faults. A timer counts as armed,
     /// whenever it is due, so the fingerprint does not depend on time.
     pub fn process_fingerprint(&self, process: ProcessId) -> u64 {
-        self.process_print(process, None)
+        self.process_fingerprint_renamed(process, None)
     }
 
     /// Fingerprint of a process under other names of the processes. It needs a world where [`World::uses_randomness`] is
     /// false.
-    pub fn process_print(&self, process: ProcessId, names: Option<&[u64]>) -> u64 {
+    pub fn process_fingerprint_renamed(&self, process: ProcessId, names: Option<&[u64]>) -> u64 {
         let mut digest = Digest::new();
         let Some(host) = self.host(process) else { return 0 };
-        let object = |object: &Option<Rc<dyn DynValue>>| object.as_ref().map_or(0, |it| it.digest_by(names));
+        let object = |object: &Option<Rc<dyn DynValue>>| object.as_ref().map_or(0, |it| it.digest_renamed(names));
         digest.mix(object(&host.state));
         digest.mix(object(&host.stable));
         digest.mix(u64::from(host.paused) << 32 | u64::from(host.percent));
@@ -53,7 +53,7 @@ impl World {
         // Where chance has a say, it goes by how many messages went over each link before.
         if self.uses_randomness() {
             for link in &host.links {
-                digest.mix(u64::from(link.to.0) << 32 | u64::from(link.sent));
+                digest.mix(u64::from(link.to.0) << 32 | u64::from(link.sent_count));
             }
         }
         digest.value()
@@ -62,12 +62,12 @@ impl World {
     /// Fingerprint of all but processes, messages and timers: what observers remember, which links are cut, which
     /// properties are violated.
     pub fn surroundings_fingerprint(&self) -> u64 {
-        self.surroundings_with(&*self.ghost)
+        self.hash_surroundings(&*self.ghost)
     }
 
     /// Fingerprint that the surroundings would have after a handler which leaves its process as `host` and indicates these;
     /// `None` if that would violate a property.
-    pub(crate) fn surroundings_after(
+    pub(crate) fn surroundings_fingerprint_after(
         &self,
         process: ProcessId,
         host: &Rc<Host>,
@@ -79,11 +79,11 @@ impl World {
             self.algorithm.observe(make_mut(&mut ghost), process, host.state.as_deref()?, &**indication);
         }
         let global = DynGlobalState::new(&hosts, &*ghost, self.true_time(), Some(process));
-        let watched = self.algorithm.watch_and_check(&global, self.events(), &mut violations);
-        (violations.len() == self.violations.len()).then(|| self.surroundings_with(&*watched.unwrap_or(ghost)))
+        let new_ghost = self.algorithm.watch_and_check(&global, self.events(), &mut violations);
+        (violations.len() == self.violations.len()).then(|| self.hash_surroundings(&*new_ghost.unwrap_or(ghost)))
     }
 
-    fn surroundings_with(&self, ghost: &dyn DynValue) -> u64 {
+    fn hash_surroundings(&self, ghost: &dyn DynValue) -> u64 {
         let mut digest = Digest::new();
         digest.mix(ghost.digest());
         for (from, to, _) in self.cuts() {
@@ -99,11 +99,11 @@ impl World {
     }
 
     /// Fingerprint of the surroundings under other names of the processes.
-    pub fn surroundings_print(&self, names: &[u64]) -> u64 {
-        let name = |process: ProcessId| renamed(Some(names), process.0);
+    pub fn surroundings_fingerprint_renamed(&self, names: &[u64]) -> u64 {
+        let name = |process: ProcessId| renamed_process(Some(names), process.0);
         let cut = |(from, to, _)| digest_of(&(name(from), name(to)));
         let mut digest = Digest::new();
-        digest.mix(self.ghost.digest_by(Some(names)));
+        digest.mix(self.ghost.digest_renamed(Some(names)));
         digest.mix(self.cuts().map(cut).fold(0, u64::wrapping_add));
         digest.mix(self.violated_bits());
         digest.value()
@@ -114,8 +114,8 @@ impl World {
     pub fn time_fingerprint(&self) -> u64 {
         let mut digest = Digest::new();
         digest.mix(self.now.0);
-        digest.mix(u64::from(self.script_position));
-        if let Some(watch) = &self.watch {
+        digest.mix(u64::from(self.script_index));
+        if let Some(watch) = &self.pattern_watch {
             digest.mix(watch.fingerprint());
         }
         for pending in &self.pending {
@@ -126,7 +126,7 @@ impl World {
             });
         }
         for host in &self.hosts {
-            if let Some(clock) = host.physical() {
+            if let Some(clock) = host.physical_clock() {
                 digest.mix(clock.at(self.true_time()).0);
                 digest.mix(clock.true_duration(1 << 30));
             }
@@ -156,14 +156,14 @@ impl InFlight {
     }
 
     /// Fingerprint of a message under other names of the processes.
-    pub fn print(&self, names: &[u64]) -> u64 {
+    pub fn fingerprint_renamed(&self, names: &[u64]) -> u64 {
         let mut digest = Digest::new();
         for process in [self.id.from, self.id.to, self.claims] {
-            digest.mix(renamed(Some(names), process.0));
+            digest.mix(renamed_process(Some(names), process.0));
         }
         let flags = u64::from(self.held) | u64::from(self.waits) << 1 | u64::from(self.corrupt) << 2;
         digest.mix(u64::from(self.kind) << 8 | flags);
-        digest.mix(self.payload.digest_by(Some(names)));
+        digest.mix(self.payload.digest_renamed(Some(names)));
         digest.value()
     }
 }

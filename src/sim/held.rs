@@ -6,7 +6,7 @@ use crate::model::{ProcessId, ProcessSummary, QuorumProgress, Time};
 
 /// Identity and clock of a process: all that it can read of itself besides its state.
 #[derive(Clone, Copy, Debug)]
-pub struct Own {
+pub struct LocalEnv {
     pub me: ProcessId,
     pub processes: u16,
     /// Time on its own clock.
@@ -15,10 +15,10 @@ pub struct Own {
 
 /// State of one process, as drawn to the right of the playhead while a run is watched.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Held {
+pub struct Holdings {
     pub cells: Vec<HeldCell>,
     /// State in one or a few words, such as “in doubt”, or what leads to the result, such as “reads”.
-    pub words: String,
+    pub label: String,
     /// Result, after the words; empty where there is none.
     pub result: String,
     /// Whether the state is final, such as a decision.
@@ -26,62 +26,66 @@ pub struct Held {
     pub count: Option<HeldCount>,
 }
 
-impl Held {
+impl Holdings {
     /// A state that may still change, such as “in doubt”.
-    pub fn state(words: impl Into<String>) -> Held {
-        Held { words: words.into(), ..Held::default() }
+    pub fn state(label: impl Into<String>) -> Holdings {
+        Holdings { label: label.into(), ..Holdings::default() }
     }
 
     /// A final state, such as “aborts”.
-    pub fn settled(words: impl Into<String>) -> Held {
-        Held { settled: true, ..Held::state(words) }
+    pub fn settled(label: impl Into<String>) -> Holdings {
+        Holdings { settled: true, ..Holdings::state(label) }
     }
 
     /// A value with the words that lead to it, such as “reads” and 4.
-    pub fn result(words: impl Into<String>, result: impl ToString) -> Held {
-        Held { result: result.to_string(), ..Held::state(words) }
+    pub fn result(label: impl Into<String>, result: impl ToString) -> Holdings {
+        Holdings { result: result.to_string(), ..Holdings::state(label) }
     }
 
-    pub fn cells(cells: impl IntoIterator<Item = HeldCell>) -> Held {
-        Held { cells: cells.into_iter().collect(), ..Held::default() }
+    pub fn cells(cells: impl IntoIterator<Item = HeldCell>) -> Holdings {
+        Holdings { cells: cells.into_iter().collect(), ..Holdings::default() }
     }
 
     /// What the summary of a process says: its cells and its last row of dots, or else its values.
-    pub fn of(summary: &ProcessSummary) -> Held {
-        let of_whom = summary.vector.iter().zip(0u16..).map(|(entry, place)| HeldCell {
+    pub fn from_summary(summary: &ProcessSummary) -> Holdings {
+        let vector_cells = summary.vector.iter().zip(0u16..).map(|(entry, index)| HeldCell {
             settled: entry.number > 0,
-            ..HeldCell::new(ProcessId(place), entry.number)
+            ..HeldCell::new(ProcessId(index), entry.number)
         });
         let log = summary.cells.iter();
         let log = log.map(|cell| HeldCell { settled: cell.settled, tint: cell.tint, ..HeldCell::new("", &cell.text) });
-        let cells: Vec<HeldCell> = if summary.vector.is_empty() { log.collect() } else { of_whom.collect() };
-        let count = HeldCount::of(summary);
+        let cells: Vec<HeldCell> = if summary.vector.is_empty() { log.collect() } else { vector_cells.collect() };
+        let count = HeldCount::from_summary(summary);
         let notes = summary.notes.iter().take(2).map(|(name, value)| format!("{name} {value}").trim().to_owned());
         let has_more = !cells.is_empty() || count.is_some();
-        let words = if has_more { String::new() } else { notes.collect::<Vec<String>>().join(" · ") };
-        Held { cells, words, count, ..Held::default() }
+        let label = if has_more { String::new() } else { notes.collect::<Vec<String>>().join(" · ") };
+        Holdings { cells, label, count, ..Holdings::default() }
     }
 
-    pub fn counting(self, count: impl Into<Option<HeldCount>>) -> Held {
-        Held { count: count.into(), ..self }
+    pub fn with_count(self, count: impl Into<Option<HeldCount>>) -> Holdings {
+        Holdings { count: count.into(), ..self }
     }
 
     /// The state with its result, in words: “committed x=1”.
-    pub fn in_words(&self) -> String {
-        format!("{} {}", self.words, self.result).trim().to_owned()
+    pub fn state_text(&self) -> String {
+        format!("{} {}", self.label, self.result).trim().to_owned()
     }
 
     /// The same, or else what stands in the cells.
-    pub fn values_in_words(&self) -> String {
+    pub fn state_or_cells_text(&self) -> String {
         let cells = self.cells.iter().map(|cell| {
             format!("{} {} {}", cell.name, cell.value, if cell.settled { "" } else { "(pending)" }).trim().to_owned()
         });
-        Some(self.in_words()).filter(|words| !words.is_empty()).unwrap_or_else(|| cells.collect::<Vec<_>>().join(", "))
+        Some(self.state_text())
+            .filter(|label| !label.is_empty())
+            .unwrap_or_else(|| cells.collect::<Vec<_>>().join(", "))
     }
 
     /// The count, such as “2 of 5 votes”; empty without one.
-    pub fn count_in_words(&self) -> String {
-        self.count.as_ref().map_or(String::new(), |count| format!("{} of {} {}", count.have, count.of, count.label))
+    pub fn count_text(&self) -> String {
+        self.count
+            .as_ref()
+            .map_or(String::new(), |count| format!("{} of {} {}", count.counted, count.total, count.label))
     }
 }
 
@@ -103,7 +107,7 @@ impl HeldCell {
     }
 
     /// A value that may still be replaced, or that waits.
-    pub fn open(name: impl ToString, value: impl ToString) -> HeldCell {
+    pub fn pending(name: impl ToString, value: impl ToString) -> HeldCell {
         HeldCell { settled: false, ..HeldCell::new(name, value) }
     }
 }
@@ -113,32 +117,39 @@ impl HeldCell {
 pub struct HeldCount {
     /// What is counted, in one or two words: “votes”.
     pub label: String,
-    pub have: u16,
+    pub counted: u16,
     /// Number of processes that may be in it.
-    pub of: u16,
+    pub total: u16,
     /// Number that is enough; 0 where none is.
-    pub enough: u16,
+    pub threshold: u16,
     /// Processes that are counted, if they are known.
     pub members: Vec<ProcessId>,
     /// Members that are in another count too, and should not be.
-    pub lit: Vec<ProcessId>,
+    pub highlighted: Vec<ProcessId>,
 }
 
 impl HeldCount {
     pub fn new<'a>(
         label: impl ToString,
         members: impl IntoIterator<Item = &'a ProcessId>,
-        (enough, of): (u16, u16),
+        (threshold, total): (u16, u16),
     ) -> HeldCount {
         let members: Vec<ProcessId> = members.into_iter().copied().collect();
-        HeldCount { label: label.to_string(), have: members.len() as u16, of, enough, members, lit: Vec::new() }
+        HeldCount {
+            label: label.to_string(),
+            counted: members.len() as u16,
+            total,
+            threshold,
+            members,
+            highlighted: Vec::new(),
+        }
     }
 
     /// The last row of dots of a summary.
-    pub fn of(summary: &ProcessSummary) -> Option<HeldCount> {
+    pub fn from_summary(summary: &ProcessSummary) -> Option<HeldCount> {
         let QuorumProgress { label, have, of, enough } = summary.pips.last()?.clone();
         let members = if summary.quorum.len() == usize::from(have) { summary.quorum.clone() } else { Vec::new() };
-        Some(HeldCount { label, have, of, enough, members, lit: Vec::new() })
+        Some(HeldCount { label, counted: have, total: of, threshold: enough, members, highlighted: Vec::new() })
     }
 }
 
@@ -146,14 +157,14 @@ impl HeldCount {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Evidence {
     /// Property in a few words: “only one may lead a term”.
-    pub words: &'static str,
+    pub label: &'static str,
     /// Heading over the values to the right of the playhead: “who voted for each in term 1”. Empty where the usual
     /// heading says it.
     pub heading: String,
     /// Processes that contradict each other; none where one process alone breaks the property.
-    pub between: Option<(ProcessId, ProcessId)>,
+    pub conflict: Option<(ProcessId, ProcessId)>,
     /// What the property has read at each process. Empty where that is what the processes show anyway.
-    pub read: Vec<(ProcessId, Held)>,
+    pub values_read: Vec<(ProcessId, Holdings)>,
 }
 
 /// Function that finds what a violated property has read.
@@ -162,11 +173,11 @@ pub type FindEvidence<A> = fn(&GlobalState<'_, A>) -> Evidence;
 impl Evidence {
     /// Evidence that two processes contradict each other.
     pub fn between(pair: Option<(ProcessId, ProcessId)>) -> Evidence {
-        Evidence { between: pair, ..Evidence::default() }
+        Evidence { conflict: pair, ..Evidence::default() }
     }
 
     /// The process that has just acted contradicts the first of the others for which this is true, given the states of both.
-    pub fn against<A: Algorithm>(view: &GlobalState<'_, A>, contradicts: impl Fn(&A, &A) -> bool) -> Evidence {
+    pub fn find_conflict<A: Algorithm>(view: &GlobalState<'_, A>, contradicts: impl Fn(&A, &A) -> bool) -> Evidence {
         let pair = view.touched().and_then(|(id, state)| {
             let (other, _) = view.live().find(|(other, theirs)| *other != id && contradicts(state, theirs))?;
             Some((id, other))
@@ -175,12 +186,12 @@ impl Evidence {
     }
 
     /// Adds the values that the property has read at each process that is up.
-    pub fn read<A: Algorithm>(
+    pub fn with_values<A: Algorithm>(
         self,
         view: &GlobalState<'_, A>,
-        read: impl Fn(ProcessId, &A) -> Option<Held>,
+        read: impl Fn(ProcessId, &A) -> Option<Holdings>,
     ) -> Evidence {
         let read = view.live().filter_map(|(id, state)| Some((id, read(id, state)?))).collect();
-        Evidence { read, ..self }
+        Evidence { values_read: read, ..self }
     }
 }

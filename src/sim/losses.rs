@@ -11,7 +11,7 @@ impl World {
     /// Notes that this message was lost. Another copy of it may still arrive.
     pub(super) fn note_loss(&mut self, id: MessageId) {
         if id.copy == 0 && self.algorithm.card().links >= LinkGuarantee::Perfect && self.plan.stack.is_none() {
-            *Rc::make_mut(&mut self.lost).get_or_insert_with((id.from, id.to), || 0) += 1;
+            *Rc::make_mut(&mut self.loss_counts).get_or_insert_with((id.from, id.to), || 0) += 1;
         }
     }
 
@@ -26,7 +26,7 @@ impl World {
     pub(super) fn liveness_excuse(&self) -> Option<String> {
         let card = self.algorithm.card();
         let is_up = |process| self.host(process).is_some_and(|host| host.state.is_some());
-        let missed = self.lost.iter().filter(|((from, to), _)| is_up(*from) && is_up(*to));
+        let missed = self.loss_counts.iter().filter(|((from, to), _)| is_up(*from) && is_up(*to));
         match missed.map(|(_, count)| *count).sum::<u32>() {
             0 => {
                 let unfair = |unmet: &UnmetAssumption| matches!(unmet, UnmetAssumption::Unfair { .. });

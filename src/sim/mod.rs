@@ -47,7 +47,7 @@ mod world;
 
 #[doc(hidden)]
 pub use crate::former::sim::*;
-pub use act_words::{ActWordsError, read_act, read_entry, read_time};
+pub use act_words::{ParseActionError, read_action, read_script_entry, read_time};
 pub use action::{Action, Refusal};
 pub use appearance::{RingKey, RingNode, RingShape, Shape, TreeLink, TreeLinkKind, TreeShape};
 pub use assumptions::{AffectedLinks, PlanContradiction, UnmetAssumption};
@@ -62,7 +62,7 @@ pub use effects::{Effect, ExecutedStep, HandlerEffects, IgnoredEvent, LayeredEff
 pub use enabled::NextAction;
 pub use erased::{AlgorithmAdapter, DynAlgorithm, ForgedMessage};
 pub use facts::AlgorithmFacts;
-pub use held::{Evidence, FindEvidence, Held, HeldCell, HeldCount, Own};
+pub use held::{Evidence, FindEvidence, HeldCell, HeldCount, Holdings, LocalEnv};
 pub use parts::{
     ArmedCrash, ArmedTimer, FaultState, HandlerEnv, Host, InFlight, Pending, PendingEvent, ProcessStatus, UnsyncedWrite,
 };
@@ -72,8 +72,8 @@ pub use property::{
     PropertyStatus, Unless, Violation,
 };
 pub use script::ScriptEntryStatus;
-pub use stack::on_links;
+pub use stack::with_link_layer;
 pub use step::{Cause, DeliveryStatus, EventKind, EventRow, NO_MESSAGE, NO_PROCESS, SentMessage, Step, flags};
-pub use telling::{ProcessStep, ProcessStepCause, StepCause, ToldStep};
+pub use telling::{ProcessStep, ProcessStepCause, StepCause, StepView};
 pub use transit::MAX_PENDING;
 pub use world::World;

@@ -19,7 +19,7 @@ pub struct HandlerEnv {
     pub now: Time,
     pub seed: u64,
     /// Whether the run keeps the rules of documents of versions 1 and 2.
-    pub is_former: bool,
+    pub has_legacy_rules: bool,
 }
 
 /// Status of a process.
@@ -51,10 +51,10 @@ pub struct Host {
     /// Ends of links, by receiver in ascending order. Links that were never used have no entry.
     pub(super) links: Vec<LinkEnd>,
     /// Time until which the sender's end of a link of limited bandwidth is busy, by receiver.
-    pub(super) busy: Map<ProcessId, Time>,
+    pub(super) busy_until: Map<ProcessId, Time>,
     /// Highest copy that a fault has made of a message, by receiver and number. No copy gets the name of an earlier
     /// one.
-    pub(super) copies: Map<(ProcessId, u32), u8>,
+    pub(super) highest_copies: Map<(ProcessId, u32), u8>,
 }
 
 /// Sender's end of a link that has been used.
@@ -62,9 +62,9 @@ pub struct Host {
 pub(super) struct LinkEnd {
     pub to: ProcessId,
     /// Number of messages sent.
-    pub sent: u32,
+    pub sent_count: u32,
     /// Arrival time of the last message.
-    pub last: Time,
+    pub last_arrival: Time,
 }
 
 /// Armed crash: strikes after a number of effects.
@@ -137,8 +137,8 @@ impl Host {
             quirks: None,
             draws: 0,
             links: Vec::new(),
-            busy: Map::new(),
-            copies: Map::new(),
+            busy_until: Map::new(),
+            highest_copies: Map::new(),
         }
     }
 
@@ -158,11 +158,11 @@ impl Host {
 
     /// Time on the process's clock at this true time.
     pub fn clock(&self, true_time: Time) -> Time {
-        self.physical().map_or(true_time, |clock| clock.at(true_time))
+        self.physical_clock().map_or(true_time, |clock| clock.at(true_time))
     }
 
     /// Clock of the process, if it ever showed anything but the true time.
-    pub fn physical(&self) -> Option<&PhysicalClock> {
+    pub fn physical_clock(&self) -> Option<&PhysicalClock> {
         self.faults()?.clock.as_ref()
     }
 
@@ -172,17 +172,17 @@ impl Host {
 
     /// Sender's end of the link to another process. It is looked up at every send, so the places where it stands after
     /// a broadcast are tried first.
-    pub(super) fn link(&mut self, to: ProcessId) -> &mut LinkEnd {
+    pub(super) fn link_end_mut(&mut self, to: ProcessId) -> &mut LinkEnd {
         let guesses = [to.index(), to.index().wrapping_sub(1)];
-        let guessed = guesses.into_iter().find(|&place| self.links.get(place).is_some_and(|link| link.to == to));
-        let place = guessed.unwrap_or_else(|| {
-            let place = self.links.partition_point(|link| link.to < to);
-            if self.links.get(place).is_none_or(|link| link.to != to) {
-                self.links.insert(place, LinkEnd { to, sent: 0, last: Time::ZERO });
+        let guessed = guesses.into_iter().find(|&index| self.links.get(index).is_some_and(|link| link.to == to));
+        let index = guessed.unwrap_or_else(|| {
+            let index = self.links.partition_point(|link| link.to < to);
+            if self.links.get(index).is_none_or(|link| link.to != to) {
+                self.links.insert(index, LinkEnd { to, sent_count: 0, last_arrival: Time::ZERO });
             }
-            place
+            index
         });
-        &mut self.links[place]
+        &mut self.links[index]
     }
 
     pub fn status(&self) -> ProcessStatus {
@@ -200,7 +200,7 @@ pub struct ArmedTimer {
     pub timer: u32,
     pub set: Time,
     pub due: Time,
-    pub(super) order: u32,
+    pub(super) tie_break: u32,
 }
 
 /// Event that is pending: a message in flight or an armed timer.
@@ -208,7 +208,7 @@ pub struct ArmedTimer {
 pub struct Pending {
     pub due: Time,
     /// Breaks ties of `due`: what was caused earlier comes earlier.
-    pub(super) order: u32,
+    pub(super) tie_break: u32,
     pub what: PendingEvent,
 }
 

@@ -15,10 +15,10 @@ use crate::program::{self, ProgramText};
 use crate::recorded::Recorded;
 
 /// Greatest length of a script.
-const MAX_SCRIPT: usize = 100_000;
+const MAX_SCRIPT_ENTRIES: usize = 100_000;
 
 /// Greatest number of rules for single links: enough for all the links of 64 processes.
-const MAX_RULES: usize = 4_096;
+const MAX_LINK_OVERRIDES: usize = 4_096;
 
 /// Latest time in a script, about three years: sums with virtual times stay far from overflow.
 pub(super) const MAX_TIME: Time = Time(100_000_000 * SECOND);
@@ -112,7 +112,7 @@ pub enum PlanError {
     UnknownVariant { algorithm: &'static str, id: String },
     #[error("rules: those of versions 1 to {CURRENT_RULES} are known, not of version {given}")]
     Rules { given: u8 },
-    #[error("script: {given} entries are more than the limit of {MAX_SCRIPT}")]
+    #[error("script: {given} entries are more than the limit of {MAX_SCRIPT_ENTRIES}")]
     LongScript { given: usize },
     #[error("script: entry {entry} is due after {given}; nothing may be due after {MAX_TIME}")]
     LateScript { entry: usize, given: Time },
@@ -124,7 +124,7 @@ pub enum PlanError {
     Clocks(#[from] ClockError),
     #[error(transparent)]
     Network(#[from] NetworkError),
-    #[error("links: {given} rules are more than the limit of {MAX_RULES}")]
+    #[error("links: {given} rules are more than the limit of {MAX_LINK_OVERRIDES}")]
     ManyRules { given: usize },
     #[error("links, rule {rule}: there is no link from {from} to {to}")]
     NoSuchLink { rule: usize, from: ProcessId, to: ProcessId },
@@ -235,7 +235,7 @@ impl Plan {
     }
 
     /// Lets the algorithm run by the rules of this version.
-    pub fn set_rules(&mut self, version: u8) {
+    pub fn set_rules_version(&mut self, version: u8) {
         self.variants.remove(VERSION_1);
         self.rules = version;
     }
@@ -290,7 +290,7 @@ impl Plan {
         if !(1..=CURRENT_RULES).contains(&self.rules) {
             return Err(PlanError::Rules { given: self.rules });
         }
-        if self.script.len() > MAX_SCRIPT {
+        if self.script.len() > MAX_SCRIPT_ENTRIES {
             return Err(PlanError::LongScript { given: self.script.len() });
         }
         for (entry, scripted) in self.script.iter().enumerate() {
@@ -314,12 +314,12 @@ impl Plan {
             return Err(PlanError::Resend { given: self.stack.every });
         }
         self.network.validate()?;
-        self.validate_rules()?;
+        self.validate_link_overrides()?;
         Ok(self.contradiction().map_or(Ok(()), Err)?)
     }
 
-    fn validate_rules(&self) -> Result<(), PlanError> {
-        if self.links.len() > MAX_RULES {
+    fn validate_link_overrides(&self) -> Result<(), PlanError> {
+        if self.links.len() > MAX_LINK_OVERRIDES {
             return Err(PlanError::ManyRules { given: self.links.len() });
         }
         for (index, LinkOverride { from, to, network, .. }) in self.links.iter().enumerate() {
@@ -369,7 +369,7 @@ pub enum ExpectedOutcome {
 
 impl ExpectedOutcome {
     /// Property that this scenario violates or blocks.
-    pub fn unkept(self) -> Option<&'static str> {
+    pub fn failed_property(self) -> Option<&'static str> {
         match self {
             ExpectedOutcome::Violates(property)
             | ExpectedOutcome::Blocks(property)
@@ -383,7 +383,7 @@ impl ExpectedOutcome {
 pub mod seed {
     use serde::{Deserialize, Deserializer, Serializer, de::Error};
 
-    const EXACT: u64 = 1 << 53;
+    const MAX_EXACT_IN_JS: u64 = 1 << 53;
 
     #[derive(Deserialize)]
     #[serde(untagged, expecting = "a seed is a whole number from 0 to 18446744073709551615")]
@@ -394,7 +394,7 @@ pub mod seed {
 
     pub fn serialize<S: Serializer>(seed: &u64, serializer: S) -> Result<S::Ok, S::Error> {
         match *seed {
-            0..=EXACT => serializer.serialize_u64(*seed),
+            0..=MAX_EXACT_IN_JS => serializer.serialize_u64(*seed),
             beyond => serializer.serialize_str(&beyond.to_string()),
         }
     }

@@ -7,13 +7,13 @@ pub use orrery_derive::{Indication, Label, Message, Options, Request, Timer, Var
 
 pub use super::appearance::{Appearance, RingKey, RingNode, RingShape, Shape, TreeLink, TreeLinkKind, TreeShape};
 pub use super::contract::{Algorithm, ClientObject, Hints, NoIndication};
-pub use super::held::{Evidence, Held, HeldCell, HeldCount, Own};
+pub use super::held::{Evidence, HeldCell, HeldCount, Holdings, LocalEnv};
 pub use super::moment::{A, B, C, D, E, F, G, H, Moment, ms};
 pub use super::variables::{Label, Options, Setting, ToValue, Variables};
 pub use super::{
     Action, AlgorithmAdapter, BuiltinScenario, ClientResponse, Context, DynAlgorithm, ExpectedOutcome, GlobalState,
     Indication, LivenessProgress, Message, NoRequest, NoTimer, Plan, PlanSettings, Property, Request, RequestArgument,
-    RequestKind, ScriptEntry, StepCause, Timer, ToldStep, Uses, Violation,
+    RequestKind, ScriptEntry, StepCause, StepView, Timer, Uses, Violation,
 };
 
 pub use crate::clocks::{ClockKind, HybridTimestamp, LamportTimestamp, Timestamp, VectorClock};
@@ -21,8 +21,8 @@ pub use crate::faults::{ByzantineStrategy, EffectFilter, EventPattern, EventPatt
 pub use crate::history::{OperationKind, SequentialSpec};
 pub use crate::links::{CutPolicy, DelayDistribution, LinkAbstraction, LinkOverride, LinkStack, Network, TimingModel};
 pub use crate::model::{
-    Added, Aside, Badge, Card, FailureModel, IndicationKind, KeyRing, LinkGuarantee, Log, LogCell, LogEntry,
-    MILLISECOND, Map, MessageFamily, MessageId, MessageKind, Parameter, PerProcess, ProcessId, ProcessRange,
-    ProcessSummary, PseudocodeLine, QuorumProgress, RangeSet, ReplyVerdict, Role, RoleStyle, SECOND, Set, Synchrony,
-    Time, Value, Variable, Variant, VectorEntry, digest_of, line,
+    Added, Badge, Card, FailureModel, IndicationKind, KeyRing, LinkGuarantee, Log, LogCell, LogEntry, MILLISECOND, Map,
+    MessageFamily, MessageId, MessageKind, Parameter, PerProcess, ProcessId, ProcessRange, ProcessSummary,
+    PseudocodeLine, QuorumProgress, RangeSet, ReplyVerdict, Role, RoleStyle, SECOND, Set, Synchrony, Time, Unhashed,
+    Value, Variable, Variant, VectorEntry, digest_of, line,
 };

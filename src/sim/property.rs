@@ -23,8 +23,8 @@ pub struct Property<A: Algorithm> {
     pub info: PropertyInfo,
     pub check: PropertyCheck<A>,
     pub(super) bound: Option<LivenessBound<A>>,
-    pub(super) unless: Option<Unless<A>>,
-    words: &'static str,
+    pub(super) exemption: Option<Unless<A>>,
+    label: &'static str,
     find_evidence: Option<FindEvidence<A>>,
 }
 
@@ -96,37 +96,37 @@ impl<A: Algorithm> Property<A> {
     /// Declares where a safety property is not promised, as in a weaker mode of the algorithm: its status says so then,
     /// and not that it holds.
     pub const fn unless(mut self, unless: Unless<A>) -> Self {
-        self.unless = Some(unless);
+        self.exemption = Some(unless);
         self
     }
 
     /// Says the property in a few words, as they stand in the picture at the event that violates it: “only one may lead a
     /// term”. At most 32 characters.
-    pub const fn in_short(mut self, words: &'static str) -> Self {
-        self.words = words;
+    pub const fn with_label(mut self, label: &'static str) -> Self {
+        self.label = label;
         self
     }
 
     /// Declares which processes contradict each other when the property is violated, and what it reads. It is asked for the
     /// moment right after the violation.
-    pub const fn reading(mut self, find: FindEvidence<A>) -> Self {
+    pub const fn with_evidence(mut self, find: FindEvidence<A>) -> Self {
         self.find_evidence = Some(find);
         self
     }
 
     /// The property in a few words; its name, where there are none.
-    pub fn words(&self) -> &'static str {
-        if self.words.is_empty() { self.info.name } else { self.words }
+    pub fn label(&self) -> &'static str {
+        if self.label.is_empty() { self.info.name } else { self.label }
     }
 
     pub(super) fn evidence(&self, view: &GlobalState<'_, A>) -> Evidence {
         let found = self.find_evidence.map_or_else(Evidence::default, |find| find(view));
-        Evidence { words: self.words(), ..found }
+        Evidence { label: self.label(), ..found }
     }
 
     const fn new(name: &'static str, promise: &'static str, kind: PropertyKind, check: PropertyCheck<A>) -> Self {
         let info = PropertyInfo { name, promise, kind, timing: A::CARD.timing, failures: A::CARD.failures };
-        Property { info, check, bound: None, unless: None, words: "", find_evidence: None }
+        Property { info, check, bound: None, exemption: None, label: "", find_evidence: None }
     }
 }
 

@@ -15,7 +15,7 @@ use super::action::Action;
 use super::contract::Hints;
 use super::dyn_value::DynValue;
 use super::effects::{Effect, HandlerEffects};
-use super::erased::{DynAlgorithm, typed, typed_mut};
+use super::erased::{DynAlgorithm, downcast, downcast_mut};
 use super::facts::AlgorithmFacts;
 use super::parts::HandlerEnv;
 use super::plan::{Plan, ScriptEntry};
@@ -79,7 +79,7 @@ impl Plan {
         let mut script = Vec::new();
         for span in run.spans.iter().filter(|span| span.is_down()) {
             let lane = run.lane(span.process);
-            let after = |events: u32| {
+            let time_after = |events: u32| {
                 events
                     .checked_sub(1)
                     .and_then(|last| lane.get(last as usize))
@@ -87,15 +87,18 @@ impl Plan {
             };
             // When the record says so, else right after the event before it, and right before the next one.
             let virtual_time = |time: Option<i64>| time.and_then(|time| run.virtual_time(time));
-            let from = virtual_time(span.times.0).unwrap_or_default().max(after(span.from).after(1));
-            let next = |events: u32| {
+            let crash_time = virtual_time(span.times.0).unwrap_or_default().max(time_after(span.from).after(1));
+            let recovery_time = |events: u32| {
                 let latest = lane.get(events as usize).map(|event| Time(run.at(*event).0.saturating_sub(1)));
                 virtual_time(span.times.1).map(|time| time.min(latest.unwrap_or(time))).or(latest)
             };
             let process = span.process;
-            script.push((from, Fault::Crash { process }));
+            script.push((crash_time, Fault::Crash { process }));
             if let Some(to) = span.to {
-                script.push((next(to).unwrap_or(from.after(1)).max(from.after(1)), Fault::Recover { process }));
+                script.push((
+                    recovery_time(to).unwrap_or(crash_time.after(1)).max(crash_time.after(1)),
+                    Fault::Recover { process },
+                ));
             }
         }
         script.sort_by_key(|(at, _)| *at);
@@ -111,17 +114,18 @@ pub fn algorithm(plan: &Plan) -> Rc<dyn DynAlgorithm> {
     let run = plan.recorded.as_ref().map_or_else(Arc::default, |recorded| recorded.0.clone());
     let mut remarks: BTreeMap<u32, Vec<u32>> = BTreeMap::new();
     // A line with a mistake was left out, so there is nothing to see of it.
-    let seen = (0..).zip(&run.remarks).filter(|(_, remark)| !remark.is_mistake);
-    let mut seen: Vec<(u32, u32)> = seen.filter_map(|(place, remark)| Some((remark.event?, place))).collect();
-    seen.sort_unstable();
-    for (event, place) in seen.into_iter().take(MAX_VIOLATIONS) {
-        remarks.entry(event).or_default().push(place);
+    let event_remarks = (0..).zip(&run.remarks).filter(|(_, remark)| !remark.is_mistake);
+    let mut event_remarks: Vec<(u32, u32)> =
+        event_remarks.filter_map(|(index, remark)| Some((remark.event?, index))).collect();
+    event_remarks.sort_unstable();
+    for (event, index) in event_remarks.into_iter().take(MAX_VIOLATIONS) {
+        remarks.entry(event).or_default().push(index);
     }
-    let states = states(&run);
+    let states = states_after_events(&run);
     let mut kind_of = Vec::new();
     let record = Record::new(run, |run| {
-        let (kinds, of_messages) = kinds(run);
-        kind_of = of_messages;
+        let (kinds, message_kinds) = collect_kinds(run);
+        kind_of = message_kinds;
         // No process draws a number.
         let hints = Hints { random_reaches_state: false, ..Hints::DEFAULT };
         AlgorithmFacts {
@@ -133,11 +137,11 @@ pub fn algorithm(plan: &Plan) -> Rc<dyn DynAlgorithm> {
             ..AlgorithmFacts::NONE
         }
     });
-    Rc::new(Replay { record, kind_of, remarks, states })
+    Rc::new(Replay { record, message_kinds: kind_of, remarks, states })
 }
 
 /// Kinds of the messages in a record, which are what the messages say, and the kind of each message.
-fn kinds(run: &RecordedRun) -> (Vec<MessageKind<&str>>, Vec<u16>) {
+fn collect_kinds(run: &RecordedRun) -> (Vec<MessageKind<&str>>, Vec<u16>) {
     let mut kinds = Vec::new();
     let mut known: BTreeMap<&str, u16> = BTreeMap::new();
     let kind_of = run.messages.iter().map(|message| {
@@ -161,22 +165,22 @@ struct RecordedState {
     /// Last span of the record that goes on.
     span: Option<u32>,
     /// Last event with logged variables.
-    logged: Option<u32>,
+    last_logged_event: Option<u32>,
 }
 
 /// Recorded state of the process after each event.
-fn states(run: &RecordedRun) -> Vec<RecordedState> {
+fn states_after_events(run: &RecordedRun) -> Vec<RecordedState> {
     let mut states = vec![RecordedState::default(); run.events.len()];
     // Spans by process and number of events before their beginning.
-    let mut begun: Vec<(ProcessId, u32, u32)> =
+    let mut span_starts: Vec<(ProcessId, u32, u32)> =
         (0..).zip(&run.spans).map(|(number, span)| (span.process, span.from, number)).collect();
-    begun.sort_unstable();
-    let mut begun = begun.into_iter().peekable();
+    span_starts.sort_unstable();
+    let mut span_starts = span_starts.into_iter().peekable();
     for process in ProcessId::all(run.processes.len() as u16) {
         let mut open: BinaryHeap<u32> = BinaryHeap::new();
         let mut logged = None;
         for (done, &event) in (1..).zip(run.lane(process)) {
-            while let Some((.., span)) = begun.next_if(|(of, from, _)| (*of, *from) < (process, done)) {
+            while let Some((.., span)) = span_starts.next_if(|(owner, from, _)| (*owner, *from) < (process, done)) {
                 open.push(span);
             }
             let is_over = |span: &u32| {
@@ -190,7 +194,7 @@ fn states(run: &RecordedRun) -> Vec<RecordedState> {
             if run.event(event).is_some_and(has_state) {
                 logged = Some(event);
             }
-            states[event as usize] = RecordedState { span: open.peek().copied(), logged };
+            states[event as usize] = RecordedState { span: open.peek().copied(), last_logged_event: logged };
         }
     }
     states
@@ -209,7 +213,7 @@ self_cell! {
 struct Replay {
     record: Record,
     /// Kind of each message.
-    kind_of: Vec<u16>,
+    message_kinds: Vec<u16>,
     /// Remarks by event.
     remarks: BTreeMap<u32, Vec<u32>>,
     states: Vec<RecordedState>,
@@ -217,22 +221,22 @@ struct Replay {
 
 /// State of a process.
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Progress {
+struct ReplayState {
     process: ProcessId,
     /// Number of its events that have happened.
-    done: u32,
+    events_done: u32,
     /// Messages that have arrived, and belong to an event that is still to come.
     arrived: Vec<u32>,
     /// Event of the last handler.
-    performed: Option<u32>,
+    performed_event: Option<u32>,
     /// Digest of what its events say, up to the last one.
     events_digest: u64,
 }
 
 /// Two executions are compared by what they say, not by the numbers of their events.
-impl Hash for Progress {
+impl Hash for ReplayState {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        (self.process, self.done, self.arrived.len() as u32, self.events_digest).hash(state);
+        (self.process, self.events_done, self.arrived.len() as u32, self.events_digest).hash(state);
     }
 }
 
@@ -251,18 +255,18 @@ impl Replay {
         self.record.borrow_owner()
     }
 
-    fn next(&self, state: &Progress) -> Option<u32> {
-        self.run().lane(state.process).get(state.done as usize).copied()
+    fn next_event(&self, state: &ReplayState) -> Option<u32> {
+        self.run().lane(state.process).get(state.events_done as usize).copied()
     }
 
     /// Recorded state after the last event that has happened.
-    fn recorded_state(&self, state: &Progress) -> RecordedState {
-        let last = state.done.checked_sub(1).and_then(|last| self.run().lane(state.process).get(last as usize));
+    fn recorded_state(&self, state: &ReplayState) -> RecordedState {
+        let last = state.events_done.checked_sub(1).and_then(|last| self.run().lane(state.process).get(last as usize));
         last.and_then(|event| self.states.get(*event as usize)).copied().unwrap_or_default()
     }
 
     /// Messages that must have arrived before an event can happen.
-    fn awaited(&self, event: u32) -> impl Iterator<Item = u32> + '_ {
+    fn awaited_messages(&self, event: u32) -> impl Iterator<Item = u32> + '_ {
         let receives = self.run().event(event).map_or(&[][..], |event| &event.receives);
         receives
             .iter()
@@ -270,34 +274,34 @@ impl Replay {
             .filter(|message| self.run().message(*message).is_some_and(|message| message.sent.is_some()))
     }
 
-    fn can_happen(&self, state: &Progress, event: u32) -> bool {
-        self.awaited(event).all(|message| state.arrived.contains(&message))
+    fn can_happen(&self, state: &ReplayState, event: u32) -> bool {
+        self.awaited_messages(event).all(|message| state.arrived.contains(&message))
     }
 
     /// Sets the timer of the next event, unless that waits for a message.
-    fn await_next(&self, state: &Progress, env: &HandlerEnv, effects: &mut HandlerEffects) {
-        if let Some(event) = self.next(state).filter(|event| self.can_happen(state, *event)) {
+    fn await_next(&self, state: &ReplayState, env: &HandlerEnv, effects: &mut HandlerEffects) {
+        if let Some(event) = self.next_event(state).filter(|event| self.can_happen(state, *event)) {
             effects.push(Effect::SetTimer { timer: event, micros: self.run().at(event).since(env.now) });
         }
     }
 
-    fn perform(&self, state: &mut Progress, event: u32, env: &HandlerEnv, effects: &mut HandlerEffects) {
-        for message in self.awaited(event) {
-            if let Some(place) = state.arrived.iter().position(|arrived| *arrived == message) {
-                state.arrived.remove(place);
+    fn perform(&self, state: &mut ReplayState, event: u32, env: &HandlerEnv, effects: &mut HandlerEffects) {
+        for message in self.awaited_messages(event) {
+            if let Some(index) = state.arrived.iter().position(|arrived| *arrived == message) {
+                state.arrived.remove(index);
             }
         }
-        (state.done, state.performed) = (state.done + 1, Some(event));
+        (state.events_done, state.performed_event) = (state.events_done + 1, Some(event));
         effects.event = Some(event);
-        let Some(known) = self.run().event(event) else { return };
-        let details = known.details.as_ref().and_then(|details| details.state.as_ref());
-        state.events_digest = digest_of(&(state.events_digest, &known.words, details));
-        for &message in &known.sends {
+        let Some(recorded) = self.run().event(event) else { return };
+        let details = recorded.details.as_ref().and_then(|details| details.state.as_ref());
+        state.events_digest = digest_of(&(state.events_digest, &recorded.words, details));
+        for &message in &recorded.sends {
             let row = self.run().message(message);
             let text = digest_of(&row.map(|message| &message.text));
             let to = row.and_then(|message| message.to);
             if let Some(to) = to.filter(|to| *to != env.me) {
-                let kind = self.kind_of.get(message as usize).copied().unwrap_or(0);
+                let kind = self.message_kinds.get(message as usize).copied().unwrap_or(0);
                 effects.push(Effect::Send {
                     to,
                     message: Rc::new(MessageInTransit(message, text)),
@@ -317,11 +321,11 @@ impl DynAlgorithm for Replay {
     }
 
     fn deliveries(&self, message: &dyn DynValue) -> Vec<Delivery> {
-        let MessageInTransit(message, _) = typed::<MessageInTransit>(message);
-        let Some(known) = self.run().message(*message) else { return vec![Delivery::Unseen] };
-        let sent = known.sent.map_or(Time::ZERO, |sent| self.run().at(sent));
-        match known.received.as_slice() {
-            [] if known.lost => vec![Delivery::Lost],
+        let MessageInTransit(message, _) = downcast::<MessageInTransit>(message);
+        let Some(recorded) = self.run().message(*message) else { return vec![Delivery::Unseen] };
+        let sent = recorded.sent.map_or(Time::ZERO, |sent| self.run().at(sent));
+        match recorded.received.as_slice() {
+            [] if recorded.lost => vec![Delivery::Lost],
             [] => vec![Delivery::Unseen],
             received => received.iter().map(|event| Delivery::After(self.run().at(*event).since(sent))).collect(),
         }
@@ -332,14 +336,26 @@ impl DynAlgorithm for Replay {
     }
 
     fn start(&self, env: &HandlerEnv, effects: &mut HandlerEffects) -> Rc<dyn DynValue> {
-        let state = Progress { process: env.me, done: 0, arrived: Vec::new(), performed: None, events_digest: 0 };
+        let state = ReplayState {
+            process: env.me,
+            events_done: 0,
+            arrived: Vec::new(),
+            performed_event: None,
+            events_digest: 0,
+        };
         self.await_next(&state, env, effects);
         Rc::new(state)
     }
 
     fn recover(&self, _: Option<&dyn DynValue>, env: &HandlerEnv, effects: &mut HandlerEffects) -> Rc<dyn DynValue> {
         let done = self.run().lane(env.me).partition_point(|event| self.run().at(*event) < env.now) as u32;
-        let state = Progress { process: env.me, done, arrived: Vec::new(), performed: None, events_digest: 0 };
+        let state = ReplayState {
+            process: env.me,
+            events_done: done,
+            arrived: Vec::new(),
+            performed_event: None,
+            events_digest: 0,
+        };
         self.await_next(&state, env, effects);
         Rc::new(state)
     }
@@ -352,26 +368,27 @@ impl DynAlgorithm for Replay {
         env: &HandlerEnv,
         effects: &mut HandlerEffects,
     ) {
-        let state = typed_mut::<Progress>(state);
-        let MessageInTransit(message, _) = *typed::<MessageInTransit>(&*message);
+        let state = downcast_mut::<ReplayState>(state);
+        let MessageInTransit(message, _) = *downcast::<MessageInTransit>(&*message);
         state.arrived.push(message);
-        state.performed = None;
-        let next = self.next(state);
+        state.performed_event = None;
+        let next = self.next_event(state);
         match next.filter(|event| self.can_happen(state, *event)) {
-            Some(event) if self.awaited(event).any(|awaited| awaited == message) => {
+            Some(event) if self.awaited_messages(event).any(|awaited| awaited == message) => {
                 self.perform(state, event, env, effects)
             }
             _ => {
                 effects.joined = true;
-                effects.buffered = !next.is_some_and(|event| self.awaited(event).any(|awaited| awaited == message));
+                effects.buffered =
+                    !next.is_some_and(|event| self.awaited_messages(event).any(|awaited| awaited == message));
             }
         }
     }
 
     fn timer(&self, state: &mut dyn DynValue, timer: u32, env: &HandlerEnv, effects: &mut HandlerEffects) {
-        let state = typed_mut::<Progress>(state);
-        state.performed = None;
-        if self.next(state) == Some(timer) {
+        let state = downcast_mut::<ReplayState>(state);
+        state.performed_event = None;
+        if self.next_event(state) == Some(timer) {
             self.perform(state, timer, env, effects);
         }
     }
@@ -380,16 +397,16 @@ impl DynAlgorithm for Replay {
     fn check(&self, global: &DynGlobalState<'_>, event: u32, violations: &mut Rc<Vec<FirstViolation>>) {
         let touched = global.touched.filter(|_| !self.remarks.is_empty());
         let state = touched.and_then(|process| global.hosts().get(process.index())?.state.as_ref());
-        let performed = state.and_then(|state| typed::<Progress>(&**state).performed);
+        let performed = state.and_then(|state| downcast::<ReplayState>(&**state).performed_event);
         let remarks = performed.and_then(|performed| self.remarks.get(&performed)).into_iter().flatten();
-        for remark in remarks.filter_map(|place| self.run().remarks.get(*place as usize)) {
+        for remark in remarks.filter_map(|index| self.run().remarks.get(*index as usize)) {
             let violation = Violation { process: touched, variable: "", sentence: remark.to_string() };
             Rc::make_mut(violations).push(FirstViolation { property: 0, event, violation });
         }
     }
 
     fn role_and_badge(&self, state: &dyn DynValue) -> (Role, Option<Badge>) {
-        let state = typed::<Progress>(state);
+        let state = downcast::<ReplayState>(state);
         if let Some(span) = self.recorded_state(state).span.and_then(|span| self.run().spans.get(span as usize)) {
             let style = if span.words == "leader" { RoleStyle::Leader } else { RoleStyle::Holder };
             return (Role { name: interned(&span.words), style }, None);
@@ -399,8 +416,8 @@ impl DynAlgorithm for Replay {
     }
 
     fn variables(&self, state: &dyn DynValue) -> Vec<Variable> {
-        let state = typed::<Progress>(state);
-        let event = self.recorded_state(state).logged.and_then(|event| self.run().event(event));
+        let state = downcast::<ReplayState>(state);
+        let event = self.recorded_state(state).last_logged_event.and_then(|event| self.run().event(event));
         let logged = event.and_then(|event| event.details.as_ref()?.state.as_ref());
         let variable =
             |(name, value): &(String, String)| Variable::volatile(interned(name), Value::text(value.clone()));
@@ -408,7 +425,7 @@ impl DynAlgorithm for Replay {
     }
 
     fn fields(&self, message: &dyn DynValue) -> Vec<(&'static str, Value)> {
-        let message = self.run().message(typed::<MessageInTransit>(message).0);
+        let message = self.run().message(downcast::<MessageInTransit>(message).0);
         let text = message.map(|message| message.text.to_string()).filter(|text| text.chars().count() > MAX_KIND_NAME);
         text.map(|text| ("text", Value::text(text))).into_iter().collect()
     }

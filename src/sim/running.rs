@@ -34,8 +34,8 @@ impl World {
         let true_time = self.true_time();
         let host = Rc::make_mut(&mut self.hosts[process.index()]);
         let Plan { processes: count, seed, .. } = *self.plan;
-        let is_former = self.plan.rules_version() <= 2;
-        let env = HandlerEnv { me: process, count, now: host.clock(true_time), seed, is_former };
+        let has_legacy_rules = self.plan.rules_version() <= 2;
+        let env = HandlerEnv { me: process, count, now: host.clock(true_time), seed, has_legacy_rules };
         step.effects.clear(host.draws);
         match &call {
             // Neither is an event of the process, unless it sends (see `causality`).
@@ -43,7 +43,7 @@ impl World {
             HandlerCall::Message { lamport, .. } => host.lamport = host.lamport.max(*lamport) + 1,
             HandlerCall::Timer(_) | HandlerCall::Request { .. } => host.lamport += 1,
         }
-        let begins = matches!(call, HandlerCall::Start | HandlerCall::Recover);
+        let is_starting = matches!(call, HandlerCall::Start | HandlerCall::Recover);
         let effects = &mut step.effects;
         let role_and_badge = |state: &dyn DynValue| algorithm.role_and_badge(state);
         let before = host.state.as_deref().map(role_and_badge);
@@ -72,7 +72,7 @@ impl World {
             host.lamport -= 1;
         }
         step.row.timer = effects.event.unwrap_or(step.row.timer);
-        if begins && effects.list.iter().any(|entry| matches!(entry.effect, Effect::Send { .. })) {
+        if is_starting && effects.list.iter().any(|entry| matches!(entry.effect, Effect::Send { .. })) {
             host.lamport += 1;
         }
         host.draws = effects.draws;
@@ -91,8 +91,8 @@ impl World {
         let Some(host) = self.host(message.id.to) else { return false };
         let Some(mut state) = host.state.clone() else { return false };
         let Plan { processes: count, seed, .. } = *self.plan;
-        let (now, is_former) = (host.clock(self.true_time()), self.plan.rules_version() <= 2);
-        let env = HandlerEnv { me: message.id.to, count, now, seed, is_former };
+        let (now, has_legacy_rules) = (host.clock(self.true_time()), self.plan.rules_version() <= 2);
+        let env = HandlerEnv { me: message.id.to, count, now, seed, has_legacy_rules };
         let mut effects = HandlerEffects { draws: host.draws, ..HandlerEffects::default() };
         self.algorithm.message(make_mut(&mut state), message.claims, message.payload.clone(), &env, &mut effects);
         effects.ignored.is_some()
@@ -103,9 +103,9 @@ impl World {
         let HandlerEffects { list, .. } = &mut step.effects;
         let list = std::mem::take(list);
         let mut armed_crash = self.hosts[process.index()].armed_crash();
-        let mut struck = armed_crash.is_some_and(|armed_crash| armed_crash.left == 0);
-        for LayeredEffect { effect, with_write, .. } in &list {
-            if struck && !with_write {
+        let mut has_crashed = armed_crash.is_some_and(|armed_crash| armed_crash.left == 0);
+        for LayeredEffect { effect, atomic_with_write: with_write, .. } in &list {
+            if has_crashed && !with_write {
                 break;
             }
             step.done += 1;
@@ -116,7 +116,7 @@ impl World {
                 Effect::SetTimer { timer, micros } => {
                     self.set_timer(process, *timer, *micros);
                     // A recorded event that is still to come is no timer.
-                    step.row.flags |= if self.recorded { 0 } else { flags::TIMER_SET };
+                    step.row.flags |= if self.is_recorded { 0 } else { flags::TIMER_SET };
                 }
                 Effect::CancelTimer { timer } => {
                     self.cancel_timer(process, *timer);
@@ -145,15 +145,15 @@ impl World {
                     }
                 }
             }
-            if let Some(armed_crash) = armed_crash.as_mut().filter(|_| !struck)
+            if let Some(armed_crash) = armed_crash.as_mut().filter(|_| !has_crashed)
                 && armed_crash.counts(effect)
             {
                 armed_crash.left -= 1;
-                struck = armed_crash.left == 0;
+                has_crashed = armed_crash.left == 0;
             }
         }
         step.effects.list = list;
-        if struck {
+        if has_crashed {
             step.row.flags |= flags::CRASHED;
             self.crash(process);
         } else if armed_crash.is_some() {
@@ -201,10 +201,10 @@ impl World {
         host.timers.clear();
         if host.paused {
             host.paused = false;
-            self.obstacles -= 1;
+            self.obstacle_count -= 1;
         }
         self.pending
-            .retain(|pending| !matches!(pending.what, PendingEvent::Timer { process: of, .. } if of == process));
+            .retain(|pending| !matches!(pending.what, PendingEvent::Timer { process: owner, .. } if owner == process));
     }
 
     pub(super) fn recover(&mut self, process: ProcessId, step: &mut Step) {
@@ -214,33 +214,34 @@ impl World {
     fn set_timer(&mut self, process: ProcessId, timer: u32, micros: u64) {
         self.cancel_timer(process, timer);
         let host = &self.hosts[process.index()];
-        let micros = host.physical().map_or(micros, |clock| clock.true_duration(micros));
+        let micros = host.physical_clock().map_or(micros, |clock| clock.true_duration(micros));
         let due = self.now.after(micros.saturating_mul(u64::from(host.percent)) / 100);
-        self.arm(process, timer, self.now, due);
+        self.arm_timer(process, timer, self.now, due);
     }
 
-    fn arm(&mut self, process: ProcessId, timer: u32, set: Time, due: Time) {
-        let order = self.schedule(due, PendingEvent::Timer { process, timer });
-        let armed = ArmedTimer { timer, set, due, order };
+    fn arm_timer(&mut self, process: ProcessId, timer: u32, set: Time, due: Time) {
+        let tie_break = self.schedule(due, PendingEvent::Timer { process, timer });
+        let armed = ArmedTimer { timer, set, due, tie_break };
         Rc::make_mut(&mut self.hosts[process.index()]).timers.push(armed);
     }
 
     fn cancel_timer(&mut self, process: ProcessId, timer: u32) {
         let host = Rc::make_mut(&mut self.hosts[process.index()]);
         let Some(at) = host.timers.iter().position(|armed| armed.timer == timer) else { return };
-        let ArmedTimer { due, order, .. } = host.timers.remove(at);
-        if let Ok(place) = self.place(due, order) {
-            self.pending.remove(place);
+        let ArmedTimer { due, tie_break, .. } = host.timers.remove(at);
+        if let Ok(index) = self.search_pending(due, tie_break) {
+            self.pending.remove(index);
         }
     }
 
     /// Sets the clocks as the plan says.
-    pub(super) fn set_clocks(&mut self) {
+    pub(super) fn init_clocks(&mut self) {
         let true_time = self.true_time();
         let plan = self.plan.clone();
         for setting in &plan.clocks {
             if setting.process.0 < plan.processes {
-                self.host_mut(setting.process).faults_mut().clock = Some(PhysicalClock::set(setting, true_time));
+                self.host_mut(setting.process).faults_mut().clock =
+                    Some(PhysicalClock::from_setting(setting, true_time));
             }
         }
     }
@@ -265,12 +266,12 @@ impl World {
         }
         for ArmedTimer { timer, set, due, .. } in self.hosts[process.index()].timers.clone() {
             self.cancel_timer(process, timer);
-            self.arm(process, timer, set, now.after(clock.rescaled(due.since(now), &earlier)));
+            self.arm_timer(process, timer, set, now.after(clock.rescaled(due.since(now), &earlier)));
         }
     }
 
     pub(super) fn find_timer(&self, process: ProcessId, timer: u32) -> Option<usize> {
         let armed = self.host(process)?.timers.iter().find(|armed| armed.timer == timer)?;
-        self.place(armed.due, armed.order).ok()
+        self.search_pending(armed.due, armed.tie_break).ok()
     }
 }

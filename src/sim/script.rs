@@ -17,9 +17,9 @@ use crate::model::{ProcessId, Time, digest_of};
 
 /// State of the script's entries that wait for a pattern of events.
 #[derive(Clone)]
-pub(super) struct ScriptWatch {
+pub(super) struct PatternWatch {
     /// Entries whose pattern has not occurred often enough, each with the number of times that are missing.
-    left: Vec<(u32, u32)>,
+    waiting: Vec<(u32, u32)>,
     /// Entries that are due, the earliest first.
     due: Vec<(Time, u32)>,
 }
@@ -35,23 +35,27 @@ pub(super) struct SkippedEntry {
 /// All skipped entries. Worlds share the older ones, so that a keyframe costs no more in a run that skipped much.
 #[derive(Clone, Default)]
 pub(super) struct SkippedEntries {
-    full: Rc<Vec<Rc<Vec<SkippedEntry>>>>,
-    /// Newest entries, fewer than [`CHUNK`].
+    full_chunks: Rc<Vec<Rc<Vec<SkippedEntry>>>>,
+    /// Newest entries, fewer than [`CHUNK_LEN`].
     tail: Rc<Vec<SkippedEntry>>,
 }
 
-const CHUNK: usize = 64;
+const CHUNK_LEN: usize = 64;
 
 impl SkippedEntries {
     fn push(&mut self, skipped: SkippedEntry) {
         Rc::make_mut(&mut self.tail).push(skipped);
-        if self.tail.len() == CHUNK {
-            Rc::make_mut(&mut self.full).push(std::mem::take(&mut self.tail));
+        if self.tail.len() == CHUNK_LEN {
+            Rc::make_mut(&mut self.full_chunks).push(std::mem::take(&mut self.tail));
         }
     }
 
-    fn of(&self, index: u32) -> Option<&SkippedEntry> {
-        self.full.iter().flat_map(|chunk| chunk.iter()).chain(self.tail.iter()).find(|skipped| skipped.index == index)
+    fn find(&self, index: u32) -> Option<&SkippedEntry> {
+        self.full_chunks
+            .iter()
+            .flat_map(|chunk| chunk.iter())
+            .chain(self.tail.iter())
+            .find(|skipped| skipped.index == index)
     }
 }
 
@@ -68,25 +72,25 @@ pub enum ScriptEntryStatus {
     },
 }
 
-impl ScriptWatch {
+impl PatternWatch {
     pub(super) fn fingerprint(&self) -> u64 {
-        digest_of(&(&self.left, &self.due))
+        digest_of(&(&self.waiting, &self.due))
     }
 
-    pub(super) fn new(plan: &Plan) -> Option<Rc<ScriptWatch>> {
+    pub(super) fn new(plan: &Plan) -> Option<Rc<PatternWatch>> {
         let waits = |(index, entry): (usize, &ScriptEntry)| match entry.when {
             When::Once(pattern) => Some((index as u32, pattern.count.max(1))),
             When::At(_) | When::After(_) => None,
         };
-        let left: Vec<_> = plan.script.iter().enumerate().filter_map(waits).collect();
-        (!left.is_empty()).then(|| Rc::new(ScriptWatch { left, due: Vec::new() }))
+        let waiting: Vec<_> = plan.script.iter().enumerate().filter_map(waits).collect();
+        (!waiting.is_empty()).then(|| Rc::new(PatternWatch { waiting, due: Vec::new() }))
     }
 }
 
 impl World {
     /// Next entry of the script among those that are taken in order.
     pub fn next_entry(&self) -> Option<&ScriptEntry> {
-        let rest = self.plan.script.get(self.script_position as usize..).unwrap_or_default();
+        let rest = self.plan.script.get(self.script_index as usize..).unwrap_or_default();
         rest.iter().find(|entry| !matches!(entry.when, When::Once(_)))
     }
 
@@ -94,27 +98,27 @@ impl World {
     /// is refused is skipped. Returns false when nothing of the script happens now.
     pub(super) fn follow_script(&mut self, next: Option<Time>, step: &mut Step) -> bool {
         let plan = self.plan.clone();
-        let (mut script_position, mut taken, mut skipped) = (self.script_position, 0, Vec::new());
+        let (mut script_index, mut taken, mut skipped) = (self.script_index, 0, Vec::new());
         loop {
-            while plan.script.get(script_position as usize).is_some_and(|entry| matches!(entry.when, When::Once(_))) {
-                script_position += 1;
+            while plan.script.get(script_index as usize).is_some_and(|entry| matches!(entry.when, When::Once(_))) {
+                script_index += 1;
             }
-            let in_turn = plan.script.get(script_position as usize).and_then(|entry| self.due(entry.when, next));
-            let watched = self.watch.as_ref().and_then(|watch| watch.due.get(taken)).copied();
-            let watched = watched.filter(|(at, _)| next.is_none_or(|next| *at <= next));
-            let (at, index) = match (watched, in_turn) {
-                (Some((at, index)), in_turn) if in_turn.is_none_or(|other| at <= other) => {
+            let in_order = plan.script.get(script_index as usize).and_then(|entry| self.due_time(entry.when, next));
+            let triggered = self.pattern_watch.as_ref().and_then(|watch| watch.due.get(taken)).copied();
+            let triggered = triggered.filter(|(at, _)| next.is_none_or(|next| *at <= next));
+            let (at, index) = match (triggered, in_order) {
+                (Some((at, index)), in_order) if in_order.is_none_or(|other| at <= other) => {
                     taken += 1;
                     (at, index)
                 }
                 (_, Some(at)) => {
-                    script_position += 1;
-                    (at, script_position - 1)
+                    script_index += 1;
+                    (at, script_index - 1)
                 }
                 (_, None) => {
                     // Where nothing can happen at all, the world stays as it is.
                     if next.is_some() {
-                        self.advance_script(script_position, taken, skipped);
+                        self.advance_script(script_index, taken, skipped);
                     }
                     return false;
                 }
@@ -124,7 +128,7 @@ impl World {
                 skipped.push(SkippedEntry { index, event: self.events() - 1, refusal });
                 continue;
             }
-            self.advance_script(script_position, taken, skipped);
+            self.advance_script(script_index, taken, skipped);
             self.now = self.now.max(at);
             return self.apply(act, Cause::Script, step).is_ok();
         }
@@ -132,13 +136,13 @@ impl World {
 
     /// Whether an entry could be due no later than `next`. Asked before every event, so it must cost next to nothing.
     pub(super) fn script_is_due(&self, next: Option<Time>) -> bool {
-        let may_be_due = |when| matches!(when, When::Once(_)) || self.due(when, next).is_some();
-        let in_turn = self.plan.script.get(self.script_position as usize).is_some_and(|entry| may_be_due(entry.when));
-        in_turn || self.watch.as_ref().is_some_and(|watch| !watch.due.is_empty())
+        let may_be_due = |when| matches!(when, When::Once(_)) || self.due_time(when, next).is_some();
+        let in_order = self.plan.script.get(self.script_index as usize).is_some_and(|entry| may_be_due(entry.when));
+        in_order || self.pattern_watch.as_ref().is_some_and(|watch| !watch.due.is_empty())
     }
 
     /// Time at which an entry that is taken in order happens, if that is no later than `next`.
-    fn due(&self, when: When, next: Option<Time>) -> Option<Time> {
+    fn due_time(&self, when: When, next: Option<Time>) -> Option<Time> {
         match when {
             When::At(at) => next.is_none_or(|next| at <= next).then_some(at),
             When::After(events) => (self.events() > events || next.is_none()).then_some(self.now),
@@ -146,40 +150,40 @@ impl World {
         }
     }
 
-    fn advance_script(&mut self, script_position: u32, taken: usize, skipped: Vec<SkippedEntry>) {
-        self.script_position = script_position;
+    fn advance_script(&mut self, script_index: u32, taken: usize, skipped: Vec<SkippedEntry>) {
+        self.script_index = script_index;
         if taken > 0
-            && let Some(watch) = &mut self.watch
+            && let Some(watch) = &mut self.pattern_watch
         {
             Rc::make_mut(watch).due.drain(..taken);
         }
         for skipped in skipped {
-            self.skipped.push(skipped);
+            self.skipped_entries.push(skipped);
         }
     }
 
     /// Counts the patterns that an event matches, and makes entries due.
     pub(super) fn update_watch(&mut self, step: &Step) {
-        let Some(watch) = &mut self.watch else { return };
-        if watch.left.is_empty() {
+        let Some(watch) = &mut self.pattern_watch else { return };
+        if watch.waiting.is_empty() {
             return;
         }
         let (plan, now) = (&self.plan, self.now);
-        let seen = |index: u32| match plan.script[index as usize].when {
+        let matches_and_delay = |index: u32| match plan.script[index as usize].when {
             When::Once(pattern) => (occurrences(&pattern, step), pattern.then),
             When::At(_) | When::After(_) => (0, 0),
         };
-        if watch.left.iter().all(|(index, _)| seen(*index).0 == 0) {
+        if watch.waiting.iter().all(|(index, _)| matches_and_delay(*index).0 == 0) {
             return;
         }
-        let ScriptWatch { left, due } = Rc::make_mut(watch);
+        let PatternWatch { waiting: left, due } = Rc::make_mut(watch);
         left.retain_mut(|(index, left)| {
-            let (count, then) = seen(*index);
+            let (count, delay) = matches_and_delay(*index);
             *left = left.saturating_sub(count);
             if *left == 0 {
-                let at = now.after(then);
-                let place = due.partition_point(|entry| *entry <= (at, *index));
-                due.insert(place, (at, *index));
+                let at = now.after(delay);
+                let insert_at = due.partition_point(|entry| *entry <= (at, *index));
+                due.insert(insert_at, (at, *index));
             }
             *left > 0
         });
@@ -188,9 +192,9 @@ impl World {
     /// Whether no entry that is left could happen if nothing else ever happens.
     pub(super) fn script_is_over(&self) -> bool {
         let refused = |index: usize| self.refusal(&self.plan.script[index].act).is_some();
-        let in_turn = |index: &usize| !matches!(self.plan.script[*index].when, When::Once(_));
-        (self.script_position as usize..self.plan.script.len()).filter(in_turn).all(refused)
-            && self.watch.iter().flat_map(|watch| &watch.due).all(|(_, index)| refused(*index as usize))
+        let in_order = |index: &usize| !matches!(self.plan.script[*index].when, When::Once(_));
+        (self.script_index as usize..self.plan.script.len()).filter(in_order).all(refused)
+            && self.pattern_watch.iter().flat_map(|watch| &watch.due).all(|(_, index)| refused(*index as usize))
     }
 
     /// The same world under another plan. Its script must agree with the old one about everything that has happened
@@ -199,7 +203,7 @@ impl World {
         let mut world = self.clone();
         world.plan = plan;
         if world.events() == 1 {
-            world.watch = ScriptWatch::new(&world.plan);
+            world.pattern_watch = PatternWatch::new(&world.plan);
         }
         world
     }
@@ -210,15 +214,15 @@ impl World {
         let last = self.events() - 1;
         let state = |(index, entry): (usize, &super::ScriptEntry)| {
             let index = index as u32;
-            if let Some(SkippedEntry { event, refusal, .. }) = self.skipped.of(index) {
+            if let Some(SkippedEntry { event, refusal, .. }) = self.skipped_entries.find(index) {
                 return ScriptEntryStatus::Refused { event: *event, refusal: refusal.clone() };
             }
             let (waits, due) = match entry.when {
-                When::At(_) | When::After(_) => (index >= self.script_position, index >= self.script_position),
+                When::At(_) | When::After(_) => (index >= self.script_index, index >= self.script_index),
                 When::Once(_) => {
-                    let watch = self.watch.as_deref();
+                    let watch = self.pattern_watch.as_deref();
                     let due = watch.is_some_and(|watch| watch.due.iter().any(|(_, other)| *other == index));
-                    (due || watch.is_some_and(|watch| watch.left.iter().any(|(other, _)| *other == index)), due)
+                    (due || watch.is_some_and(|watch| watch.waiting.iter().any(|(other, _)| *other == index)), due)
                 }
             };
             match self.refusal(&entry.act) {
@@ -234,28 +238,28 @@ impl World {
 /// Number of times that the step matches the pattern.
 fn occurrences(pattern: &EventPattern, step: &Step) -> u32 {
     let row = &step.row;
-    let is = |wanted: Option<ProcessId>, found: ProcessId| wanted.is_none_or(|wanted| wanted == found);
-    let here = is(pattern.process, row.process);
+    let fits = |wanted: Option<ProcessId>, found: ProcessId| wanted.is_none_or(|wanted| wanted == found);
+    let process_fits = fits(pattern.process, row.process);
     let kind = |found: u16| pattern.kind.is_none_or(|wanted| wanted == found);
     match pattern.what {
         EventPatternKind::Sent => {
             let sent = step.sent.iter().filter(|sent| sent.id.copy == 0 && kind(sent.kind));
-            sent.filter(|sent| is(pattern.process, sent.id.from) && is(pattern.peer, sent.id.to)).count() as u32
+            sent.filter(|sent| fits(pattern.process, sent.id.from) && fits(pattern.peer, sent.id.to)).count() as u32
         }
         EventPatternKind::Delivered => {
-            let about = step.about.is_some_and(kind);
-            u32::from(row.kind == EventKind::Deliver && here && is(pattern.peer, row.peer) && about)
+            let kind_fits = step.about.is_some_and(kind);
+            u32::from(row.kind == EventKind::Deliver && process_fits && fits(pattern.peer, row.peer) && kind_fits)
         }
-        EventPatternKind::Indicated(wanted) if here => {
+        EventPatternKind::Indicated(wanted) if process_fits => {
             let indicated =
                 |done: &&LayeredEffect| matches!(done.effect, Effect::Indicate { mark, .. } if mark == wanted);
             step.effects.list.iter().take(step.done).filter(indicated).count() as u32
         }
         EventPatternKind::Indicated(_) => 0,
-        EventPatternKind::Timer => u32::from(row.kind == EventKind::Fire && here),
-        EventPatternKind::Request => u32::from(row.kind == EventKind::Request && here),
-        EventPatternKind::Crash => u32::from((row.kind == EventKind::Crash || row.has(flags::CRASHED)) && here),
-        EventPatternKind::Recovery => u32::from(row.kind == EventKind::Recover && here),
+        EventPatternKind::Timer => u32::from(row.kind == EventKind::Fire && process_fits),
+        EventPatternKind::Request => u32::from(row.kind == EventKind::Request && process_fits),
+        EventPatternKind::Crash => u32::from((row.kind == EventKind::Crash || row.has(flags::CRASHED)) && process_fits),
+        EventPatternKind::Recovery => u32::from(row.kind == EventKind::Recover && process_fits),
         EventPatternKind::Violation => u32::from(row.has(flags::VIOLATION)),
     }
 }

@@ -18,9 +18,9 @@ use self_cell::self_cell;
 
 use super::dyn_value::{DynValue, make_mut};
 use super::effects::{Effect, ExecutedStep, HandlerEffects, IgnoredEvent, LayeredEffect};
-use super::erased::{DynAlgorithm, ForgedMessage, typed, typed_mut};
+use super::erased::{DynAlgorithm, ForgedMessage, downcast, downcast_mut};
 use super::facts::AlgorithmFacts;
-use super::held::{Held, Own};
+use super::held::{Holdings, LocalEnv};
 use super::parts::HandlerEnv;
 use super::stack_cards::{PERFECT, PERFECT_FIFO, STUBBORN};
 use super::step::Step;
@@ -33,10 +33,10 @@ use crate::model::{
 };
 
 /// Timer of the link layer. An algorithm's own timers count from 0.
-const RESEND: u32 = u32::MAX;
+const RESEND_TIMER: u32 = u32::MAX;
 
 /// Puts an algorithm on the links that this plan asks for.
-pub fn on_links(inner: Rc<dyn DynAlgorithm>, stack: LinkStack) -> Rc<dyn DynAlgorithm> {
+pub fn with_link_layer(inner: Rc<dyn DynAlgorithm>, stack: LinkStack) -> Rc<dyn DynAlgorithm> {
     if stack.is_none() {
         return inner;
     }
@@ -46,7 +46,7 @@ pub fn on_links(inner: Rc<dyn DynAlgorithm>, stack: LinkStack) -> Rc<dyn DynAlgo
         LinkAbstraction::PerfectFifo => &PERFECT_FIFO,
     };
     let depth = inner.uses().len() as u8 + 1;
-    let carried = Carried::new(inner, |inner| {
+    let inner_with_facts = InnerWithFacts::new(inner, |inner| {
         let mut facts = inner.facts().clone();
         facts.uses.push(card);
         let resent = MessageKind::new("Retransmission", "RT", MessageFamily::Control).deeper(depth);
@@ -54,68 +54,68 @@ pub fn on_links(inner: Rc<dyn DynAlgorithm>, stack: LinkStack) -> Rc<dyn DynAlgo
         facts.kinds.extend([resent, acknowledged]);
         facts
     });
-    Rc::new(OnLinks { carried, stack, depth })
+    Rc::new(LinkLayer { inner_with_facts, stack, depth })
 }
 
 /// State of a process with its link layer.
 #[derive(Clone)]
-struct Linked {
+struct LayeredState {
     algorithm: Rc<dyn DynValue>,
-    ends: Ends,
+    links: LinkState,
 }
 
 /// State of the link layer of one process.
 #[derive(Clone, Default, PartialEq, Eq, Hash)]
-struct Ends {
+struct LinkState {
     /// Number of the session, drawn at every start, so that messages of a process that has lost its memory are not
     /// taken for old ones.
     session: u32,
     /// Whether the timer is set.
-    armed: bool,
-    out: Map<ProcessId, Outbox>,
+    is_timer_set: bool,
+    outboxes: Map<ProcessId, Outbox>,
     /// Received messages, by sender and its session.
-    heard: Map<(ProcessId, u32), Inbox>,
+    inboxes: Map<(ProcessId, u32), Inbox>,
 }
 
 /// Messages sent to one process.
 #[derive(Clone, Default, PartialEq, Eq, Hash)]
 struct Outbox {
-    next: u32,
+    next_number: u32,
     /// Messages that are not acknowledged, by number.
-    kept: Map<u32, Kept>,
+    unacked: Map<u32, UnackedMessage>,
 }
 
 #[derive(Clone, PartialEq, Eq, Hash)]
-struct Kept {
-    payload: Shared,
+struct UnackedMessage {
+    payload: Payload,
     kind: u16,
-    sign: Option<ReplyVerdict>,
+    verdict: Option<ReplyVerdict>,
     /// Time of the last sending, on the process's own clock.
-    at: crate::model::Time,
+    last_sent_at: crate::model::Time,
 }
 
 /// Messages received from one process in one session.
 #[derive(Clone, Default, PartialEq, Eq, Hash)]
 struct Inbox {
     /// Lowest number that was not delivered.
-    expect: u32,
+    next_expected: u32,
     /// Higher numbers that were received: `None` if delivered, else the message that is held back until its turn.
-    beyond: Map<u32, Option<Shared>>,
+    out_of_order: Map<u32, Option<Payload>>,
 }
 
 /// Message of the algorithm above.
 #[derive(Clone)]
-struct Shared(Rc<dyn DynValue>);
+struct Payload(Rc<dyn DynValue>);
 
-impl PartialEq for Shared {
-    fn eq(&self, other: &Shared) -> bool {
+impl PartialEq for Payload {
+    fn eq(&self, other: &Payload) -> bool {
         self.0.equals(&*other.0)
     }
 }
 
-impl Eq for Shared {}
+impl Eq for Payload {}
 
-impl std::hash::Hash for Shared {
+impl std::hash::Hash for Payload {
     fn hash<H: std::hash::Hasher>(&self, state: &mut H) {
         state.write_u64((*self.0).digest());
     }
@@ -130,7 +130,7 @@ enum Segment {
         /// Lowest number that the sender still keeps: everything below has arrived.
         base: u32,
         kind: u16,
-        payload: Shared,
+        payload: Payload,
     },
     Ack {
         session: u32,
@@ -139,81 +139,81 @@ enum Segment {
 }
 
 /// Written out instead of the blanket implementation, because the algorithm's own state is inside.
-impl DynValue for Linked {
+impl DynValue for LayeredState {
     fn copy(&self) -> Rc<dyn DynValue> {
         Rc::new(self.clone())
     }
-    fn print(&self, print: &mut StateHasher<'_>) {
-        print.mix(digest_of(&self.ends));
-        print.mix(self.algorithm.digest());
+    fn print(&self, hasher: &mut StateHasher<'_>) {
+        hasher.mix(digest_of(&self.links));
+        hasher.mix(self.algorithm.digest());
     }
 }
 
 self_cell! {
     /// Algorithm that stands on the links, with the facts of both.
-    struct Carried {
+    struct InnerWithFacts {
         owner: Rc<dyn DynAlgorithm>,
         #[covariant]
         dependent: AlgorithmFacts,
     }
 }
 
-struct OnLinks {
-    carried: Carried,
+struct LinkLayer {
+    inner_with_facts: InnerWithFacts,
     stack: LinkStack,
     /// Number of the link layer, counted from the algorithm's 0.
     depth: u8,
 }
 
-fn linked(state: &dyn DynValue) -> &Linked {
-    typed(state)
+fn layered_state(state: &dyn DynValue) -> &LayeredState {
+    downcast(state)
 }
 
-fn above(state: &dyn DynValue) -> &dyn DynValue {
-    &*linked(state).algorithm
+fn inner_state(state: &dyn DynValue) -> &dyn DynValue {
+    &*layered_state(state).algorithm
 }
 
 /// State of the algorithm, without the link layer that may be around it.
 pub(super) fn without_links(state: &dyn DynValue) -> &dyn Any {
-    match state.as_any().downcast_ref::<Linked>() {
-        Some(linked) => &*linked.algorithm as &dyn Any,
+    match state.as_any().downcast_ref::<LayeredState>() {
+        Some(layered) => &*layered.algorithm as &dyn Any,
         None => state,
     }
 }
 
-fn linked_mut(state: &mut dyn DynValue) -> &mut Linked {
-    typed_mut(state)
+fn layered_state_mut(state: &mut dyn DynValue) -> &mut LayeredState {
+    downcast_mut(state)
 }
 
-impl OnLinks {
-    fn above(&self) -> &dyn DynAlgorithm {
-        &**self.carried.borrow_owner()
+impl LinkLayer {
+    fn inner(&self) -> &dyn DynAlgorithm {
+        &**self.inner_with_facts.borrow_owner()
     }
 
     /// The step as the algorithm has made it: with its messages out of their segments, and nothing that the link layer did.
-    fn without_own_part(&self, step: &Step) -> Step {
-        let mut own = step.clone();
-        own.effects.steps.retain(|step| step.layer < self.depth);
-        own.effects.ignored = own.effects.ignored.filter(|ignored| ignored.layer < self.depth);
-        for entry in own.effects.list.iter_mut().filter(|entry| entry.layer < self.depth) {
+    fn unwrap_step(&self, step: &Step) -> Step {
+        let mut unwrapped = step.clone();
+        unwrapped.effects.steps.retain(|step| step.layer < self.depth);
+        unwrapped.effects.ignored = unwrapped.effects.ignored.filter(|ignored| ignored.layer < self.depth);
+        for entry in unwrapped.effects.list.iter_mut().filter(|entry| entry.layer < self.depth) {
             let Effect::Send { message, .. } = &mut entry.effect else { continue };
-            if let Segment::Data { payload, .. } = typed::<Segment>(&**message) {
+            if let Segment::Data { payload, .. } = downcast::<Segment>(&**message) {
                 *message = payload.0.clone();
             }
         }
-        own
+        unwrapped
     }
 
-    fn retransmission(&self) -> u16 {
+    fn retransmission_kind(&self) -> u16 {
         self.facts().kinds.len() as u16 - 2
     }
 
-    fn acknowledgement(&self) -> u16 {
+    fn ack_kind(&self) -> u16 {
         self.facts().kinds.len() as u16 - 1
     }
 
     #[track_caller]
-    fn step(&self, label: &'static str, effects: &mut HandlerEffects) {
+    fn record_step(&self, label: &'static str, effects: &mut HandlerEffects) {
         effects.steps.push(ExecutedStep { label, at: Location::caller(), layer: self.depth });
     }
 
@@ -222,83 +222,92 @@ impl OnLinks {
         effects.ignored = Some(IgnoredEvent { reason, at: Location::caller(), layer: self.depth });
     }
 
-    fn ask(&self, effect: Effect, effects: &mut HandlerEffects) {
-        effects.list.push(LayeredEffect { layer: self.depth, with_write: false, effect });
+    fn push_effect(&self, effect: Effect, effects: &mut HandlerEffects) {
+        effects.list.push(LayeredEffect { layer: self.depth, atomic_with_write: false, effect });
     }
 
-    fn begin(&self, algorithm: Rc<dyn DynValue>, env: &HandlerEnv, effects: &mut HandlerEffects) -> Rc<dyn DynValue> {
+    fn start_session(
+        &self,
+        algorithm: Rc<dyn DynValue>,
+        env: &HandlerEnv,
+        effects: &mut HandlerEffects,
+    ) -> Rc<dyn DynValue> {
         let session = process_random_below(env.seed, env.me, effects.draws, 1 << 32) as u32;
         effects.draws += 1;
-        let mut linked = Linked { algorithm, ends: Ends { session, ..Ends::default() } };
-        self.send(&mut linked.ends, 0, env, effects);
-        Rc::new(linked)
+        let mut state = LayeredState { algorithm, links: LinkState { session, ..LinkState::default() } };
+        self.wrap_sends(&mut state.links, 0, env, effects);
+        Rc::new(state)
     }
 
-    /// Puts the messages that the algorithm has sent since `from` into segments, and keeps them until they are
+    /// Puts the messages that the algorithm has sent since `first_effect` into segments, and keeps them until they are
     /// acknowledged.
-    fn send(&self, ends: &mut Ends, from: usize, env: &HandlerEnv, effects: &mut HandlerEffects) {
+    fn wrap_sends(&self, links: &mut LinkState, first_effect: usize, env: &HandlerEnv, effects: &mut HandlerEffects) {
         let mut sent = false;
-        for entry in &mut effects.list[from..] {
+        for entry in &mut effects.list[first_effect..] {
             let Effect::Send { to, message, kind, sign, .. } = &mut entry.effect else { continue };
-            let session = ends.session;
-            let outbox = ends.out.get_or_insert_with(*to, Outbox::default);
-            let (number, payload) = (outbox.next, Shared(message.clone()));
-            outbox.next += 1;
-            outbox.kept.insert(number, Kept { payload: payload.clone(), kind: *kind, sign: *sign, at: env.now });
+            let session = links.session;
+            let outbox = links.outboxes.get_or_insert_with(*to, Outbox::default);
+            let (number, payload) = (outbox.next_number, Payload(message.clone()));
+            outbox.next_number += 1;
+            outbox.unacked.insert(
+                number,
+                UnackedMessage { payload: payload.clone(), kind: *kind, verdict: *sign, last_sent_at: env.now },
+            );
             *message = Rc::new(Segment::Data { session, number, base: outbox.base(), kind: *kind, payload });
             sent = true;
         }
         if sent {
-            self.step("send", effects);
-            self.arm(ends, env, effects);
+            self.record_step("send", effects);
+            self.update_timer(links, env, effects);
         }
     }
 
     /// Sets the timer for the oldest message that is not acknowledged, or cancels it when there is none.
-    fn arm(&self, ends: &mut Ends, env: &HandlerEnv, effects: &mut HandlerEffects) {
-        let mut kept = ends.out.values().flat_map(|outbox| outbox.kept.values()).map(|kept| kept.at);
-        if ends.armed {
-            if kept.next().is_none() {
-                self.ask(Effect::CancelTimer { timer: RESEND }, effects);
-                ends.armed = false;
+    fn update_timer(&self, links: &mut LinkState, env: &HandlerEnv, effects: &mut HandlerEffects) {
+        let mut unacked =
+            links.outboxes.values().flat_map(|outbox| outbox.unacked.values()).map(|unacked| unacked.last_sent_at);
+        if links.is_timer_set {
+            if unacked.next().is_none() {
+                self.push_effect(Effect::CancelTimer { timer: RESEND_TIMER }, effects);
+                links.is_timer_set = false;
             }
-        } else if let Some(oldest) = kept.min() {
+        } else if let Some(oldest) = unacked.min() {
             let micros = self.stack.every.saturating_sub(env.now.since(oldest)).max(1);
-            self.ask(Effect::SetTimer { timer: RESEND, micros }, effects);
-            ends.armed = true;
+            self.push_effect(Effect::SetTimer { timer: RESEND_TIMER, micros }, effects);
+            links.is_timer_set = true;
         }
     }
 
     /// Delivers a message to the algorithm.
     fn deliver(
         &self,
-        state: &mut Linked,
+        state: &mut LayeredState,
         from: ProcessId,
-        payload: Shared,
+        payload: Payload,
         env: &HandlerEnv,
         effects: &mut HandlerEffects,
     ) {
         let before = effects.list.len();
-        self.above().message(make_mut(&mut state.algorithm), from, payload.0, env, effects);
-        self.send(&mut state.ends, before, env, effects);
+        self.inner().message(make_mut(&mut state.algorithm), from, payload.0, env, effects);
+        self.wrap_sends(&mut state.links, before, env, effects);
     }
 
     /// Sends messages again whose interval has passed without an acknowledgement.
-    fn resend(&self, ends: &mut Ends, env: &HandlerEnv, effects: &mut HandlerEffects) {
-        self.step("resend", effects);
-        let (session, every, kind) = (ends.session, self.stack.every, self.retransmission());
-        for (to, outbox) in ends.out.iter_mut() {
+    fn resend(&self, links: &mut LinkState, env: &HandlerEnv, effects: &mut HandlerEffects) {
+        self.record_step("resend", effects);
+        let (session, every, kind) = (links.session, self.stack.every, self.retransmission_kind());
+        for (to, outbox) in links.outboxes.iter_mut() {
             let base = outbox.base();
-            for (&number, kept) in outbox.kept.iter_mut() {
+            for (&number, unacked) in outbox.unacked.iter_mut() {
                 // A clock that was set back must not silence the link.
-                if env.now >= kept.at && env.now.since(kept.at) < every {
+                if env.now >= unacked.last_sent_at && env.now.since(unacked.last_sent_at) < every {
                     continue;
                 }
-                kept.at = env.now;
-                let payload = kept.payload.clone();
-                let segment = Segment::Data { session, number, base, kind: kept.kind, payload };
-                let (to, sign, line) = (*to, kept.sign, line!());
-                self.ask(Effect::Send { to, message: Rc::new(segment), kind, sign, line }, effects);
+                unacked.last_sent_at = env.now;
+                let payload = unacked.payload.clone();
+                let segment = Segment::Data { session, number, base, kind: unacked.kind, payload };
+                let (to, sign, line) = (*to, unacked.verdict, line!());
+                self.push_effect(Effect::Send { to, message: Rc::new(segment), kind, sign, line }, effects);
             }
         }
     }
@@ -306,46 +315,46 @@ impl OnLinks {
 
 impl Outbox {
     fn base(&self) -> u32 {
-        self.kept.keys().next().copied().unwrap_or(self.next)
+        self.unacked.keys().next().copied().unwrap_or(self.next_number)
     }
 }
 
 impl Inbox {
     /// Whether a message with this number is new. Below `base` the sender knows that everything has arrived.
     fn is_new(&mut self, number: u32, base: u32) -> bool {
-        self.expect = self.expect.max(base);
-        let expect = self.expect;
-        self.beyond.retain(|&number, _| number >= expect);
-        number >= expect && !self.beyond.contains_key(&number)
+        self.next_expected = self.next_expected.max(base);
+        let next_expected = self.next_expected;
+        self.out_of_order.retain(|&number, _| number >= next_expected);
+        number >= next_expected && !self.out_of_order.contains_key(&number)
     }
 }
 
 /// No process is interchangeable with another one here: session numbers are drawn by process.
-impl DynAlgorithm for OnLinks {
+impl DynAlgorithm for LinkLayer {
     fn facts(&self) -> &AlgorithmFacts<'_> {
-        self.carried.borrow_dependent()
+        self.inner_with_facts.borrow_dependent()
     }
 
-    fn carried(&self) -> Option<&dyn DynAlgorithm> {
-        Some(self.above())
+    fn wrapped(&self) -> Option<&dyn DynAlgorithm> {
+        Some(self.inner())
     }
 
     fn timer_name(&self, timer: u32) -> &str {
         match (timer, self.stack.kind) {
-            (RESEND, LinkAbstraction::Stubborn) => "resend",
-            (RESEND, _) => "retransmission",
-            _ => self.above().timer_name(timer),
+            (RESEND_TIMER, LinkAbstraction::Stubborn) => "resend",
+            (RESEND_TIMER, _) => "retransmission",
+            _ => self.inner().timer_name(timer),
         }
     }
 
     fn verdict(&self, kind: u16, sign: ReplyVerdict) -> &'static str {
         // The algorithm knows only its own kinds.
-        if kind < self.retransmission() { self.above().verdict(kind, sign) } else { sign.word() }
+        if kind < self.retransmission_kind() { self.inner().verdict(kind, sign) } else { sign.word() }
     }
 
     fn start(&self, env: &HandlerEnv, effects: &mut HandlerEffects) -> Rc<dyn DynValue> {
-        let algorithm = self.above().start(env, effects);
-        self.begin(algorithm, env, effects)
+        let algorithm = self.inner().start(env, effects);
+        self.start_session(algorithm, env, effects)
     }
 
     fn recover(
@@ -354,8 +363,8 @@ impl DynAlgorithm for OnLinks {
         env: &HandlerEnv,
         effects: &mut HandlerEffects,
     ) -> Rc<dyn DynValue> {
-        let algorithm = self.above().recover(stable, env, effects);
-        self.begin(algorithm, env, effects)
+        let algorithm = self.inner().recover(stable, env, effects);
+        self.start_session(algorithm, env, effects)
     }
 
     fn message(
@@ -366,55 +375,55 @@ impl DynAlgorithm for OnLinks {
         env: &HandlerEnv,
         effects: &mut HandlerEffects,
     ) {
-        let state = linked_mut(state);
-        let (session, number, base, payload) = match typed::<Segment>(&*message).clone() {
+        let state = layered_state_mut(state);
+        let (session, number, base, payload) = match downcast::<Segment>(&*message).clone() {
             Segment::Data { session, number, base, payload, .. } => (session, number, base, payload),
             Segment::Ack { session, number } => {
-                let outbox = state.ends.out.get_mut(&from).filter(|_| session == state.ends.session);
-                match outbox.and_then(|outbox| outbox.kept.remove(&number)) {
-                    Some(_) => self.step("acknowledged", effects),
+                let outbox = state.links.outboxes.get_mut(&from).filter(|_| session == state.links.session);
+                match outbox.and_then(|outbox| outbox.unacked.remove(&number)) {
+                    Some(_) => self.record_step("acknowledged", effects),
                     None => self.ignore("acknowledged already, or sent before a crash", effects),
                 }
-                return self.arm(&mut state.ends, env, effects);
+                return self.update_timer(&mut state.links, env, effects);
             }
         };
         if self.stack.kind == LinkAbstraction::Stubborn {
-            self.step("deliver", effects);
+            self.record_step("deliver", effects);
             return self.deliver(state, from, payload, env, effects);
         }
-        let (message, kind, line) = (Rc::new(Segment::Ack { session, number }), self.acknowledgement(), line!());
-        self.step("acknowledge", effects);
-        self.ask(Effect::Send { to: from, message, kind, sign: None, line }, effects);
-        let inbox = state.ends.heard.get_or_insert_with((from, session), Inbox::default);
+        let (message, kind, line) = (Rc::new(Segment::Ack { session, number }), self.ack_kind(), line!());
+        self.record_step("acknowledge", effects);
+        self.push_effect(Effect::Send { to: from, message, kind, sign: None, line }, effects);
+        let inbox = state.links.inboxes.get_or_insert_with((from, session), Inbox::default);
         if !inbox.is_new(number, base) {
             return self.ignore("it has arrived before", effects);
         }
         let in_order = self.stack.kind == LinkAbstraction::PerfectFifo;
-        inbox.beyond.insert(number, in_order.then(|| payload.clone()));
-        let mut next = Vec::new();
-        while let Some(held) = inbox.beyond.remove(&inbox.expect) {
-            inbox.expect += 1;
-            next.extend(held);
+        inbox.out_of_order.insert(number, in_order.then(|| payload.clone()));
+        let mut deliverable = Vec::new();
+        while let Some(held) = inbox.out_of_order.remove(&inbox.next_expected) {
+            inbox.next_expected += 1;
+            deliverable.extend(held);
         }
         if !in_order {
-            next.push(payload);
+            deliverable.push(payload);
         }
-        effects.buffered |= next.is_empty();
-        self.step(if next.is_empty() { "hold" } else { "deliver" }, effects);
-        for payload in next {
+        effects.buffered |= deliverable.is_empty();
+        self.record_step(if deliverable.is_empty() { "hold" } else { "deliver" }, effects);
+        for payload in deliverable {
             self.deliver(state, from, payload, env, effects);
         }
     }
 
     fn timer(&self, state: &mut dyn DynValue, timer: u32, env: &HandlerEnv, effects: &mut HandlerEffects) {
-        let state = linked_mut(state);
-        if timer == RESEND {
-            state.ends.armed = false;
-            self.resend(&mut state.ends, env, effects);
-            return self.arm(&mut state.ends, env, effects);
+        let state = layered_state_mut(state);
+        if timer == RESEND_TIMER {
+            state.links.is_timer_set = false;
+            self.resend(&mut state.links, env, effects);
+            return self.update_timer(&mut state.links, env, effects);
         }
-        self.above().timer(make_mut(&mut state.algorithm), timer, env, effects);
-        self.send(&mut state.ends, 0, env, effects);
+        self.inner().timer(make_mut(&mut state.algorithm), timer, env, effects);
+        self.wrap_sends(&mut state.links, 0, env, effects);
     }
 
     fn request(
@@ -425,66 +434,66 @@ impl DynAlgorithm for OnLinks {
         env: &HandlerEnv,
         effects: &mut HandlerEffects,
     ) {
-        let state = linked_mut(state);
-        self.above().request(make_mut(&mut state.algorithm), offer, argument, env, effects);
-        self.send(&mut state.ends, 0, env, effects);
+        let state = layered_state_mut(state);
+        self.inner().request(make_mut(&mut state.algorithm), offer, argument, env, effects);
+        self.wrap_sends(&mut state.links, 0, env, effects);
     }
 
     fn refusal(&self, state: &dyn DynValue, offer: u8, argument: u32) -> Option<&'static str> {
-        self.above().refusal(above(state), offer, argument)
+        self.inner().refusal(inner_state(state), offer, argument)
     }
 
     /// Forges the content only: the link layer of a byzantine process is honest.
     fn forge(&self, forgery: u8, message: &dyn DynValue, to: ProcessId, processes: u16) -> Option<ForgedMessage> {
-        let Segment::Data { session, number, base, payload, .. } = typed::<Segment>(message).clone() else {
+        let Segment::Data { session, number, base, payload, .. } = downcast::<Segment>(message).clone() else {
             return None;
         };
-        let ForgedMessage { payload, kind, sign } = self.above().forge(forgery, &*payload.0, to, processes)?;
-        let segment = Segment::Data { session, number, base, kind, payload: Shared(payload) };
+        let ForgedMessage { payload, kind, sign } = self.inner().forge(forgery, &*payload.0, to, processes)?;
+        let segment = Segment::Data { session, number, base, kind, payload: Payload(payload) };
         Some(ForgedMessage { payload: Rc::new(segment), kind, sign })
     }
 
     fn observe(&self, ghost: &mut dyn DynValue, process: ProcessId, state: &dyn DynValue, indication: &dyn DynValue) {
-        self.above().observe(ghost, process, above(state), indication);
+        self.inner().observe(ghost, process, inner_state(state), indication);
     }
 
     fn role_and_badge(&self, state: &dyn DynValue) -> (Role, Option<Badge>) {
-        self.above().role_and_badge(above(state))
+        self.inner().role_and_badge(inner_state(state))
     }
 
     fn variables(&self, state: &dyn DynValue) -> Vec<Variable> {
-        let Linked { algorithm, ends } = linked(state);
-        let mut variables = self.above().variables(&**algorithm);
+        let LayeredState { algorithm, links } = layered_state(state);
+        let mut variables = self.inner().variables(&**algorithm);
         let list = |items: Vec<String>| Value::List(items.into_iter().map(Value::text).collect());
-        let kept = ends.out.iter().filter(|(_, outbox)| !outbox.kept.is_empty());
-        let kept = kept.map(|(to, outbox)| format!("{} for {to}", outbox.kept.len())).collect();
+        let unacked = links.outboxes.iter().filter(|(_, outbox)| !outbox.unacked.is_empty());
+        let unacked = unacked.map(|(to, outbox)| format!("{} for {to}", outbox.unacked.len())).collect();
         let name = if self.stack.kind == LinkAbstraction::Stubborn { "sent" } else { "unacknowledged" };
-        let mut own = vec![Variable::volatile(name, list(kept))];
+        let mut link_variables = vec![Variable::volatile(name, list(unacked))];
         if self.stack.kind != LinkAbstraction::Stubborn {
-            let heard = ends.heard.iter().map(|((from, _), inbox)| {
-                let held = inbox.beyond.values().flatten().count();
-                match (inbox.beyond.len(), held) {
-                    (0, _) => format!("{} of {from}", inbox.expect),
-                    (_, 0) => format!("{} and {} of {from}", inbox.expect, inbox.beyond.len()),
-                    (_, held) => format!("{} of {from}, {held} held back", inbox.expect),
+            let delivered = links.inboxes.iter().map(|((from, _), inbox)| {
+                let held = inbox.out_of_order.values().flatten().count();
+                match (inbox.out_of_order.len(), held) {
+                    (0, _) => format!("{} of {from}", inbox.next_expected),
+                    (_, 0) => format!("{} and {} of {from}", inbox.next_expected, inbox.out_of_order.len()),
+                    (_, held) => format!("{} of {from}, {held} held back", inbox.next_expected),
                 }
             });
-            own.push(Variable::volatile("delivered", list(heard.collect())));
+            link_variables.push(Variable::volatile("delivered", list(delivered.collect())));
         }
-        variables.extend(own.into_iter().map(|variable| variable.deeper(self.depth)));
+        variables.extend(link_variables.into_iter().map(|variable| variable.deeper(self.depth)));
         variables
     }
 
     fn summary(&self, state: &dyn DynValue, processes: u16) -> ProcessSummary {
-        self.above().summary(above(state), processes)
+        self.inner().summary(inner_state(state), processes)
     }
 
-    fn among_many(&self, state: &dyn DynValue) -> Role {
-        self.above().among_many(above(state))
+    fn group_role(&self, state: &dyn DynValue) -> Role {
+        self.inner().group_role(inner_state(state))
     }
 
-    fn held(&self, state: &dyn DynValue, own: &Own) -> Option<Held> {
-        self.above().held(above(state), own)
+    fn holdings(&self, state: &dyn DynValue, own: &LocalEnv) -> Option<Holdings> {
+        self.inner().holdings(inner_state(state), own)
     }
 
     /// The algorithm speaks of its own steps. What the links do by themselves has general words, and so has an arrival that lets several
@@ -492,11 +501,13 @@ impl DynAlgorithm for OnLinks {
     fn tell(&self, step: &ProcessStep<'_>) -> Option<String> {
         let cause = match step.cause {
             ProcessStepCause::Message { from, message } => {
-                let Segment::Data { session, payload, .. } = typed::<Segment>(message) else { return None };
-                let heard =
-                    |state: &dyn DynValue| linked(state).ends.heard.get(&(from, *session)).map(|inbox| inbox.expect);
-                let passed = heard(step.after).unwrap_or(0) - step.before.and_then(heard).unwrap_or(0);
-                let is_one = self.stack.kind != LinkAbstraction::PerfectFifo || passed == 1;
+                let Segment::Data { session, payload, .. } = downcast::<Segment>(message) else { return None };
+                let next_expected = |state: &dyn DynValue| {
+                    layered_state(state).links.inboxes.get(&(from, *session)).map(|inbox| inbox.next_expected)
+                };
+                let delivered_count =
+                    next_expected(step.after).unwrap_or(0) - step.before.and_then(next_expected).unwrap_or(0);
+                let is_one = self.stack.kind != LinkAbstraction::PerfectFifo || delivered_count == 1;
                 let is_passed_on =
                     step.step.effects.steps.iter().any(|step| step.layer == self.depth && step.label == "deliver");
                 if !is_one || !is_passed_on {
@@ -504,43 +515,44 @@ impl DynAlgorithm for OnLinks {
                 }
                 ProcessStepCause::Message { from, message: &*payload.0 }
             }
-            ProcessStepCause::Timer { timer: RESEND, .. } => return None,
+            ProcessStepCause::Timer { timer: RESEND_TIMER, .. } => return None,
             ProcessStepCause::Timer { timer, waited, early } => ProcessStepCause::Timer { timer, waited, early },
             ProcessStepCause::Request { offer, argument } => ProcessStepCause::Request { offer, argument },
             ProcessStepCause::Start => ProcessStepCause::Start,
             ProcessStepCause::Recovery => ProcessStepCause::Recovery,
         };
-        let (before, after, own) = (step.before.map(above), above(step.after), self.without_own_part(step.step));
-        self.above().tell(&ProcessStep { before, after, cause, step: &own, ..*step })
+        let (before, after, unwrapped) =
+            (step.before.map(inner_state), inner_state(step.after), self.unwrap_step(step.step));
+        self.inner().tell(&ProcessStep { before, after, cause, step: &unwrapped, ..*step })
     }
 
     fn timestamp(&self, state: &dyn DynValue) -> Option<Timestamp> {
-        self.above().timestamp(above(state))
+        self.inner().timestamp(inner_state(state))
     }
 
     fn chart_values(&self, state: &dyn DynValue) -> Vec<u32> {
-        self.above().chart_values(above(state))
+        self.inner().chart_values(inner_state(state))
     }
 
     fn counts_for(&self, state: &dyn DynValue, from: ProcessId, message: &dyn DynValue) -> Option<u8> {
-        match typed::<Segment>(message) {
-            Segment::Data { payload, .. } => self.above().counts_for(above(state), from, &*payload.0),
+        match downcast::<Segment>(message) {
+            Segment::Data { payload, .. } => self.inner().counts_for(inner_state(state), from, &*payload.0),
             Segment::Ack { .. } => None,
         }
     }
 
     fn holds(&self, state: &dyn DynValue, from: ProcessId, message: &dyn DynValue) -> bool {
-        let Segment::Data { session, number, payload, .. } = typed::<Segment>(message) else { return false };
-        let inbox = linked(state).ends.heard.get(&(from, *session));
-        let waits = inbox.and_then(|inbox| inbox.beyond.get(number)).is_some_and(Option::is_some);
-        waits || self.above().holds(above(state), from, &*payload.0)
+        let Segment::Data { session, number, payload, .. } = downcast::<Segment>(message) else { return false };
+        let inbox = layered_state(state).links.inboxes.get(&(from, *session));
+        let waits = inbox.and_then(|inbox| inbox.out_of_order.get(number)).is_some_and(Option::is_some);
+        waits || self.inner().holds(inner_state(state), from, &*payload.0)
     }
 
     fn fields(&self, message: &dyn DynValue) -> Vec<(&'static str, Value)> {
-        match typed::<Segment>(message) {
+        match downcast::<Segment>(message) {
             Segment::Ack { number, .. } => vec![("number", Value::from(*number))],
             Segment::Data { number, kind, payload, .. } => {
-                let mut fields = self.above().fields(&*payload.0);
+                let mut fields = self.inner().fields(&*payload.0);
                 let name = self.facts().kinds.get(usize::from(*kind)).map_or("message", |kind| kind.name);
                 fields.extend([("carries", Value::text(name.to_owned())), ("number", Value::from(*number))]);
                 fields

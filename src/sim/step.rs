@@ -63,7 +63,7 @@ impl EventKind {
     }
 
     /// Whether the event is an injected fault, rather than the consequence of one.
-    pub fn is_done(self) -> bool {
+    pub fn is_injected_fault(self) -> bool {
         self.is_fault() && !self.is_lost_arrival()
     }
 

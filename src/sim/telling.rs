@@ -3,7 +3,7 @@
 use super::contract::{Algorithm, Request, Timer};
 use super::dyn_value::DynValue;
 use super::effects::Effect;
-use super::erased::typed;
+use super::erased::downcast;
 use super::step::Step;
 use crate::model::{ProcessId, Time};
 
@@ -39,7 +39,7 @@ pub enum ProcessStepCause<'a> {
 }
 
 /// Step of one process, for [`Appearance::tell`](super::prelude::Appearance::tell).
-pub struct ToldStep<'a, A: Algorithm> {
+pub struct StepView<'a, A: Algorithm> {
     pub me: ProcessId,
     /// Number of processes.
     pub processes: u16,
@@ -50,7 +50,7 @@ pub struct ToldStep<'a, A: Algorithm> {
     step: &'a Step,
 }
 
-/// Cause of a [`ToldStep`].
+/// Cause of a [`StepView`].
 pub enum StepCause<'a, A: Algorithm> {
     Start,
     Recovery,
@@ -67,13 +67,13 @@ pub enum StepCause<'a, A: Algorithm> {
     Request(A::Request),
 }
 
-impl<'a, A: Algorithm> ToldStep<'a, A> {
+impl<'a, A: Algorithm> StepView<'a, A> {
     /// The step with the types of its algorithm; none for a timer or request that the algorithm does not know.
-    pub(super) fn of(step: &ProcessStep<'a>) -> Option<ToldStep<'a, A>> {
+    pub(super) fn from_erased(step: &ProcessStep<'a>) -> Option<StepView<'a, A>> {
         let cause = match step.cause {
             ProcessStepCause::Start => StepCause::Start,
             ProcessStepCause::Recovery => StepCause::Recovery,
-            ProcessStepCause::Message { from, message } => StepCause::Message { from, message: typed(message) },
+            ProcessStepCause::Message { from, message } => StepCause::Message { from, message: downcast(message) },
             ProcessStepCause::Timer { timer, waited, early } => {
                 StepCause::Timer { timer: A::Timer::from_key(timer)?, waited, early }
             }
@@ -82,21 +82,21 @@ impl<'a, A: Algorithm> ToldStep<'a, A> {
             }
         };
         let &ProcessStep { process: me, processes, before, after, step, .. } = step;
-        Some(ToldStep { me, processes, before: before.map(typed), after: typed(after), cause, step })
+        Some(StepView { me, processes, before: before.map(downcast), after: downcast(after), cause, step })
     }
 
     /// Time of the step.
-    pub fn at(&self) -> Time {
+    pub fn time(&self) -> Time {
         self.step.row.at
     }
 
     /// Whether the handler went through the step of the pseudocode with this label.
-    pub fn did(&self, label: &str) -> bool {
+    pub fn ran_line(&self, label: &str) -> bool {
         self.step.effects.steps.iter().any(|step| step.label == label)
     }
 
     /// Reason why the handler dropped the event.
-    pub fn ignored(&self) -> Option<&'static str> {
+    pub fn ignore_reason(&self) -> Option<&'static str> {
         self.step.effects.ignored.map(|ignored| ignored.reason)
     }
 
@@ -104,22 +104,22 @@ impl<'a, A: Algorithm> ToldStep<'a, A> {
     pub fn sent(&self) -> impl Iterator<Item = (ProcessId, &'a A::Message)> {
         let effects = self.step.effects.list.iter().take(self.step.done).filter(|entry| entry.layer == 0);
         effects.filter_map(|entry| match &entry.effect {
-            Effect::Send { to, message, .. } => Some((*to, typed::<A::Message>(&**message))),
+            Effect::Send { to, message, .. } => Some((*to, downcast::<A::Message>(&**message))),
             _ => None,
         })
     }
 
     /// Indications that were given in the step.
-    pub fn indicated(&self) -> impl Iterator<Item = &'a A::Indication> {
+    pub fn indications(&self) -> impl Iterator<Item = &'a A::Indication> {
         let effects = self.step.effects.list.iter().take(self.step.done);
         effects.filter_map(|entry| match &entry.effect {
-            Effect::Indicate { indication, .. } => Some(typed::<A::Indication>(&**indication)),
+            Effect::Indicate { indication, .. } => Some(downcast::<A::Indication>(&**indication)),
             _ => None,
         })
     }
 
     /// Sender of the message that arrived.
-    pub fn from(&self) -> Option<ProcessId> {
+    pub fn sender(&self) -> Option<ProcessId> {
         match self.cause {
             StepCause::Message { from, .. } => Some(from),
             _ => None,

@@ -26,7 +26,7 @@ use crate::model::{Map, MessageId, ProcessId, ReplyVerdict, Set, Time};
 pub const MAX_PENDING: usize = 65_536;
 
 /// Rules of a plan for single links; of two rules for one link the later counts.
-pub(super) fn rules(plan: &Plan) -> Map<(ProcessId, ProcessId), Option<Network>> {
+pub(super) fn link_overrides(plan: &Plan) -> Map<(ProcessId, ProcessId), Option<Network>> {
     let mut rules = Map::new();
     for rule in &plan.links {
         rules.insert((rule.from, rule.to), rule.network);
@@ -47,7 +47,7 @@ impl World {
 
     /// Whether no message can pass over the link now: it was cut, is down on its schedule, or does not exist.
     pub fn is_cut(&self, from: ProcessId, to: ProcessId) -> bool {
-        self.is_cut_by_hand(from, to) || (self.has_unusual_links && self.is_down(from, to, self.now))
+        self.is_cut_by_fault(from, to) || (self.has_unusual_links && self.is_down(from, to, self.now))
     }
 
     /// Whether the plan has the link down at this moment: it does not exist, or is down on its schedule.
@@ -61,7 +61,7 @@ impl World {
     }
 
     /// Whether a fault has cut the link.
-    pub(super) fn is_cut_by_hand(&self, from: ProcessId, to: ProcessId) -> bool {
+    pub(super) fn is_cut_by_fault(&self, from: ProcessId, to: ProcessId) -> bool {
         !self.cuts.is_empty() && self.cuts.contains_key(&(from, to))
     }
 
@@ -72,9 +72,9 @@ impl World {
 
     /// Network that applies to a link; `None` when the link does not exist.
     fn network(&self, from: ProcessId, to: ProcessId) -> Option<&Network> {
-        match self.rules.is_empty() {
+        match self.link_overrides.is_empty() {
             true => Some(&self.plan.network),
-            false => self.rules.get(&(from, to)).map_or(Some(&self.plan.network), |rule| rule.as_ref()),
+            false => self.link_overrides.get(&(from, to)).map_or(Some(&self.plan.network), |rule| rule.as_ref()),
         }
     }
 
@@ -88,9 +88,9 @@ impl World {
     ) {
         let host = Rc::make_mut(&mut self.hosts[from.index()]);
         let lamport = host.lamport;
-        let link = host.link(to);
-        let id = MessageId { from, to, nth: link.sent, copy: 0 };
-        link.sent += 1;
+        let link = host.link_end_mut(to);
+        let id = MessageId { from, to, nth: link.sent_count, copy: 0 };
+        link.sent_count += 1;
         self.digest.mix(payload.digest());
         let message = InFlight {
             id,
@@ -107,16 +107,16 @@ impl World {
             lamport,
             payload: payload.clone(),
         };
-        let Some(message) = self.as_sent(message, step) else { return };
-        if self.recorded {
+        let Some(message) = self.apply_send_faults(message, step) else { return };
+        if self.is_recorded {
             return self.send_as_recorded(&message, step);
         }
-        let leaves = if self.has_unusual_links { self.departure_time(from, to) } else { self.now };
+        let departure = if self.has_unusual_links { self.departure_time(from, to) } else { self.now };
         let twice = self.network(from, to).is_some_and(|network| network.duplicates(self.plan.seed, id));
         let copy = twice.then(|| InFlight { id: MessageId { copy: 1, ..id }, ..message.clone() });
-        self.put_on_link(message, leaves, step);
+        self.put_on_link(message, departure, step);
         if let Some(copy) = copy {
-            self.put_on_link(copy, leaves, step);
+            self.put_on_link(copy, departure, step);
         }
     }
 
@@ -124,8 +124,9 @@ impl World {
     fn send_as_recorded(&mut self, message: &InFlight, step: &mut Step) {
         let deliveries = self.algorithm.deliveries(&*message.payload);
         for (copy, delivery) in (0..=u8::MAX).zip(deliveries) {
-            let message = InFlight { id: MessageId { copy, ..message.id }, serial: self.serials, ..message.clone() };
-            self.serials += 1;
+            let message =
+                InFlight { id: MessageId { copy, ..message.id }, serial: self.next_serial, ..message.clone() };
+            self.next_serial += 1;
             let id = message.id;
             let is_cut = self.cuts.contains_key(&(id.from, id.to));
             let (due, fate) = match delivery {
@@ -146,30 +147,30 @@ impl World {
     /// before it, and is away when its transmission ends.
     fn departure_time(&mut self, from: ProcessId, to: ProcessId) -> Time {
         let now = self.now;
-        let transmission = self.network(from, to).map_or(0, Network::transmission);
+        let transmission = self.network(from, to).map_or(0, Network::transmission_micros);
         if transmission == 0 {
             return now;
         }
-        let busy = self.host_mut(from).busy.get_or_insert_with(to, || now);
+        let busy = self.host_mut(from).busy_until.get_or_insert_with(to, || now);
         *busy = now.max(*busy).after(transmission);
         *busy
     }
 
     /// Sends a message over its link: computes delay, loss and duplication.
-    pub(super) fn put_on_link(&mut self, mut message: InFlight, leaves: Time, step: &mut Step) {
+    pub(super) fn put_on_link(&mut self, mut message: InFlight, departure: Time, step: &mut Step) {
         let id = message.id;
-        message.serial = self.serials;
-        self.serials += 1;
-        let (arrives, mut fate, fifo) = if self.has_unusual_links {
-            self.route(&mut message, leaves)
+        message.serial = self.next_serial;
+        self.next_serial += 1;
+        let (arrival, mut fate, fifo) = if self.has_unusual_links {
+            self.route(&mut message, departure)
         } else {
             let network = &self.plan.network;
-            (Some(leaves.after(network.delay_of(self.plan.seed, id))), self.fate_of(network, id), network.fifo)
+            (Some(departure.after(network.delay_of(self.plan.seed, id))), self.fate_of(network, id), network.fifo)
         };
         // A slow receiver is not the link's fault: it comes on top of everything that the link promises.
         let percent = u64::from(self.hosts[id.to.index()].percent);
-        let mut due = self.now.after(arrives.unwrap_or(leaves).since(self.now) * percent / 100);
-        if arrives.is_none() {
+        let mut due = self.now.after(arrival.unwrap_or(departure).since(self.now) * percent / 100);
+        if arrival.is_none() {
             fate = DeliveryStatus::Cut;
         } else if !self.cuts.is_empty()
             && let Some(cut) = self.cuts.get(&(id.from, id.to))
@@ -184,7 +185,7 @@ impl World {
         }
         step.sent.push(SentMessage { id, kind: message.kind, sign: message.sign, due, fate, forged: message.forged });
         if fate == DeliveryStatus::InFlight {
-            self.obstacles += u32::from(message.waits);
+            self.obstacle_count += u32::from(message.waits);
             self.schedule(due, PendingEvent::Message(message));
         } else {
             self.note_loss(id);
@@ -197,24 +198,24 @@ impl World {
     }
 
     /// Arrival time of a message (`None` when the link is down or absent), its fate, and whether the link keeps order.
-    fn route(&self, message: &mut InFlight, leaves: Time) -> (Option<Time>, DeliveryStatus, bool) {
+    fn route(&self, message: &mut InFlight, departure: Time) -> (Option<Time>, DeliveryStatus, bool) {
         let (id, seed, timing) = (message.id, self.plan.seed, &self.plan.timing);
         let Some(network) = self.network(id.from, id.to) else { return (None, DeliveryStatus::Cut, false) };
         message.corrupt |= network.corrupts(seed, id);
-        let micros = timing.stretched(self.now, network.delay_of(seed, id));
-        let arrives = match network.flap {
-            Some(flap) => flap.carries(leaves, micros),
-            None => Some(leaves.after(micros)),
+        let micros = timing.stretched_delay(self.now, network.delay_of(seed, id));
+        let arrival = match network.flap {
+            Some(flap) => flap.arrival_time(departure, micros),
+            None => Some(departure.after(micros)),
         };
-        let latest = timing.latest(self.now).unwrap_or(Time(u64::MAX));
-        (arrives.map(|arrives| arrives.min(latest)), self.fate_of(network, id), network.fifo)
+        let latest = timing.latest_arrival(self.now).unwrap_or(Time(u64::MAX));
+        (arrival.map(|arrival| arrival.min(latest)), self.fate_of(network, id), network.fifo)
     }
 
     /// Arrival time on a link that keeps order: no earlier than that of any message before.
     pub(super) fn keep_order_after(&mut self, from: ProcessId, to: ProcessId, due: Time) -> Time {
-        let link = self.host_mut(from).link(to);
-        link.last = due.max(link.last);
-        link.last
+        let link = self.host_mut(from).link_end_mut(to);
+        link.last_arrival = due.max(link.last_arrival);
+        link.last_arrival
     }
 
     pub(super) fn link_refusal(&self, from: ProcessId, to: ProcessId) -> Option<Refusal> {
@@ -229,7 +230,7 @@ impl World {
             Fault::Release { .. } => (!message.held).then_some(Refusal::NotHeld(id)),
             Fault::Delay { micros, .. } => (!(1..=MAX_DELAY).contains(micros)).then_some(Refusal::DelayRange),
             Fault::Corrupt { .. } => message.corrupt.then_some(Refusal::Damaged(id)),
-            Fault::Duplicate { .. } => (self.copies(id) == u8::MAX).then_some(Refusal::TooManyCopies(id)),
+            Fault::Duplicate { .. } => (self.highest_copy(id) == u8::MAX).then_some(Refusal::TooManyCopies(id)),
             Fault::Forge { forgery, .. } => self.forgery_refusal(id, *forgery),
             Fault::Impersonate { sender, .. } => {
                 let network = self.network(id.from, id.to);
@@ -247,10 +248,10 @@ impl World {
     }
 
     /// Highest copy number that this message was ever given: by a fault, or by a link that doubled it.
-    pub(super) fn copies(&self, id: MessageId) -> u8 {
+    pub(super) fn highest_copy(&self, id: MessageId) -> u8 {
         let original = MessageId { copy: 0, ..id };
         let by_link = self.network(id.from, id.to).is_some_and(|link| link.duplicates(self.plan.seed, original));
-        let by_fault = self.hosts[id.from.index()].copies.get(&(id.to, id.nth)).copied();
+        let by_fault = self.hosts[id.from.index()].highest_copies.get(&(id.to, id.nth)).copied();
         by_fault.unwrap_or(u8::from(by_link))
     }
 
@@ -268,18 +269,18 @@ impl World {
     }
 
     pub(super) fn message_mut(&mut self, id: MessageId) -> Option<&mut InFlight> {
-        let place = self.find_message(id)?;
-        match &mut self.pending[place].what {
+        let index = self.find_message(id)?;
+        match &mut self.pending[index].what {
             PendingEvent::Message(message) => Some(message),
             PendingEvent::Timer { .. } => None,
         }
     }
 
     pub(super) fn take_message(&mut self, id: MessageId) -> Option<InFlight> {
-        let place = self.find_message(id)?;
-        match self.pending.remove(place)?.what {
+        let index = self.find_message(id)?;
+        match self.pending.remove(index)?.what {
             PendingEvent::Message(message) => {
-                self.obstacles -= u32::from(message.held) + u32::from(message.waits);
+                self.obstacle_count -= u32::from(message.held) + u32::from(message.waits);
                 Some(message)
             }
             PendingEvent::Timer { .. } => None,
@@ -291,11 +292,11 @@ impl World {
         let mut sides = vec![0; self.hosts.len()];
         for (side, group) in (1..).zip(groups) {
             for process in group {
-                let place = sides.get_mut(process.index()).ok_or(Refusal::NoProcess(*process))?;
-                if *place != 0 {
+                let slot = sides.get_mut(process.index()).ok_or(Refusal::NoProcess(*process))?;
+                if *slot != 0 {
                     return Err(Refusal::TwoGroups(*process));
                 }
-                *place = side;
+                *slot = side;
             }
         }
         Ok(sides)
@@ -308,17 +309,17 @@ impl World {
         one_way: bool,
     ) -> impl Iterator<Item = (ProcessId, ProcessId)> + 'a {
         let all = move || (0..).map(ProcessId).zip(sides).filter(|(_, side)| **side != 0);
-        let parts = move |from: &u16, to: &u16| if one_way { from < to } else { from != to };
+        let are_separated = move |from: &u16, to: &u16| if one_way { from < to } else { from != to };
         let links = all().flat_map(move |(from, here)| {
-            all().filter(move |(_, there)| parts(here, there)).map(move |(to, _)| (from, to))
+            all().filter(move |(_, there)| are_separated(here, there)).map(move |(to, _)| (from, to))
         });
-        links.filter(|&(from, to)| !self.is_cut_by_hand(from, to))
+        links.filter(|&(from, to)| !self.is_cut_by_fault(from, to))
     }
 
     /// Cuts links, and treats the messages on them as `in_transit` says. Links that are cut already are left as they
     /// are.
     pub(super) fn cut(&mut self, links: Set<(ProcessId, ProcessId)>, in_transit: CutPolicy, step: &mut Step) {
-        let fresh: Set<_> = links.into_iter().filter(|link| !self.is_cut_by_hand(link.0, link.1)).collect();
+        let fresh: Set<_> = links.into_iter().filter(|link| !self.is_cut_by_fault(link.0, link.1)).collect();
         let cut = CutLink { event: self.events(), at: self.now, in_transit };
         Rc::make_mut(&mut self.cuts).extend(fresh.iter().map(|link| (*link, cut)));
         let on_them = |message: &&InFlight| fresh.contains(&(message.id.from, message.id.to));
@@ -335,7 +336,7 @@ impl World {
                 CutPolicy::Wait => {
                     if let Some(message) = self.message_mut(id) {
                         message.waits = true;
-                        self.obstacles += 1;
+                        self.obstacle_count += 1;
                     }
                 }
             }
@@ -343,11 +344,12 @@ impl World {
     }
 
     /// Heals links. Messages that waited there go on with the time that they had left.
-    pub(super) fn heal(&mut self, chosen: impl Fn((ProcessId, ProcessId)) -> bool, step: &mut Step) {
+    pub(super) fn heal(&mut self, should_heal: impl Fn((ProcessId, ProcessId)) -> bool, step: &mut Step) {
         let before = self.cuts.clone();
-        Rc::make_mut(&mut self.cuts).retain(|link, _| !chosen(*link));
+        Rc::make_mut(&mut self.cuts).retain(|link, _| !should_heal(*link));
         // In the order of sending, so that order is kept where the link keeps it.
-        let released = self.in_flight().filter(|message| message.waits && chosen((message.id.from, message.id.to)));
+        let released =
+            self.in_flight().filter(|message| message.waits && should_heal((message.id.from, message.id.to)));
         let released: Map<u32, MessageId> = released.map(|message| (message.serial, message.id)).collect();
         let mut last: Map<(ProcessId, ProcessId), Time> = Map::new();
         for id in released.values() {
@@ -355,10 +357,10 @@ impl World {
             let Some(message) = self.message_mut(*id) else { continue };
             (message.waits, message.waited) = (false, true);
             let sent_at = message.sent_at;
-            self.obstacles -= 1;
-            let stood = self.now.since(before.get(&link).map_or(sent_at, |cut| cut.at.max(sent_at)));
-            let Some(place) = self.find_message(*id) else { continue };
-            let mut due = self.pending[place].due.after(stood);
+            self.obstacle_count -= 1;
+            let waited_micros = self.now.since(before.get(&link).map_or(sent_at, |cut| cut.at.max(sent_at)));
+            let Some(index) = self.find_message(*id) else { continue };
+            let mut due = self.pending[index].due.after(waited_micros);
             if self.keeps_order(link.0, link.1) {
                 let last = last.get_or_insert_with(link, || due);
                 *last = due.max(*last);
@@ -378,8 +380,8 @@ impl World {
     /// Delays one message. On a link that keeps order, messages behind it wait for it, also those that are yet to be
     /// sent.
     pub(super) fn delay(&mut self, id: MessageId, micros: u64, step: &mut Step) {
-        let Some(place) = self.find_message(id) else { return };
-        let due = self.pending[place].due.after(micros);
+        let Some(index) = self.find_message(id) else { return };
+        let due = self.pending[index].due.after(micros);
         let mut behind = Map::from_iter([(step.row.message, id)]);
         if self.keeps_order(id.from, id.to) {
             let same_link = |other: &&InFlight| (other.id.from, other.id.to) == (id.from, id.to);
@@ -393,11 +395,11 @@ impl World {
     }
 
     fn reschedule(&mut self, id: MessageId, due: Time, step: &mut Step) {
-        let Some(place) = self.find_message(id) else { return };
-        if self.pending[place].due > due {
+        let Some(index) = self.find_message(id) else { return };
+        if self.pending[index].due > due {
             return;
         }
-        let Some(pending) = self.pending.remove(place) else { return };
+        let Some(pending) = self.pending.remove(index) else { return };
         if let PendingEvent::Message(message) = &pending.what {
             step.moved.push((message.serial, due));
         }
@@ -411,7 +413,7 @@ impl World {
 
     /// Refusal that names the message which must arrive before this one, on a link that keeps order. The order is that
     /// of setting out, so a copy made later stands behind what was sent in the meantime.
-    pub(super) fn blocked_by_order(&self, message: &InFlight) -> Option<Refusal> {
+    pub(super) fn fifo_refusal(&self, message: &InFlight) -> Option<Refusal> {
         let link = (message.id.from, message.id.to);
         if !self.keeps_order(link.0, link.1) {
             return None;

@@ -10,7 +10,7 @@ use super::parts::{CutLink, Host, InFlight, Pending, PendingEvent};
 use super::plan::Plan;
 use super::property::{DynGlobalState, FirstViolation, LivenessProgress, PropertyStatus, Violation};
 use super::running::HandlerCall;
-use super::script::{ScriptWatch, SkippedEntries};
+use super::script::{PatternWatch, SkippedEntries};
 use super::step::{Cause, DeliveryStatus, EventKind, EventRow, NO_PROCESS, Step, flags};
 use crate::clocks;
 use crate::faults::Fault;
@@ -26,34 +26,34 @@ pub struct World {
     /// True time at the start of the run.
     epoch: Time,
     /// Number of events so far; event 0 is the start.
-    events: u32,
+    event_count: u32,
     /// Number of messages sent, copies included.
-    pub(super) serials: u32,
-    order: u32,
+    pub(super) next_serial: u32,
+    next_tie_break: u32,
     /// Index of the first entry of the script that has not had its turn, among those that are taken in order.
-    pub(super) script_position: u32,
-    pub(super) watch: Option<Rc<ScriptWatch>>,
-    pub(super) skipped: SkippedEntries,
+    pub(super) script_index: u32,
+    pub(super) pattern_watch: Option<Rc<PatternWatch>>,
+    pub(super) skipped_entries: SkippedEntries,
     pub(super) hosts: Vec<Rc<Host>>,
     /// Pending events, the latest first, so that the next is the last.
     pub(super) pending: VecDeque<Pending>,
     /// Number of held and waiting messages and of paused processes. While it is 0, the next event is simply the
     /// earliest.
-    pub(super) obstacles: u32,
+    pub(super) obstacle_count: u32,
     /// Directed links that are cut.
     pub(super) cuts: Rc<Map<(ProcessId, ProcessId), CutLink>>,
     /// Rules for single links; `None` where there is no link.
-    pub(super) rules: Rc<Map<(ProcessId, ProcessId), Option<Network>>>,
+    pub(super) link_overrides: Rc<Map<(ProcessId, ProcessId), Option<Network>>>,
     /// Whether the plan asks of links more than delay, loss, doubling and order. While false, nothing else is looked
     /// up.
     pub(super) has_unusual_links: bool,
     /// Whether the processes follow a record.
-    pub(super) recorded: bool,
+    pub(super) is_recorded: bool,
     /// State of the omniscient observer.
     pub(super) ghost: Rc<dyn DynValue>,
     pub(super) violations: Rc<Vec<FirstViolation>>,
     /// Number of lost messages that the algorithm assumes to arrive, by link.
-    pub(super) lost: Rc<Map<(ProcessId, ProcessId), u32>>,
+    pub(super) loss_counts: Rc<Map<(ProcessId, ProcessId), u32>>,
     /// Time of the last act of the script or the user, or until which it delays a message. An early delivery does not
     /// count.
     last_disturbance: Time,
@@ -65,35 +65,36 @@ impl World {
     pub fn new(algorithm: Rc<dyn DynAlgorithm>, plan: Rc<Plan>, step: &mut Step) -> World {
         let count = plan.processes;
         let host = Rc::new(Host::unstarted());
-        let (ghost, watch, epoch) = (algorithm.ghost(), ScriptWatch::new(&plan), clocks::epoch(&plan.clocks));
-        let rules = Rc::new(super::transit::rules(&plan));
-        let has_unusual_links = !rules.is_empty() || plan.network.is_unusual() || !plan.timing.is_asynchronous();
+        let (ghost, watch, epoch) = (algorithm.ghost(), PatternWatch::new(&plan), clocks::epoch(&plan.clocks));
+        let link_overrides = Rc::new(super::transit::link_overrides(&plan));
+        let has_unusual_links =
+            !link_overrides.is_empty() || plan.network.has_rare_features() || !plan.timing.is_asynchronous();
         let recorded = algorithm.recorded().is_some();
         let mut world = World {
             algorithm,
             plan,
             now: Time::ZERO,
             epoch,
-            events: 0,
-            serials: 0,
-            order: 0,
-            script_position: 0,
-            watch,
-            skipped: SkippedEntries::default(),
+            event_count: 0,
+            next_serial: 0,
+            next_tie_break: 0,
+            script_index: 0,
+            pattern_watch: watch,
+            skipped_entries: SkippedEntries::default(),
             hosts: vec![host; usize::from(count)],
             pending: VecDeque::new(),
-            obstacles: 0,
+            obstacle_count: 0,
             cuts: Rc::default(),
-            rules,
+            link_overrides,
             has_unusual_links,
-            recorded,
+            is_recorded: recorded,
             ghost,
             violations: Rc::default(),
-            lost: Rc::default(),
+            loss_counts: Rc::default(),
             last_disturbance: Time::ZERO,
             digest: Digest::new(),
         };
-        world.set_clocks();
+        world.init_clocks();
         world.begin_event(EventKind::Start, NO_PROCESS, Cause::Clock, step);
         for process in ProcessId::all(count) {
             world.run_handler(process, HandlerCall::Start, step);
@@ -111,11 +112,11 @@ impl World {
         self.refusal(action).map_or(Ok(()), Err)?;
         match action {
             Action::Deliver { message } => match self.find_message(*message) {
-                Some(place) => self.run_pending(place, self.now, cause, step),
+                Some(index) => self.run_pending(index, self.now, cause, step),
                 None => return Err(Refusal::NotInFlight(*message)),
             },
             Action::Fire { process, timer } => match self.find_timer(*process, *timer) {
-                Some(place) => self.run_pending(place, self.now, cause, step),
+                Some(index) => self.run_pending(index, self.now, cause, step),
                 None => return Err(Refusal::NotArmed),
             },
             Action::Request { process, offer, argument } => {
@@ -147,13 +148,13 @@ impl World {
     /// that can happen. An entry that is refused then is skipped. Returns false, with nothing changed, when nothing can
     /// happen.
     pub fn advance(&mut self, step: &mut Step) -> bool {
-        let next = self.earliest();
-        let due = next.map(|place| self.pending[place].due);
+        let next = self.earliest_enabled();
+        let due = next.map(|index| self.pending[index].due);
         if self.script_is_due(due) && self.follow_script(due, step) {
             return true;
         }
-        let Some(place) = next else { return false };
-        self.run_pending(place, self.pending[place].due, Cause::Clock, step);
+        let Some(index) = next else { return false };
+        self.run_pending(index, self.pending[index].due, Cause::Clock, step);
         true
     }
 
@@ -193,12 +194,12 @@ impl World {
 
     /// Number of messages sent, copies included; the next one gets this serial.
     pub fn serials(&self) -> u32 {
-        self.serials
+        self.next_serial
     }
 
     /// Number of events so far, the start included.
     pub fn events(&self) -> u32 {
-        self.events
+        self.event_count
     }
 
     pub fn hosts(&self) -> &[Rc<Host>] {
@@ -212,7 +213,7 @@ impl World {
     /// Whether a message is held, a message waits at a cut, or a process is paused. If not, everything pending can
     /// happen.
     pub fn has_obstacles(&self) -> bool {
-        self.obstacles > 0
+        self.obstacle_count > 0
     }
 
     /// Messages in flight and armed timers, the latest first.
@@ -266,7 +267,7 @@ impl World {
             Some(LivenessProgress::Reached) => PropertyStatus::Reached,
             Some(LivenessProgress::Blocked(why)) => PropertyStatus::Blocked(why),
             Some(LivenessProgress::NotYet(why)) => {
-                let sentence = match self.overdue(property) {
+                let sentence = match self.exceeded_bound(property) {
                     _ if self.is_over() => why,
                     Some(bound) => format!("{why}, {bound} after the last fault or request"),
                     None => return PropertyStatus::Open(why),
@@ -274,7 +275,7 @@ impl World {
                 let variable =
                     self.algorithm.properties().get(usize::from(property)).map_or("", |info| interned(info.name));
                 let violation = Violation { process: None, variable, sentence };
-                PropertyStatus::Broken { event: self.events - 1, violation }
+                PropertyStatus::Broken { event: self.event_count - 1, violation }
             }
         }
     }
@@ -296,9 +297,9 @@ impl World {
 
     /// Declared bound of a liveness property, if it has passed since the last fault or request. While anything is cut,
     /// held, paused or slowed down, and on links without a bound, nothing is promised.
-    fn overdue(&self, property: u8) -> Option<Time> {
+    fn exceeded_bound(&self, property: u8) -> Option<Time> {
         let slow = self.hosts.iter().any(|host| host.percent > 100);
-        if self.obstacles > 0 || !self.cuts.is_empty() || slow {
+        if self.obstacle_count > 0 || !self.cuts.is_empty() || slow {
             return None;
         }
         let (from, delay) = self.plan.bound()?;
@@ -326,8 +327,8 @@ impl World {
     /// read to measure it.
     pub(crate) fn state_size(&self) -> (usize, usize) {
         let mut hasher = StateHasher::new(None);
-        let kept = self.hosts.iter().flat_map(|host| [&host.state, &host.stable]);
-        kept.flatten().chain([&self.ghost]).for_each(|object| (**object).print(&mut hasher));
+        let states = self.hosts.iter().flat_map(|host| [&host.state, &host.stable]);
+        states.flatten().chain([&self.ghost]).for_each(|object| (**object).print(&mut hasher));
         // What was sent to several processes at once is there once.
         let mut last: Option<&Rc<dyn DynValue>> = None;
         for pending in &self.pending {
@@ -336,7 +337,7 @@ impl World {
                 (**payload).print(&mut hasher);
             }
         }
-        let (read, copied) = hasher.words();
+        let (read, copied) = hasher.word_counts();
         (8 * copied, read)
     }
 
@@ -352,22 +353,22 @@ impl World {
     }
 
     /// Place of the earliest event that can happen. Paused processes and held messages are passed over.
-    fn earliest(&self) -> Option<usize> {
-        if self.obstacles == 0 {
+    fn earliest_enabled(&self) -> Option<usize> {
+        if self.obstacle_count == 0 {
             return self.pending.len().checked_sub(1);
         }
-        (0..self.pending.len()).rev().find(|&place| self.obstacle(&self.pending[place]).is_none())
+        (0..self.pending.len()).rev().find(|&index| self.pending_refusal(&self.pending[index]).is_none())
     }
 
-    /// Runs the pending event at `place`, at the time `at` or now, whichever is later.
-    fn run_pending(&mut self, place: usize, at: Time, cause: Cause, step: &mut Step) {
-        let Some(pending) = self.pending.remove(place) else { return };
+    /// Runs the pending event at `index`, at the time `at` or now, whichever is later.
+    fn run_pending(&mut self, index: usize, at: Time, cause: Cause, step: &mut Step) {
+        let Some(pending) = self.pending.remove(index) else { return };
         self.now = self.now.max(at);
         match pending.what {
             PendingEvent::Timer { process, timer } => {
                 let host = Rc::make_mut(&mut self.hosts[process.index()]);
                 host.timers.retain(|armed| armed.timer != timer);
-                let kind = if self.recorded { EventKind::Local } else { EventKind::Fire };
+                let kind = if self.is_recorded { EventKind::Local } else { EventKind::Fire };
                 self.begin_event(kind, process, cause, step);
                 self.digest.mix(u64::from(timer));
                 step.row.timer = timer;
@@ -377,10 +378,10 @@ impl World {
             PendingEvent::Message(message) => {
                 let id = message.id;
                 if message.held {
-                    self.obstacles -= 1;
+                    self.obstacle_count -= 1;
                 }
                 let receiver = &self.hosts[id.to.index()];
-                let (kind, end) = match receiver.state.is_none() {
+                let (kind, loss) = match receiver.state.is_none() {
                     true => (EventKind::LostAtCrashed, Some(DeliveryStatus::ReceiverDown)),
                     false if receiver.faults().is_some() && self.omits_to_receive(id) => {
                         (EventKind::Omitted, Some(DeliveryStatus::Omitted))
@@ -392,10 +393,10 @@ impl World {
                 (step.row.peer, step.row.message) = (id.from, message.serial);
                 self.digest.mix(digest_of(&id));
                 step.about = Some(message.kind);
-                if end == Some(DeliveryStatus::Corrupted) {
+                if loss == Some(DeliveryStatus::Corrupted) {
                     self.note_loss(id);
                 }
-                if let Some(fate) = end {
+                if let Some(fate) = loss {
                     step.fates.push((message.serial, fate));
                     self.finish_event(None, step);
                     return;
@@ -424,7 +425,7 @@ impl World {
         step.row.kind = kind;
         step.row.process = process;
         step.row.at = self.now;
-        step.row.first_sent = self.serials;
+        step.row.first_sent = self.next_serial;
         step.row.flags = match cause {
             Cause::Clock => 0,
             Cause::Script => flags::SCRIPT,
@@ -451,32 +452,32 @@ impl World {
         }
         let before = self.violations.len();
         let global = DynGlobalState::new(&self.hosts, &*self.ghost, self.true_time(), touched);
-        if let Some(ghost) = self.algorithm.watch_and_check(&global, self.events, &mut self.violations) {
+        if let Some(ghost) = self.algorithm.watch_and_check(&global, self.event_count, &mut self.violations) {
             self.ghost = ghost;
         }
         if self.violations.len() > before {
             step.row.flags |= flags::VIOLATION;
         }
-        self.events += 1;
-        if self.watch.is_some() {
+        self.event_count += 1;
+        if self.pattern_watch.is_some() {
             self.update_watch(step);
         }
     }
 
     /// Adds a pending event under its time; among equal times the first stays first.
     pub(super) fn schedule(&mut self, due: Time, what: PendingEvent) -> u32 {
-        let order = self.order;
-        self.order += 1;
-        let place = self.place(due, order).unwrap_or_else(|place| place);
-        self.pending.insert(place, Pending { due, order, what });
-        order
+        let tie_break = self.next_tie_break;
+        self.next_tie_break += 1;
+        let index = self.search_pending(due, tie_break).unwrap_or_else(|index| index);
+        self.pending.insert(index, Pending { due, tie_break, what });
+        tie_break
     }
 
     /// Place of (due, order) in the list of pending events, which runs from latest to earliest.
-    pub(super) fn place(&self, due: Time, order: u32) -> Result<usize, usize> {
+    pub(super) fn search_pending(&self, due: Time, tie_break: u32) -> Result<usize, usize> {
         // One number is compared without a branch, and every event comes here several times.
-        let key = |due: Time, order: u32| u128::from(due.0) << 32 | u128::from(order);
-        self.pending.binary_search_by(|pending| key(due, order).cmp(&key(pending.due, pending.order)))
+        let key = |due: Time, tie_break: u32| u128::from(due.0) << 32 | u128::from(tie_break);
+        self.pending.binary_search_by(|pending| key(due, tie_break).cmp(&key(pending.due, pending.tie_break)))
     }
 
     /// Style of the role of a process, for pictures of a moment. A crashed process has the plain style.

@@ -19,7 +19,7 @@ pub struct Branch {
 
 /// Branch that was removed from the tree, with all that is needed to restore it.
 pub struct RemovedBranch {
-    at: usize,
+    index: usize,
     branch: Branch,
     /// Branches that had left it, by their places without it, each with the event at which it left.
     children: Vec<(usize, u32)>,
@@ -27,8 +27,8 @@ pub struct RemovedBranch {
 
 impl RemovedBranch {
     /// Place of the branch in the tree.
-    pub fn place(&self) -> usize {
-        self.at
+    pub fn index(&self) -> usize {
+        self.index
     }
 
     pub fn name(&self) -> &str {
@@ -43,41 +43,41 @@ pub struct BranchFuture {
     pub shared: u32,
     pub recording: Recording,
     /// Branches that left the future which is not in place, each with the event at which it left.
-    left: Vec<(usize, u32)>,
+    children: Vec<(usize, u32)>,
 }
 
 impl BranchFuture {
     pub fn new(branch: usize, shared: u32, recording: Recording) -> BranchFuture {
-        BranchFuture { branch, shared, recording, left: Vec::new() }
+        BranchFuture { branch, shared, recording, children: Vec::new() }
     }
 }
 
 /// Tree of branches: all runs that grew from one start. There is at least one.
 #[derive(Clone)]
 pub struct BranchTree {
-    list: Vec<Branch>,
+    branches: Vec<Branch>,
 }
 
 impl BranchTree {
     pub fn new(recording: Recording) -> BranchTree {
-        BranchTree { list: vec![Branch { name: "main".to_owned(), parent: None, starred: false, recording }] }
+        BranchTree { branches: vec![Branch { name: "main".to_owned(), parent: None, starred: false, recording }] }
     }
 
     pub fn list(&self) -> &[Branch] {
-        &self.list
+        &self.branches
     }
 
     pub fn get(&self, branch: usize) -> &Branch {
-        &self.list[branch.min(self.list.len() - 1)]
+        &self.branches[branch.min(self.branches.len() - 1)]
     }
 
     pub fn get_mut(&mut self, branch: usize) -> &mut Branch {
-        let last = self.list.len() - 1;
-        &mut self.list[branch.min(last)]
+        let last = self.branches.len() - 1;
+        &mut self.branches[branch.min(last)]
     }
 
     pub fn is_full(&self) -> bool {
-        self.list.len() >= MAX_BRANCHES
+        self.branches.len() >= MAX_BRANCHES
     }
 
     /// Applies `action` after `event` on this branch. At the newest event the branch grows; in the past a new branch
@@ -88,8 +88,8 @@ impl BranchTree {
             self.get_mut(branch).recording = fork;
             return Ok(branch);
         }
-        self.list.push(Branch { name, parent: Some((branch, event)), starred: false, recording: fork });
-        Ok(self.list.len() - 1)
+        self.branches.push(Branch { name, parent: Some((branch, event)), starred: false, recording: fork });
+        Ok(self.branches.len() - 1)
     }
 
     /// Replaces the script of a branch. If that changes nothing up to `event`, and nothing that other branches share,
@@ -102,18 +102,19 @@ impl BranchTree {
         (script, decisions): (Vec<ScriptEntry>, &[Decision]),
         name: String,
     ) -> (usize, u32) {
-        let (recording, same) = self.get(branch).recording.rerun_with_script(script, decisions);
-        let left_later = |other: &Branch| other.parent.is_some_and(|(parent, from)| parent == branch && from > same);
-        if same >= event && !self.list.iter().any(left_later) {
+        let (recording, last_shared) = self.get(branch).recording.rerun_with_script(script, decisions);
+        let forked_later =
+            |other: &Branch| other.parent.is_some_and(|(parent, from)| parent == branch && from > last_shared);
+        if last_shared >= event && !self.branches.iter().any(forked_later) {
             self.get_mut(branch).recording = recording;
-            return (branch, same);
+            return (branch, last_shared);
         }
-        self.list.push(Branch { name, parent: Some((branch, same)), starred: false, recording });
-        (self.list.len() - 1, same)
+        self.branches.push(Branch { name, parent: Some((branch, last_shared)), starred: false, recording });
+        (self.branches.len() - 1, last_shared)
     }
 
     /// Adds a branch that a document describes, with a script of its own if it has one. `parent` must exist.
-    pub fn replace_branches(
+    pub fn add_from_document(
         &mut self,
         name: String,
         parent: usize,
@@ -121,11 +122,11 @@ impl BranchTree {
         decisions: Vec<Decision>,
         script: Option<Vec<ScriptEntry>>,
     ) {
-        let parents = &self.get(parent).recording;
+        let parent_recording = &self.get(parent).recording;
         let recording = match script {
-            None => parents.truncated_with(from, decisions),
+            None => parent_recording.truncated_with(from, decisions),
             Some(script) => {
-                let (mut recording, _) = parents.with_script(script, parents.decisions());
+                let (mut recording, _) = parent_recording.with_script(script, parent_recording.decisions());
                 recording.record_to(from + 1);
                 recording.truncated_with(from, decisions)
             }
@@ -135,11 +136,11 @@ impl BranchTree {
 
     /// Adds a run as a branch that leaves this one after this event.
     pub fn add(&mut self, name: String, parent: (usize, u32), starred: bool, recording: Recording) {
-        self.list.push(Branch { name, parent: Some(parent), starred, recording });
+        self.branches.push(Branch { name, parent: Some(parent), starred, recording });
     }
 
     /// Last event that two branches share, given where they left the tree.
-    pub fn shared(&self, one: usize, other: usize) -> u32 {
+    pub fn last_shared_event(&self, one: usize, other: usize) -> u32 {
         let mut ends = [(one, u32::MAX), (other, u32::MAX)];
         // A branch stands after the one that it left.
         while ends[0].0 != ends[1].0 {
@@ -156,14 +157,15 @@ impl BranchTree {
     /// future is back.
     pub fn exchange(&mut self, future: &mut BranchFuture) {
         std::mem::swap(&mut self.get_mut(future.branch).recording, &mut future.recording);
-        let back = std::mem::take(&mut future.left);
-        for (place, from) in &back {
-            self.get_mut(*place).parent = Some((future.branch, *from));
+        let restored = std::mem::take(&mut future.children);
+        for (index, from) in &restored {
+            self.get_mut(*index).parent = Some((future.branch, *from));
         }
-        let gone = |parent: &(usize, u32)| back.is_empty() && parent.0 == future.branch && parent.1 > future.shared;
-        for (place, other) in self.list.iter_mut().enumerate() {
-            if let Some(parent) = other.parent.filter(gone) {
-                future.left.push((place, parent.1));
+        let is_orphaned =
+            |parent: &(usize, u32)| restored.is_empty() && parent.0 == future.branch && parent.1 > future.shared;
+        for (index, other) in self.branches.iter_mut().enumerate() {
+            if let Some(parent) = other.parent.filter(is_orphaned) {
+                future.children.push((index, parent.1));
                 other.parent = Some((parent.0, future.shared));
             }
         }
@@ -172,32 +174,32 @@ impl BranchTree {
     /// Removes a branch. Branches that left it now leave its parent, at an event up to which all three are alike. The
     /// first branch cannot be removed: `None`.
     pub fn remove(&mut self, branch: usize) -> Option<RemovedBranch> {
-        let (grandparent, left) = self.list.get(branch)?.parent?;
-        let removed = self.list.remove(branch);
+        let (grandparent, fork_event) = self.branches.get(branch)?.parent?;
+        let removed = self.branches.remove(branch);
         let mut children = Vec::new();
-        for (place, other) in self.list.iter_mut().enumerate() {
+        for (index, other) in self.branches.iter_mut().enumerate() {
             match &mut other.parent {
                 Some((parent, from)) if *parent == branch => {
-                    children.push((place, *from));
-                    (*parent, *from) = (grandparent, left.min(*from));
+                    children.push((index, *from));
+                    (*parent, *from) = (grandparent, fork_event.min(*from));
                 }
                 Some((parent, _)) if *parent > branch => *parent -= 1,
                 _ => {}
             }
         }
-        Some(RemovedBranch { at: branch, branch: removed, children })
+        Some(RemovedBranch { index: branch, branch: removed, children })
     }
 
     /// Restores a removed branch. Changes of the tree since then must have been undone before.
-    pub fn restore(&mut self, RemovedBranch { at, branch, children }: RemovedBranch) {
-        for (place, other) in self.list.iter_mut().enumerate() {
-            let own = children.iter().find(|(child, _)| *child == place);
-            match (&mut other.parent, own) {
-                (parent, Some((_, from))) => *parent = Some((at, *from)),
-                (Some((parent, _)), None) if *parent >= at => *parent += 1,
+    pub fn restore(&mut self, RemovedBranch { index, branch, children }: RemovedBranch) {
+        for (other_index, other) in self.branches.iter_mut().enumerate() {
+            let as_child = children.iter().find(|(child, _)| *child == other_index);
+            match (&mut other.parent, as_child) {
+                (parent, Some((_, from))) => *parent = Some((index, *from)),
+                (Some((parent, _)), None) if *parent >= index => *parent += 1,
                 _ => {}
             }
         }
-        self.list.insert(at.min(self.list.len()), branch);
+        self.branches.insert(index.min(self.branches.len()), branch);
     }
 }

@@ -3,19 +3,19 @@
 
 use std::rc::Rc;
 
-const CHUNK: usize = 1024;
+const CHUNK_LEN: usize = 1024;
 
 #[derive(Clone, Debug)]
 pub struct ChunkedVec<T> {
     chunks: Vec<Rc<Vec<T>>>,
     length: usize,
     /// Number of items at the beginning that are forgotten: whole chunks of them. The others keep their indices.
-    forgotten: usize,
+    forgotten_len: usize,
 }
 
 impl<T> Default for ChunkedVec<T> {
     fn default() -> Self {
-        ChunkedVec { chunks: Vec::new(), length: 0, forgotten: 0 }
+        ChunkedVec { chunks: Vec::new(), length: 0, forgotten_len: 0 }
     }
 }
 
@@ -26,20 +26,20 @@ impl<T: Clone> ChunkedVec<T> {
     }
 
     /// Index of the first item that is not forgotten.
-    pub fn first(&self) -> usize {
-        self.forgotten
+    pub fn first_index(&self) -> usize {
+        self.forgotten_len
     }
 
     /// Number of items that are not forgotten.
-    pub fn held(&self) -> usize {
-        self.length - self.forgotten
+    pub fn retained_len(&self) -> usize {
+        self.length - self.forgotten_len
     }
 
-    /// Forgets items before `place`, as far as they fill chunks.
-    pub fn forget(&mut self, place: usize) {
-        let chunks = (place.min(self.length).saturating_sub(self.forgotten)) / CHUNK;
+    /// Forgets items before `index`, as far as they fill chunks.
+    pub fn forget_before(&mut self, index: usize) {
+        let chunks = (index.min(self.length).saturating_sub(self.forgotten_len)) / CHUNK_LEN;
         self.chunks.drain(..chunks);
-        self.forgotten += chunks * CHUNK;
+        self.forgotten_len += chunks * CHUNK_LEN;
     }
 
     pub fn is_empty(&self) -> bool {
@@ -47,8 +47,8 @@ impl<T: Clone> ChunkedVec<T> {
     }
 
     pub fn push(&mut self, item: T) {
-        if self.length.is_multiple_of(CHUNK) {
-            self.chunks.push(Rc::new(Vec::with_capacity(CHUNK)));
+        if self.length.is_multiple_of(CHUNK_LEN) {
+            self.chunks.push(Rc::new(Vec::with_capacity(CHUNK_LEN)));
         }
         if let Some(last) = self.chunks.last_mut() {
             Rc::make_mut(last).push(item);
@@ -57,25 +57,25 @@ impl<T: Clone> ChunkedVec<T> {
     }
 
     pub fn get(&self, index: usize) -> Option<&T> {
-        self.chunks.get(index.checked_sub(self.forgotten)? / CHUNK)?.get(index % CHUNK)
+        self.chunks.get(index.checked_sub(self.forgotten_len)? / CHUNK_LEN)?.get(index % CHUNK_LEN)
     }
 
     pub fn get_mut(&mut self, index: usize) -> Option<&mut T> {
-        let chunk = index.checked_sub(self.forgotten)? / CHUNK;
-        Rc::make_mut(self.chunks.get_mut(chunk)?).get_mut(index % CHUNK)
+        let chunk = index.checked_sub(self.forgotten_len)? / CHUNK_LEN;
+        Rc::make_mut(self.chunks.get_mut(chunk)?).get_mut(index % CHUNK_LEN)
     }
 
     /// Removes all items but the first `length`. Forgotten ones count as kept.
     pub fn truncate(&mut self, length: usize) {
-        let length = length.max(self.forgotten);
+        let length = length.max(self.forgotten_len);
         if length >= self.length {
             return;
         }
-        self.chunks.truncate((length - self.forgotten).div_ceil(CHUNK));
-        if !length.is_multiple_of(CHUNK)
+        self.chunks.truncate((length - self.forgotten_len).div_ceil(CHUNK_LEN));
+        if !length.is_multiple_of(CHUNK_LEN)
             && let Some(last) = self.chunks.last_mut()
         {
-            Rc::make_mut(last).truncate(length % CHUNK);
+            Rc::make_mut(last).truncate(length % CHUNK_LEN);
         }
         self.length = length;
     }
@@ -117,11 +117,11 @@ mod tests {
         let mut numbers = ChunkedVec::default();
         (0..3000).for_each(|number| numbers.push(number));
         let whole = numbers.clone();
-        numbers.forget(1000);
-        assert_eq!((numbers.first(), numbers.held()), (0, 3000));
-        numbers.forget(2100);
-        numbers.forget(500);
-        assert_eq!((numbers.first(), numbers.held(), numbers.len()), (2048, 952, 3000));
+        numbers.forget_before(1000);
+        assert_eq!((numbers.first_index(), numbers.retained_len()), (0, 3000));
+        numbers.forget_before(2100);
+        numbers.forget_before(500);
+        assert_eq!((numbers.first_index(), numbers.retained_len(), numbers.len()), (2048, 952, 3000));
         assert_eq!((numbers.get(2047), numbers.get(2048), numbers.get(2999)), (None, Some(&2048), Some(&2999)));
         assert_eq!(numbers.get_mut(2047), None);
         assert_eq!(numbers.get_mut(2048), Some(&mut 2048));
@@ -131,7 +131,7 @@ mod tests {
         numbers.truncate(2050);
         assert_eq!((numbers.len(), numbers.get(2049), numbers.get(2050)), (2050, Some(&2049), None));
         numbers.truncate(0);
-        assert_eq!((numbers.len(), numbers.held()), (2048, 0));
+        assert_eq!((numbers.len(), numbers.retained_len()), (2048, 0));
         numbers.push(7);
         assert_eq!((numbers.get(2048), whole.get(0)), (Some(&7), Some(&0)));
     }

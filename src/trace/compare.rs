@@ -14,7 +14,7 @@ use crate::model::{Map, ProcessId, digest_of};
 use crate::sim::{Action, EventKind, EventRow, NO_MESSAGE, Step, World};
 
 /// Number of events after the divergence that are compared; later ones are not.
-pub const MOST_COMPARED: u32 = 20_000;
+pub const MAX_COMPARED_EVENTS: u32 = 20_000;
 
 /// Side of a comparison: which of the two runs.
 pub type ComparedSide = usize;
@@ -65,7 +65,7 @@ pub struct LocalHistoryMatch {
 
 impl LocalHistoryMatch {
     /// Whether the process cannot tell the two runs apart.
-    pub fn is_twin(&self) -> bool {
+    pub fn is_indistinguishable(&self) -> bool {
         self.differs == [None, None]
     }
 }
@@ -81,11 +81,11 @@ pub struct DifferenceCause {
 
 /// Event after the divergence, as the comparison keeps it.
 #[derive(Clone, Copy)]
-struct Entry {
+struct ComparedEvent {
     /// Lane: a process, or one after the last for events without a process.
     lane: u16,
     /// Index in the lane.
-    nth: u32,
+    index_in_lane: u32,
     /// Digest of what makes the event happen: this message, the k-th firing of this timer …
     trigger: u64,
     /// Digest of the local history up to the event.
@@ -95,15 +95,15 @@ struct Entry {
 }
 
 /// Data of one run of the comparison.
-struct Run {
+struct ComparedRun {
     /// World after the last event that was added.
     world: Rc<World>,
-    entries: Vec<Entry>,
+    entries: Vec<ComparedEvent>,
     /// Events of each lane.
     lanes: Vec<Vec<u32>>,
     /// Event of each trigger, by lane.
     triggers: Vec<Map<u64, u32>>,
-    counts: Map<u64, u32>,
+    cause_counts: Map<u64, u32>,
     histories: Vec<u64>,
 }
 
@@ -111,7 +111,7 @@ struct Run {
 pub struct RunComparison {
     /// Last event that both runs share.
     pub base: u32,
-    runs: [Run; 2],
+    runs: [ComparedRun; 2],
 }
 
 impl RunComparison {
@@ -130,12 +130,12 @@ impl RunComparison {
         }
         let run = |recording: &Recording| {
             let lanes = usize::from(recording.plan().processes) + 1;
-            Run {
+            ComparedRun {
                 world: recording.world_at(base),
                 entries: Vec::new(),
                 lanes: vec![Vec::new(); lanes],
                 triggers: vec![Map::new(); lanes],
-                counts: Map::new(),
+                cause_counts: Map::new(),
                 histories: vec![0; lanes],
             }
         };
@@ -147,7 +147,7 @@ impl RunComparison {
     /// Adds the events that have been recorded since.
     pub fn extend(&mut self, recordings: [&Recording; 2]) {
         for (run, recording) in self.runs.iter_mut().zip(recordings) {
-            let end = recording.last().min(self.base.saturating_add(MOST_COMPARED));
+            let end = recording.last().min(self.base.saturating_add(MAX_COMPARED_EVENTS));
             let mut step = Step::default();
             let mut at = self.base + run.entries.len() as u32;
             while at < end {
@@ -189,19 +189,20 @@ impl RunComparison {
     }
 
     /// Event of the same process in the other run that has the same local history.
-    fn same_event(&self, side: ComparedSide, entry: &Entry) -> Option<u32> {
+    fn same_event(&self, side: ComparedSide, entry: &ComparedEvent) -> Option<u32> {
         let lane = &self.runs[1 - side].lanes[usize::from(entry.lane)];
-        let event =
-            lane.get(entry.nth as usize).filter(|_| usize::from(entry.lane) + 1 < self.runs[side].lanes.len())?;
+        let event = lane
+            .get(entry.index_in_lane as usize)
+            .filter(|_| usize::from(entry.lane) + 1 < self.runs[side].lanes.len())?;
         self.entry(1 - side, *event).is_some_and(|it| it.history == entry.history).then_some(*event)
     }
 
-    fn entry(&self, side: ComparedSide, event: u32) -> Option<&Entry> {
+    fn entry(&self, side: ComparedSide, event: u32) -> Option<&ComparedEvent> {
         self.runs[side].entries.get(event.checked_sub(self.base + 1)? as usize)
     }
 
     /// Moment of the other run that corresponds to this one.
-    pub fn linked(&self, recordings: [&Recording; 2], side: ComparedSide, event: u32, align: Alignment) -> u32 {
+    pub fn aligned_event(&self, recordings: [&Recording; 2], side: ComparedSide, event: u32, align: Alignment) -> u32 {
         let other = recordings[1 - side];
         if event <= self.base {
             return event;
@@ -210,7 +211,7 @@ impl RunComparison {
             Alignment::Step => event,
             Alignment::Time => {
                 let now = recordings[side].row(event).map_or(crate::model::Time::ZERO, |row| row.at);
-                other.before(now.after(1)).max(self.base)
+                other.last_event_before(now.after(1)).max(self.base)
             }
             Alignment::Match => {
                 let earlier = (self.base + 1..=event.min(self.last(side))).rev();
@@ -221,7 +222,7 @@ impl RunComparison {
     }
 
     /// Agreement of the local histories of a process up to a moment of each run.
-    pub fn alike(&self, process: ProcessId, until: [u32; 2]) -> LocalHistoryMatch {
+    pub fn local_history_match(&self, process: ProcessId, until: [u32; 2]) -> LocalHistoryMatch {
         let lane = |side: ComparedSide| {
             let events = &self.runs[side].lanes[process.index()];
             &events[..events.partition_point(|event| *event <= until[side])]
@@ -256,16 +257,16 @@ impl RunComparison {
         let causal_order = recordings[side].causal_order();
         let end = causal_order.point(target)?;
         let lanes = &self.runs[side].lanes[..usize::from(causal_order.processes())];
-        let first = |lane: &Vec<u32>| {
+        let root_in_lane = |lane: &Vec<u32>| {
             let differs = |event: &u32| !matches!(self.pairing(side, *event), EventMatch::Same(_));
             let point = lane.iter().copied().find(differs).and_then(|event| causal_order.point(event))?;
             // What was caused by something that differs is not where it began.
-            let began = causal_order.cause(point).is_none_or(|cause| {
+            let is_root = causal_order.cause(point).is_none_or(|cause| {
                 cause.event <= self.base || matches!(self.pairing(side, cause.event), EventMatch::Same(_))
             });
-            began.then_some(point)
+            is_root.then_some(point)
         };
-        let paths = lanes.iter().filter_map(first).filter_map(|root| {
+        let paths = lanes.iter().filter_map(root_in_lane).filter_map(|root| {
             let hops = if root == end { Vec::new() } else { causal_order.path(root, end)? };
             Some(DifferenceCause { side, root, hops, target })
         });
@@ -299,7 +300,7 @@ impl RunComparison {
     }
 }
 
-impl Run {
+impl ComparedRun {
     fn add_event(&mut self, recording: &Recording, at: u32, step: &mut Step) {
         let event = at + 1;
         let Some(row) = recording.row(event) else { return };
@@ -311,7 +312,7 @@ impl Run {
         recording.replay(Rc::make_mut(&mut self.world), at, step);
         let process = process_of(row).filter(|process| process.index() + 1 < self.lanes.len());
         let lane = process.map_or(self.lanes.len() - 1, ProcessId::index);
-        let asked = match recording.act(event) {
+        let request = match recording.act(event) {
             Some(Action::Request { offer, argument, .. }) => Some((*offer, *argument)),
             _ => None,
         };
@@ -319,18 +320,24 @@ impl Run {
         // The same event may have different numbers in two records.
         let timer = if recording.algorithm().recorded().is_some() { 0 } else { row.timer };
         let cause = digest_of(&(lane, row.kind, id, timer, act));
-        let count = self.counts.get_or_insert_with(cause, || 0);
+        let count = self.cause_counts.get_or_insert_with(cause, || 0);
         *count += 1;
         let trigger = digest_of(&(cause, *count));
         let host = process.and_then(|process| self.world.host(process));
         let state = host.and_then(|host| host.state.as_ref()).map(|state| state.digest());
         let stable = host.and_then(|host| host.stable.as_ref()).map(|stable| stable.digest());
         let outcome = digest_of(&(sender, content, state, stable));
-        let perceived = digest_of(&(row.kind, timer, asked, outcome));
+        let perceived = digest_of(&(row.kind, timer, request, outcome));
         let history = digest_of(&(self.histories[lane], perceived));
         self.histories[lane] = history;
         self.triggers[lane].insert(trigger, event);
-        self.entries.push(Entry { lane: lane as u16, nth: self.lanes[lane].len() as u32, trigger, history, outcome });
+        self.entries.push(ComparedEvent {
+            lane: lane as u16,
+            index_in_lane: self.lanes[lane].len() as u32,
+            trigger,
+            history,
+            outcome,
+        });
         self.lanes[lane].push(event);
     }
 }
@@ -339,20 +346,20 @@ impl Run {
 fn longest_rising_chain(pairs: &[(u32, u32)]) -> Vec<(u32, u32)> {
     // Of the chains of each length, the pair that ends the one whose end is least.
     let mut ends: Vec<usize> = Vec::new();
-    let mut before: Vec<Option<usize>> = Vec::with_capacity(pairs.len());
-    for (place, pair) in pairs.iter().enumerate() {
+    let mut predecessors: Vec<Option<usize>> = Vec::with_capacity(pairs.len());
+    for (index, pair) in pairs.iter().enumerate() {
         let length = ends.partition_point(|end| pairs[*end].1 < pair.1);
-        before.push(length.checked_sub(1).map(|length| ends[length]));
+        predecessors.push(length.checked_sub(1).map(|length| ends[length]));
         match ends.get_mut(length) {
-            Some(end) => *end = place,
-            None => ends.push(place),
+            Some(end) => *end = index,
+            None => ends.push(index),
         }
     }
     let mut chain = Vec::new();
     let mut at = ends.last().copied();
-    while let Some(place) = at {
-        chain.push(pairs[place]);
-        at = before[place];
+    while let Some(index) = at {
+        chain.push(pairs[index]);
+        at = predecessors[index];
     }
     chain.reverse();
     chain

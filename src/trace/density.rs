@@ -38,9 +38,9 @@ pub const CLASSES: usize = 7;
 pub type ClassCounts = [u32; CLASSES];
 
 /// Greatest number of lanes that are counted apart; with more processes, neighbours are counted together.
-const GROUPS: usize = 64;
+const MAX_GROUPS: usize = 64;
 /// Number of words that a block keeps of a group: its counts, its badge, its condition.
-const WORDS: usize = CLASSES + 2;
+const WORDS_PER_GROUP: usize = CLASSES + 2;
 const ROLES: [RoleStyle; 7] = [
     RoleStyle::Plain,
     RoleStyle::Leader,
@@ -62,7 +62,7 @@ impl EventTag {
 
     /// Group of the process, if the event has one.
     pub fn group(self) -> Option<usize> {
-        (self != EventTag::NONE).then_some(usize::from(self.0 >> 3) % GROUPS)
+        (self != EventTag::NONE).then_some(usize::from(self.0 >> 3) % MAX_GROUPS)
     }
 
     /// Number of the class, if the event is counted.
@@ -106,12 +106,12 @@ impl ProcessCondition {
         ProcessCondition { status, role: row.role, badge: row.badge }
     }
 
-    fn words(self) -> [u32; 2] {
-        let place = STATUSES.iter().position(|status| *status == self.status).unwrap_or(0);
-        [self.badge, place as u32 + 4 * self.role as u32]
+    fn encode(self) -> [u32; 2] {
+        let status_index = STATUSES.iter().position(|status| *status == self.status).unwrap_or(0);
+        [self.badge, status_index as u32 + 4 * self.role as u32]
     }
 
-    fn read([badge, word]: [u32; 2]) -> ProcessCondition {
+    fn decode([badge, word]: [u32; 2]) -> ProcessCondition {
         let status = STATUSES.get((word % 4) as usize).copied().unwrap_or(ProcessStatus::Up);
         ProcessCondition { status, role: ROLES.get((word / 4) as usize).copied().unwrap_or(RoleStyle::Plain), badge }
     }
@@ -138,77 +138,77 @@ pub fn is_decision(row: &EventRow) -> bool {
 /// Whether the event must be visible however small the picture is. Decisions must be, too, but there may be too many of
 /// them for a list.
 pub fn is_rare(row: &EventRow) -> bool {
-    row.kind.is_done() || row.has(flags::USER | flags::VIOLATION | flags::CRASHED)
+    row.kind.is_injected_fault() || row.has(flags::USER | flags::VIOLATION | flags::CRASHED)
 }
 
 #[derive(Clone)]
 pub struct EventDensity {
     processes: u16,
     /// Number of processes that are counted together.
-    each: u16,
+    group_size: u16,
     /// Number of events in a block: a power of two.
-    block: u32,
+    block_len: u32,
     length: u32,
     /// Counts of each group, and the condition of its last process that did something.
-    now: Vec<u32>,
-    /// Values of `now` at the beginning of each block, one after the other.
+    totals: Vec<u32>,
+    /// Values of `totals` at the beginning of each block, one after the other.
     blocks: ChunkedVec<u32>,
     tags: ChunkedVec<EventTag>,
-    rare: Vec<u32>,
+    rare_events: Vec<u32>,
 }
 
 impl EventDensity {
     pub fn new(processes: u16) -> EventDensity {
-        let each = processes.div_ceil(GROUPS as u16).max(1);
-        let groups = usize::from(processes.div_ceil(each)).max(1);
+        let group_size = processes.div_ceil(MAX_GROUPS as u16).max(1);
+        let groups = usize::from(processes.div_ceil(group_size)).max(1);
         // So that a block takes less than a byte an event.
-        let block = (groups * WORDS * size_of::<u32>()).next_power_of_two().max(128) as u32;
-        let mut now = vec![0; groups * WORDS];
-        let start = ProcessCondition::START.words();
-        for group in now.chunks_exact_mut(WORDS) {
+        let block_len = (groups * WORDS_PER_GROUP * size_of::<u32>()).next_power_of_two().max(128) as u32;
+        let mut totals = vec![0; groups * WORDS_PER_GROUP];
+        let start = ProcessCondition::START.encode();
+        for group in totals.chunks_exact_mut(WORDS_PER_GROUP) {
             group[CLASSES..].copy_from_slice(&start);
         }
         EventDensity {
             processes,
-            each,
-            block,
+            group_size,
+            block_len,
             length: 0,
-            now,
+            totals,
             blocks: ChunkedVec::default(),
             tags: ChunkedVec::default(),
-            rare: Vec::new(),
+            rare_events: Vec::new(),
         }
     }
 
     /// Sets the condition of a process before the first event.
     pub fn start(&mut self, process: ProcessId, condition: ProcessCondition) {
-        let start = self.group(process) * WORDS + CLASSES;
-        if let Some(words) = self.now.get_mut(start..start + 2) {
-            words.copy_from_slice(&condition.words());
+        let start = self.group(process) * WORDS_PER_GROUP + CLASSES;
+        if let Some(words) = self.totals.get_mut(start..start + 2) {
+            words.copy_from_slice(&condition.encode());
         }
     }
 
     /// Adds the next event. `family` is that of the message it is about.
     pub fn push(&mut self, row: &EventRow, family: Option<MessageFamily>) {
-        if self.length.is_multiple_of(self.block) {
-            self.now.iter().for_each(|word| self.blocks.push(*word));
+        if self.length.is_multiple_of(self.block_len) {
+            self.totals.iter().for_each(|word| self.blocks.push(*word));
         }
         let process = row.at_process().filter(|process| process.0 < self.processes);
         let mut tag = EventTag::NONE;
         if let Some(process) = process {
-            let place = self.group(process);
-            let group = &mut self.now[place * WORDS..(place + 1) * WORDS];
+            let group_index = self.group(process);
+            let group = &mut self.totals[group_index * WORDS_PER_GROUP..(group_index + 1) * WORDS_PER_GROUP];
             let class = class_of(row, family).map(|class| class as usize);
             if let Some(class) = class {
                 group[class] += 1;
             }
-            tag.0 = class.map_or(EventTag::UNCOUNTED, |class| class as u16) | (place as u16) << 3;
+            tag.0 = class.map_or(EventTag::UNCOUNTED, |class| class as u16) | (group_index as u16) << 3;
             if is_decision(row) {
                 group[EventClass::Decision as usize] += 1;
                 tag.0 |= EventTag::DECISION;
             }
             let before = [group[CLASSES], group[CLASSES + 1]];
-            let after = ProcessCondition::read(before).after(row).words();
+            let after = ProcessCondition::decode(before).after(row).encode();
             if before != after {
                 group[CLASSES..].copy_from_slice(&after);
                 tag.0 |= EventTag::CHANGED;
@@ -216,7 +216,7 @@ impl EventDensity {
         }
         self.tags.push(tag);
         if is_rare(row) {
-            self.rare.push(self.length);
+            self.rare_events.push(self.length);
         }
         self.length += 1;
     }
@@ -235,47 +235,47 @@ impl EventDensity {
         if events >= self.length {
             return;
         }
-        self.length = events / self.block * self.block;
-        let words = self.now.len();
-        let first = (self.length / self.block) as usize * words;
-        for (place, word) in self.now.iter_mut().enumerate() {
-            *word = self.blocks.get(first + place).copied().unwrap_or(0);
+        self.length = events / self.block_len * self.block_len;
+        let words = self.totals.len();
+        let first = (self.length / self.block_len) as usize * words;
+        for (index, word) in self.totals.iter_mut().enumerate() {
+            *word = self.blocks.get(first + index).copied().unwrap_or(0);
         }
         self.blocks.truncate(first);
         self.tags.truncate(self.length as usize);
-        self.rare.truncate(self.rare.partition_point(|event| *event < self.length));
+        self.rare_events.truncate(self.rare_events.partition_point(|event| *event < self.length));
     }
 
     /// Number of events in a block. Within a block, counts are estimated.
-    pub fn grain(&self) -> u32 {
-        self.block
+    pub fn block_len(&self) -> u32 {
+        self.block_len
     }
 
     /// Group of a process. Its lanes are counted together.
     pub fn group(&self, process: ProcessId) -> usize {
-        usize::from(process.0 / self.each)
+        usize::from(process.0 / self.group_size)
     }
 
     pub fn groups(&self) -> usize {
-        self.now.len() / WORDS
+        self.totals.len() / WORDS_PER_GROUP
     }
 
     /// Greatest number of processes in a group.
-    pub fn each(&self) -> u16 {
-        self.each
+    pub fn group_size(&self) -> u16 {
+        self.group_size
     }
 
     fn word(&self, block: u32, group: usize, word: usize) -> u32 {
-        let place = group * WORDS + word;
-        let kept = self.blocks.get(block as usize * self.now.len() + place);
-        kept.copied().unwrap_or(self.now[place])
+        let index = group * WORDS_PER_GROUP + word;
+        let kept = self.blocks.get(block as usize * self.totals.len() + index);
+        kept.copied().unwrap_or(self.totals[index])
     }
 
     /// Number of events of a group before this one; within a block they count as evenly spread.
-    pub fn before(&self, group: usize, event: u32) -> ClassCounts {
+    pub fn counts_before(&self, group: usize, event: u32) -> ClassCounts {
         let event = event.min(self.length);
-        let (block, offset) = (event / self.block, u64::from(event % self.block));
-        let size = u64::from(self.block.min(self.length - block * self.block).max(1));
+        let (block, offset) = (event / self.block_len, u64::from(event % self.block_len));
+        let size = u64::from(self.block_len.min(self.length - block * self.block_len).max(1));
         std::array::from_fn(|class| {
             let (start, end) = (self.word(block, group, class), self.word(block + 1, group, class));
             // Mostly nothing happened, and a division is slow.
@@ -290,28 +290,29 @@ impl EventDensity {
 
     /// Condition of a group's process at the beginning of the block with this event.
     pub fn condition(&self, group: usize, event: u32) -> ProcessCondition {
-        let block = event.min(self.length) / self.block;
-        ProcessCondition::read([self.word(block, group, CLASSES), self.word(block, group, CLASSES + 1)])
+        let block = event.min(self.length) / self.block_len;
+        ProcessCondition::decode([self.word(block, group, CLASSES), self.word(block, group, CLASSES + 1)])
     }
 
     /// Faults, crashes, violations and actions of the user between two events, both included.
     pub fn rare(&self, from: u32, to: u32) -> &[u32] {
-        let start = self.rare.partition_point(|event| *event < from);
-        let end = self.rare.partition_point(|event| *event <= to);
-        &self.rare[start..end.max(start)]
+        let start = self.rare_events.partition_point(|event| *event < from);
+        let end = self.rare_events.partition_point(|event| *event <= to);
+        &self.rare_events[start..end.max(start)]
     }
 
     /// Memory in use, in bytes.
     pub fn bytes(&self) -> usize {
-        4 * (self.blocks.held() + self.rare.len() + self.now.len()) + size_of::<EventTag>() * self.tags.held()
+        4 * (self.blocks.retained_len() + self.rare_events.len() + self.totals.len())
+            + size_of::<EventTag>() * self.tags.retained_len()
     }
 }
 
 impl Recording {
     /// Last keyframe up to this event, or the oldest: a moment whose world needs no replay.
     pub fn keyframe_before(&self, event: u32) -> (u32, &Rc<World>) {
-        let place = self.keyframes.partition_point(|keyframe| keyframe.event <= event).saturating_sub(1);
-        let keyframe = &self.keyframes[place];
+        let index = self.keyframes.partition_point(|keyframe| keyframe.event <= event).saturating_sub(1);
+        let keyframe = &self.keyframes[index];
         (keyframe.event, &keyframe.world)
     }
 

@@ -16,12 +16,12 @@ const MAX_EVIDENCE: usize = 7;
 /// Number of events before the violation that are examined in a longer run.
 const MAX_EXAMINED: u32 = 4_000;
 /// Greatest effort of the search, in reports to the observer. After that the result stays as coarse as it is.
-const MAX_WORK: usize = 400_000;
+const MAX_FUEL: usize = 400_000;
 
 /// Reports to the observer in one event.
 struct Report {
     event: u32,
-    after: Rc<World>,
+    world_after: Rc<World>,
     process: Option<ProcessId>,
     indications: Vec<(Rc<dyn DynValue>, Rc<dyn DynValue>)>,
 }
@@ -54,34 +54,35 @@ impl Recording {
 
     /// Crashes and other faults without which these events might not have happened, the latest first. At most three.
     fn contributing_faults(&self, event: u32, property: u8, decisive: &[u32]) -> Vec<u32> {
-        let needed = self.needed_for(event, property);
+        let needed = self.minimal_violating_cut(event, property);
         let causal_order = self.causal_order();
-        let counts = |event: &u32| {
+        let contributes = |event: &u32| {
             let Some(row) = self.row(*event) else { return false };
-            let fault = row.kind.is_done() && !matches!(row.kind, EventKind::CrashArmed | EventKind::Heal);
+            let fault = row.kind.is_injected_fault() && !matches!(row.kind, EventKind::CrashArmed | EventKind::Heal);
             (fault || row.has(flags::CRASHED))
                 && match causal_order.point(*event) {
-                    Some(point) => causal_order.nth(point) <= needed.of(point.process),
+                    Some(point) => causal_order.number_in_lane(point) <= needed.of(point.process),
                     None => {
                         let future = self.influence(*event);
                         needed.0.iter().zip(&future.0).any(|(needed, before)| needed > before)
                     }
                 }
         };
-        (1..=event).rev().filter(|event| !decisive.contains(event) && counts(event)).take(3).collect()
+        (1..=event).rev().filter(|event| !decisive.contains(event) && contributes(event)).take(3).collect()
     }
 
     /// Last indication of a process before its crash and first one after it, as far as they led to the evidence.
     fn indications_around(&self, faults: &[u32], decisive: &[u32]) -> Vec<u32> {
         let causal_order = self.causal_order();
-        let leads_on = |event: u32| {
+        let precedes_decisive = |event: u32| {
             let Some(from) = causal_order.point(event) else { return false };
             decisive
                 .iter()
                 .filter_map(|event| causal_order.point(*event))
                 .any(|to| from != to && causal_order.precedes(from, to))
         };
-        let indicates = |event: &u32| self.row(*event).is_some_and(|row| row.mark.is_some()) && leads_on(*event);
+        let indicates =
+            |event: &u32| self.row(*event).is_some_and(|row| row.mark.is_some()) && precedes_decisive(*event);
         let mut found = Vec::new();
         for (crash, process) in faults.iter().filter_map(|event| Some((*event, self.row(*event)?.at_process()?))) {
             let lane = causal_order.events_of(process);
@@ -108,7 +109,7 @@ struct EvidenceSearch<'a> {
     event: u32,
     property: u8,
     reports: Vec<Report>,
-    work: std::cell::Cell<usize>,
+    fuel_used: std::cell::Cell<usize>,
 }
 
 impl EvidenceSearch<'_> {
@@ -119,21 +120,21 @@ impl EvidenceSearch<'_> {
             let process = replayed.step.row.at_process();
             let state = |world: &World| process.and_then(|process| world.host(process)?.state.clone());
             let state = state(&replayed.after).or_else(|| state(&replayed.before));
-            let done = &replayed.step.effects.list[..replayed.step.done.min(replayed.step.effects.list.len())];
-            let indications = done.iter().filter_map(|entry| match &entry.effect {
+            let applied = &replayed.step.effects.list[..replayed.step.done.min(replayed.step.effects.list.len())];
+            let indications = applied.iter().filter_map(|entry| match &entry.effect {
                 Effect::Indicate { indication, .. } => Some((state.clone()?, indication.clone())),
                 _ => None,
             });
-            Report { event, process, indications: indications.collect(), after: replayed.after.clone() }
+            Report { event, process, indications: indications.collect(), world_after: replayed.after.clone() }
         };
         let reports = (from..=event).map(report).collect();
-        EvidenceSearch { recording, event, property, reports, work: std::cell::Cell::new(0) }
+        EvidenceSearch { recording, event, property, reports, fuel_used: std::cell::Cell::new(0) }
     }
 
     /// Sentence of the violation when the observer has only these reports, and some processes are in an earlier state.
     /// `None` if the property then holds.
     fn violation_with(&self, included: &[bool], earlier: Option<(ProcessId, usize)>) -> Option<String> {
-        self.work.set(self.work.get() + self.reports.len());
+        self.fuel_used.set(self.fuel_used.get() + self.reports.len());
         let algorithm: &dyn DynAlgorithm = self.recording.algorithm().as_ref();
         let mut ghost = algorithm.ghost();
         let last = self.reports.last()?;
@@ -146,18 +147,23 @@ impl EvidenceSearch<'_> {
                     algorithm.observe(ghost, process, &**state, &**indication);
                 }
             }
-            let global = DynGlobalState::new(report.after.hosts(), &*ghost, report.after.true_time(), report.process);
-            if let Some(watched) = algorithm.watch(&global) {
-                ghost = watched;
+            let global = DynGlobalState::new(
+                report.world_after.hosts(),
+                &*ghost,
+                report.world_after.true_time(),
+                report.process,
+            );
+            if let Some(new_ghost) = algorithm.watch(&global) {
+                ghost = new_ghost;
             }
         }
-        let mut hosts = last.after.hosts().to_vec();
-        if let Some((process, place)) = earlier {
-            hosts[process.index()] = self.reports[place].after.hosts()[process.index()].clone();
+        let mut hosts = last.world_after.hosts().to_vec();
+        if let Some((process, index)) = earlier {
+            hosts[process.index()] = self.reports[index].world_after.hosts()[process.index()].clone();
         }
-        let over = last.after.is_over();
+        let over = last.world_after.is_over();
         let global =
-            DynGlobalState { over, ..DynGlobalState::new(&hosts, &*ghost, last.after.true_time(), last.process) };
+            DynGlobalState { over, ..DynGlobalState::new(&hosts, &*ghost, last.world_after.true_time(), last.process) };
         let mut violations = Rc::new(Vec::new());
         algorithm.check(&global, self.event, &mut violations);
         let violated = violations.iter().find(|violated| violated.property == self.property);
@@ -181,10 +187,10 @@ impl EvidenceSearch<'_> {
         }
         // Larger pieces first: most of a run has no bearing on the violation.
         let mut size = last.max(1);
-        while size > 0 && self.work.get() < MAX_WORK {
+        while size > 0 && self.fuel_used.get() < MAX_FUEL {
             for from in (0..last).step_by(size) {
                 let piece = from..(from + size).min(last);
-                if self.work.get() >= MAX_WORK || !included[piece.clone()].contains(&true) {
+                if self.fuel_used.get() >= MAX_FUEL || !included[piece.clone()].contains(&true) {
                     continue;
                 }
                 let mut fewer = included.clone();
@@ -200,26 +206,26 @@ impl EvidenceSearch<'_> {
         found.extend(self.reports.iter().zip(&included).filter_map(included_event));
         // The event that made each other process what it is, as far as that matters.
         let touched = self.reports[last].process.filter(|_| is_safety);
-        let count = self.reports[last].after.hosts().len() as u16;
+        let count = self.reports[last].world_after.hosts().len() as u16;
         for process in ProcessId::all(count).filter(|process| Some(*process) != touched) {
             if self.violation_with(&included, Some((process, 0))) == sentence {
                 continue;
             }
-            let own = (1..=last).rev().filter(|place| self.reports[*place].process == Some(process));
-            for place in own {
-                if self.work.get() >= MAX_WORK {
+            let own_reports = (1..=last).rev().filter(|index| self.reports[*index].process == Some(process));
+            for index in own_reports {
+                if self.fuel_used.get() >= MAX_FUEL {
                     break;
                 }
-                if self.violation_with(&included, Some((process, place - 1))) != sentence {
-                    found.push(self.reports[place].event);
+                if self.violation_with(&included, Some((process, index - 1))) != sentence {
+                    found.push(self.reports[index].event);
                     break;
                 }
             }
         }
         found.sort_unstable();
         found.dedup();
-        let more = found.len().saturating_sub(MAX_EVIDENCE);
-        found.drain(..more);
+        let excess = found.len().saturating_sub(MAX_EVIDENCE);
+        found.drain(..excess);
         found
     }
 }

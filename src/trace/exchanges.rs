@@ -40,31 +40,31 @@ impl Recording {
     /// Exchanges of a pattern between these events, by their first event.
     pub fn exchanges(&self, pattern: ExchangePattern, from: u32, to: u32) -> Vec<Exchange> {
         let mut found = match pattern {
-            ExchangePattern::Reply => self.replies(from, to),
-            ExchangePattern::Broadcast | ExchangePattern::Gather => self.rounds(pattern, from, to),
+            ExchangePattern::Reply => self.find_replies(from, to),
+            ExchangePattern::Broadcast | ExchangePattern::Gather => self.find_rounds(pattern, from, to),
         };
         found.sort_by_key(|exchange| (exchange.first, exchange.last, exchange.process, exchange.peer));
         found
     }
 
-    fn replies(&self, from: u32, to: u32) -> Vec<Exchange> {
+    fn find_replies(&self, from: u32, to: u32) -> Vec<Exchange> {
         let mut found = Vec::new();
         // Events that sent what a process (first) has received from another (second) and not replied to yet.
-        let mut open: BTreeMap<(ProcessId, ProcessId), Vec<u32>> = BTreeMap::new();
+        let mut unanswered: BTreeMap<(ProcessId, ProcessId), Vec<u32>> = BTreeMap::new();
         // A reply asks for none.
         let mut replies = BTreeSet::new();
         for (_, row) in self.rows(from, to) {
-            if let Some((sender, sent)) = self.received(row).filter(|(_, sent)| *sent >= from)
+            if let Some((sender, sent)) = self.origin_of_received(row).filter(|(_, sent)| *sent >= from)
                 && !replies.remove(&row.message)
             {
-                open.entry((row.process, sender)).or_default().push(sent);
+                unanswered.entry((row.process, sender)).or_default().push(sent);
             }
             for (serial, message) in self.sent_by_row(row) {
                 let back = (message.id.from, message.id.to);
                 if back.0 == back.1 || message.fate != DeliveryStatus::Delivered || message.ended > to {
                     continue;
                 }
-                let Some(requests) = open.remove(&back) else { continue };
+                let Some(requests) = unanswered.remove(&back) else { continue };
                 replies.insert(serial);
                 found.extend(requests.into_iter().map(|first| Exchange {
                     pattern: ExchangePattern::Reply,
@@ -78,7 +78,7 @@ impl Recording {
         found
     }
 
-    fn rounds(&self, pattern: ExchangePattern, from: u32, to: u32) -> Vec<Exchange> {
+    fn find_rounds(&self, pattern: ExchangePattern, from: u32, to: u32) -> Vec<Exchange> {
         let others = usize::from(self.plan().processes).saturating_sub(1);
         let mut found = Vec::new();
         let mut open: BTreeMap<ProcessId, (u32, Set<ProcessId>)> = BTreeMap::new();
@@ -87,18 +87,18 @@ impl Recording {
             return found;
         }
         let gathers = pattern == ExchangePattern::Gather;
-        let mut meet = |open: &mut BTreeMap<ProcessId, (u32, Set<ProcessId>)>, process, other, event| {
-            let (first, met) = open.entry(process).or_insert((event, Set::new()));
-            met.insert(other);
-            if met.len() == others {
+        let mut add_peer = |open: &mut BTreeMap<ProcessId, (u32, Set<ProcessId>)>, process, other, event| {
+            let (first, peers) = open.entry(process).or_insert((event, Set::new()));
+            peers.insert(other);
+            if peers.len() == others {
                 found.push(Exchange { pattern, first: *first, last: event, process, peer: None });
                 open.remove(&process);
             }
         };
         for (event, row) in self.rows(from, to) {
-            if let Some((sender, _)) = self.received(row) {
+            if let Some((sender, _)) = self.origin_of_received(row) {
                 match gathers {
-                    true => meet(&mut open, row.process, sender, event),
+                    true => add_peer(&mut open, row.process, sender, event),
                     false => _ = open.remove(&row.process),
                 }
             }
@@ -106,7 +106,7 @@ impl Recording {
                 let MessageId { from, to, .. } = message.id;
                 match gathers {
                     true => _ = open.remove(&from),
-                    false if from != to => meet(&mut open, from, to, event),
+                    false if from != to => add_peer(&mut open, from, to, event),
                     false => {}
                 }
             }
@@ -115,7 +115,7 @@ impl Recording {
     }
 
     /// Sender of what was received in an event, and the event that sent it.
-    fn received(&self, row: &EventRow) -> Option<(ProcessId, u32)> {
+    fn origin_of_received(&self, row: &EventRow) -> Option<(ProcessId, u32)> {
         let message = self.message(row.message)?;
         let arrives = row.process == message.id.to && row.peer == message.id.from && !row.kind.is_fault();
         (arrives && message.id.from != message.id.to).then_some((message.id.from, message.sent))

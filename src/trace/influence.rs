@@ -29,32 +29,36 @@ impl Recording {
         let point = causal_order.point(event)?;
         let slack = causal_order.slack(point)?;
         let without_process = |other: &u32| causal_order.point(*other).is_none();
-        let reaches = |other: &u32| self.influence(*other).of(point.process) < causal_order.nth(point);
+        let reaches = |other: &u32| self.influence(*other).of(point.process) < causal_order.number_in_lane(point);
         let mut earlier = (slack.after.event + 1..event).rev().filter(without_process);
-        let after = earlier.find(|other| self.touches(*other, point) || reaches(other)).unwrap_or(slack.after.event);
+        let after =
+            earlier.find(|other| self.fault_concerns(*other, point) || reaches(other)).unwrap_or(slack.after.event);
         let end = slack.before.map_or(self.len(), |before| before.event);
         let mut later = (event + 1..end).filter(without_process);
-        let before = later.find(|other| self.touches(*other, point)).or(slack.before.map(|before| before.event));
+        let before = later.find(|other| self.fault_concerns(*other, point)).or(slack.before.map(|before| before.event));
         Some(ReorderRange { first: after + 1, last: before.map_or(self.last(), |before| before - 1), after, before })
     }
 
     /// Whether an event without a process concerns this one: its process, a message that it sent, or the network.
-    fn touches(&self, event: u32, point: ProcessEvent) -> bool {
+    fn fault_concerns(&self, event: u32, point: ProcessEvent) -> bool {
         let Some(row) = self.row(event) else { return false };
         if row.process == NO_PROCESS {
             return true;
         }
-        let about = self.message(row.message);
-        let sent_here = about.is_some_and(|message| message.sent == point.event);
-        let on_link = row.kind.is_done() && row.peer != NO_PROCESS;
-        let at_end = about.is_none() && row.peer == point.process;
+        let affected_message = self.message(row.message);
+        let sent_here = affected_message.is_some_and(|message| message.sent == point.event);
+        let on_link = row.kind.is_injected_fault() && row.peer != NO_PROCESS;
+        let at_end = affected_message.is_none() && row.peer == point.process;
         // Where order is kept, a copy stands behind what its link was given before.
         let plan = self.plan();
         let doubled = row.kind == EventKind::Duplicate && (plan.network.fifo || !plan.links.is_empty());
         let same_link = |message: &MessageRow| (message.id.from, message.id.to) == (row.process, row.peer);
-        let behind =
+        let sent_on_same_link =
             || self.sent_between(point.event, point.event).any(|sent| self.message(sent).is_some_and(same_link));
-        (doubled && behind()) || sent_here || at_end || (row.process == point.process && !(on_link && about.is_some()))
+        (doubled && sent_on_same_link())
+            || sent_here
+            || at_end
+            || (row.process == point.process && !(on_link && affected_message.is_some()))
     }
 
     /// Events that this event could have influenced, given by what lies before them at each process (see
@@ -67,11 +71,11 @@ impl Recording {
     /// * a pause, a change of speed, an armed crash: what the process does from then on;
     /// * a message lost at a crashed process: nothing.
     pub fn influence(&self, event: u32) -> Frontier {
-        self.causal_order().future_of(&self.origins(event))
+        self.causal_order().future_of(&self.influence_origins(event))
     }
 
     /// Sender of this message, and whether it left: the data that [`crate::causality::TimestampScan`] asks for.
-    pub fn carries(&self, serial: u32) -> Option<SentMessageInfo> {
+    pub fn sent_message_info(&self, serial: u32) -> Option<SentMessageInfo> {
         let message = self.message(serial)?;
         Some(SentMessageInfo {
             from: message.id.from,
@@ -79,7 +83,7 @@ impl Recording {
         })
     }
 
-    fn origins(&self, event: u32) -> Vec<ProcessEvent> {
+    fn influence_origins(&self, event: u32) -> Vec<ProcessEvent> {
         let Some(row) = self.row(event) else { return Vec::new() };
         let from_now = |process: ProcessId| ProcessEvent { event, process };
         let all = || ProcessId::all(self.plan().processes).map(from_now).collect();
@@ -121,7 +125,7 @@ impl Recording {
 pub fn unaffected_by(whole: &Recording, fork: &Recording, event: u32) -> Frontier {
     let causal_orders = [fork.causal_order(), whole.causal_order()];
     let mut common = vec![u32::MAX; usize::from(fork.plan().processes)];
-    let mut seeds = fork.origins(event + 1);
+    let mut seeds = fork.influence_origins(event + 1);
     // A process to which something was done is reached from then on, also where it does nothing more in the fork.
     for seed in &seeds {
         let earlier = causal_orders[0].events_of(seed.process).partition_point(|own| *own < seed.event) as u32;
@@ -129,25 +133,25 @@ pub fn unaffected_by(whole: &Recording, fork: &Recording, event: u32) -> Frontie
         *limit = earlier.min(*limit);
     }
     // What the fork did to a message, the other run did not: there it may have arrived.
-    let spared = fork.row(event + 1).and_then(|row| whole.message(row.message)).map(|message| message.ended);
-    let spared = spared.and_then(|receipt| causal_orders[1].point(receipt));
-    let (mut turn, mut settled) = (0, 0);
+    let other_receipt = fork.row(event + 1).and_then(|row| whole.message(row.message)).map(|message| message.ended);
+    let other_receipt = other_receipt.and_then(|receipt| causal_orders[1].point(receipt));
+    let (mut side, mut unchanged_passes) = (0, 0);
     // The runs take turns until neither one reaches further than is known already.
-    while settled < 2 {
-        let causal_order = &causal_orders[turn];
+    while unchanged_passes < 2 {
+        let causal_order = &causal_orders[side];
         let reached = causal_order.future_of(&seeds);
-        settled += 1;
+        unchanged_passes += 1;
         for (process, limit) in ProcessId::all(causal_order.processes()).zip(&mut common) {
             if reached.of(process) < (*limit).min(causal_order.events_of(process).len() as u32) {
                 *limit = reached.of(process);
-                settled = 0;
+                unchanged_passes = 0;
             }
         }
-        turn = 1 - turn;
+        side = 1 - side;
         let first_reached =
-            |(process, limit): (ProcessId, &u32)| causal_orders[turn].nth_of(process, limit.checked_add(1)?);
+            |(process, limit): (ProcessId, &u32)| causal_orders[side].nth_of(process, limit.checked_add(1)?);
         seeds = ProcessId::all(fork.plan().processes).zip(&common).filter_map(first_reached).collect();
-        seeds.extend(spared.filter(|_| turn == 1));
+        seeds.extend(other_receipt.filter(|_| side == 1));
     }
     Frontier(common)
 }

@@ -15,11 +15,11 @@ use crate::model::{MessageId, ProcessId, Time};
 use crate::sim::{Action, DeliveryStatus, Plan, Refusal, SentMessage, Step, World, flags};
 
 /// Greatest product of processes and events for which the age of knowledge is computed.
-const MAX_WORK: usize = 2_000_000;
+const MAX_SIZE_FOR_AGES: usize = 2_000_000;
 
 /// Event that is replayed as given, without asking the world whether it could happen.
 #[derive(Clone, PartialEq)]
-pub(super) struct GivenEvent {
+pub(super) struct ForcedEvent {
     at: Time,
     action: Action,
     /// Actions before it that belong to no process: a forged content, a copy, a clock that was set.
@@ -46,13 +46,13 @@ pub struct Viewpoint {
 }
 
 impl Viewpoint {
-    pub fn of(&self, process: ProcessId) -> Option<LastHeard> {
+    pub fn last_heard(&self, process: ProcessId) -> Option<LastHeard> {
         self.heard.get(process.index()).copied().flatten()
     }
 
     /// Whether nothing was ever heard of this process.
-    pub fn is_blank(&self, process: ProcessId) -> bool {
-        self.of(process).is_none()
+    pub fn never_heard_of(&self, process: ProcessId) -> bool {
+        self.last_heard(process).is_none()
     }
 
     /// Whether the process has heard of any other.
@@ -63,7 +63,7 @@ impl Viewpoint {
     /// Whether the process can know of this message. It cannot know of copies that never arrived, nor of messages from
     /// processes of which it never heard.
     pub fn knows(&self, row: &MessageRow) -> bool {
-        let sent = self.of(row.id.from).is_some_and(|heard| row.sent <= heard.event);
+        let sent = self.last_heard(row.id.from).is_some_and(|heard| row.sent <= heard.event);
         sent && (row.id.copy == 0 || row.ended != NEVER)
     }
 }
@@ -96,14 +96,14 @@ impl KnownRun {
     }
 
     /// Number in this run of an event of the whole run, if it is known.
-    pub fn place(&self, event: u32) -> Option<u32> {
-        self.events.binary_search(&event).ok().map(|place| place as u32)
+    pub fn known_event_number(&self, event: u32) -> Option<u32> {
+        self.events.binary_search(&event).ok().map(|index| index as u32)
     }
 
     /// Serial in this run of a message of the whole run, if its sending is known.
     pub fn serial_of(&self, whole: &Recording, serial: u32) -> Option<u32> {
         let row = whole.message(serial)?;
-        self.recording.serial_at(self.place(row.sent)?, row.id)
+        self.recording.serial_at(self.known_event_number(row.sent)?, row.id)
     }
 
     /// Serial in the whole run of a message of this run.
@@ -132,23 +132,23 @@ impl Recording {
         let inside = |point: ProcessEvent| ends[point.process.index()].is_some_and(|end| point.event <= end);
         let mut events = vec![0];
         events.extend((1..=last).filter(|event| causal_order.point(*event).is_some_and(inside)));
-        let given_events = self.given_events_of(&causal_order, &events, &ends, process);
+        let forced_events = self.forced_events_of(&causal_order, &events, &ends, process);
         let common = earlier.and_then(|earlier| {
-            let old = earlier.recording.given_events.as_ref()?;
+            let old = earlier.recording.forced_events.as_ref()?;
             let same = Rc::ptr_eq(self.algorithm(), earlier.recording.algorithm());
-            same.then(|| old.iter().zip(&given_events).take_while(|(old, new)| old == new).count() as u32)
+            same.then(|| old.iter().zip(&forced_events).take_while(|(old, new)| old == new).count() as u32)
         });
         let mut recording = match (earlier, common) {
-            (Some(earlier), Some(common)) => earlier.recording.with_given_events(Rc::new(given_events), common),
+            (Some(earlier), Some(common)) => earlier.recording.with_forced_events(Rc::new(forced_events), common),
             _ => {
                 // What the script has in store is not known to anybody.
                 let plan = Plan { script: Vec::new(), ..(**self.plan()).clone() };
                 Recording::new(self.algorithm().clone(), Rc::new(plan), Vec::new())
-                    .with_given_events(Rc::new(given_events), 0)
+                    .with_forced_events(Rc::new(forced_events), 0)
             }
         };
-        let whole = recording.record_to(events.len() as u32);
-        debug_assert!(whole, "event {} of the past does not happen again", recording.len());
+        let is_complete = recording.record_to(events.len() as u32);
+        debug_assert!(is_complete, "event {} of the past does not happen again", recording.len());
         events.truncate(recording.len() as usize);
         let counts = causal_order.vector(&past);
         drop(causal_order);
@@ -156,17 +156,17 @@ impl Recording {
         Some(KnownRun { eyes: viewpoint, recording, events })
     }
 
-    fn given_events_of(
+    fn forced_events_of(
         &self,
         causal_order: &CausalOrder,
         events: &[u32],
         ends: &[Option<u32>],
         viewer: ProcessId,
-    ) -> Vec<GivenEvent> {
+    ) -> Vec<ForcedEvent> {
         let last = events.last().copied().unwrap_or(0);
         let acts = self.acts(1, last);
         let mut without_process = acts.iter().filter(|(event, _)| causal_order.point(*event).is_none()).peekable();
-        let later = |process: ProcessId, event: u32| {
+        let is_known_after = |process: ProcessId, event: u32| {
             ends.get(process.index()).copied().flatten().is_some_and(|end| end > event)
         };
         let received = |row: &MessageRow| {
@@ -180,29 +180,31 @@ impl Recording {
         let copied =
             |event: u32| self.sent_between(event, event).filter_map(|serial| self.message(serial)).any(received);
         let matters = |event: u32, action: &Action| match action {
-            Action::Fault(Fault::Byzantine { processes, .. }) => processes.iter().any(|process| later(*process, event)),
+            Action::Fault(Fault::Byzantine { processes, .. }) => {
+                processes.iter().any(|process| is_known_after(*process, event))
+            }
             Action::Fault(Fault::StepClock { process, .. } | Fault::SlewClock { process, .. }) => {
-                later(*process, event)
+                is_known_after(*process, event)
             }
             // A process that crashes in the middle of a handler tells nobody, until it is back.
             Action::Fault(Fault::CrashAfterSends { process, .. } | Fault::CrashAfterEffects { process, .. }) => {
-                let struck = self.crash_after(causal_order, *process, event);
-                struck.is_some_and(|struck| *process == viewer || later(*process, struck))
+                let crash_event = self.crash_after(causal_order, *process, event);
+                crash_event.is_some_and(|crash_event| *process == viewer || is_known_after(*process, crash_event))
             }
             Action::Fault(Fault::Forge { .. } | Fault::Impersonate { .. }) => arrives(event),
             Action::Fault(Fault::Duplicate { .. }) => copied(event),
             _ => false,
         };
-        let given = |&event: &u32| {
+        let forced = |&event: &u32| {
             let mut hidden_actions = Vec::new();
             while let Some((at, action)) = without_process.next_if(|(at, _)| *at < event) {
                 if matters(*at, action) {
                     hidden_actions.push(action.clone());
                 }
             }
-            Some(GivenEvent { at: self.row(event)?.at, action: self.action_of(event)?, hidden_actions })
+            Some(ForcedEvent { at: self.row(event)?.at, action: self.action_of(event)?, hidden_actions })
         };
-        events[1..].iter().filter_map(given).collect()
+        events[1..].iter().filter_map(forced).collect()
     }
 
     /// Event in which a crash that was armed at `event` struck.
@@ -215,37 +217,39 @@ impl Recording {
     /// Viewpoint of a process. `past` is how much of each lane is known, and `counts` how many events are in it.
     fn viewpoint_of(&self, process: ProcessId, past: &[u32], counts: &VectorClock) -> Viewpoint {
         let causal_order = self.causal_order();
-        let affordable = past.len() * self.len() as usize <= MAX_WORK;
-        let own = causal_order.events_of(process).last().copied().unwrap_or(0);
+        let affordable = past.len() * self.len() as usize <= MAX_SIZE_FOR_AGES;
+        let last_own_event = causal_order.events_of(process).last().copied().unwrap_or(0);
         let clock = |event| self.clock(event, process).0;
         let heard = |other: ProcessId| {
-            let places = past.get(other.index()).copied().filter(|places| *places > 0)?;
-            let at = causal_order.nth_of(other, places)?;
+            let known_count = past.get(other.index()).copied().filter(|known_count| *known_count > 0)?;
+            let at = causal_order.nth_of(other, known_count)?;
             let learned = || {
                 let before = causal_order.future(at).of(process);
-                causal_order.nth_of(process, before + 1).map_or(own, |learned| learned.event)
+                causal_order.nth_of(process, before + 1).map_or(last_own_event, |learned| learned.event)
             };
-            let ago = affordable.then(|| clock(own).saturating_sub(clock(learned())));
+            let ago = affordable.then(|| clock(last_own_event).saturating_sub(clock(learned())));
             Some(LastHeard { event: at.event, events: counts.of(other), ago })
         };
         Viewpoint { process, heard: ProcessId::all(self.plan().processes).map(heard).collect() }
     }
 
     /// First `common` events of this run with another list of given events, ready to be continued.
-    fn with_given_events(&self, given_events: Rc<Vec<GivenEvent>>, common: u32) -> Recording {
+    fn with_forced_events(&self, forced_events: Rc<Vec<ForcedEvent>>, common: u32) -> Recording {
         let mut run = self.clone();
-        run.cut_back(common, self.world_at(common));
-        let first = run.given_events.replace(given_events).is_none();
+        run.truncate_after(common, self.world_at(common));
+        let is_first_time = run.forced_events.replace(forced_events).is_none();
         for serial in 0..run.messages() {
-            if let Some(row) = run.messages.get_mut(serial as usize).filter(|row| first || row.forged || row.waited) {
+            if let Some(row) =
+                run.messages.get_mut(serial as usize).filter(|row| is_first_time || row.forged || row.waited)
+            {
                 // The fate of messages sent at the start is unknown to the process too.
-                if first {
+                if is_first_time {
                     reset_to_in_flight(row);
                 }
                 (row.forged, row.waited) = (false, false);
             }
         }
-        if first {
+        if is_first_time {
             // The process does not know that others sent anything at the start.
             if let Some(start) = run.rows.get_mut(0) {
                 start.sent = 0;
@@ -255,20 +259,20 @@ impl Recording {
     }
 
     /// Replays the next given event. Returns false when it cannot happen, or there is none left.
-    pub(super) fn record_given(&mut self) -> bool {
-        let mut step = std::mem::take(&mut self.scratch);
-        let given_events = self.given_events.clone();
-        let happened = given_events
+    pub(super) fn record_forced(&mut self) -> bool {
+        let mut step = std::mem::take(&mut self.scratch_step);
+        let forced_events = self.forced_events.clone();
+        let happened = forced_events
             .as_ref()
-            .and_then(|given_events| given_events.get(self.last() as usize))
-            .is_some_and(|given| {
-                for action in &given.hidden_actions {
-                    apply_hidden(Rc::make_mut(&mut self.head), given.at, action, &mut step);
+            .and_then(|forced_events| forced_events.get(self.last() as usize))
+            .is_some_and(|forced| {
+                for action in &forced.hidden_actions {
+                    apply_hidden(Rc::make_mut(&mut self.head), forced.at, action, &mut step);
                     self.record_hidden_action(&step);
                 }
-                apply_given(Rc::make_mut(&mut self.head), given, &mut step).is_ok()
+                apply_forced(Rc::make_mut(&mut self.head), forced, &mut step).is_ok()
             });
-        self.scratch = step;
+        self.scratch_step = step;
         if happened {
             self.record_step();
         }
@@ -294,12 +298,12 @@ impl Recording {
 }
 
 /// Replays a given event in a world that stands right before it.
-pub(super) fn replay_given(world: &mut World, given: &GivenEvent, step: &mut Step) {
-    for action in &given.hidden_actions {
-        apply_hidden(world, given.at, action, step);
+pub(super) fn replay_forced(world: &mut World, forced: &ForcedEvent, step: &mut Step) {
+    for action in &forced.hidden_actions {
+        apply_hidden(world, forced.at, action, step);
     }
-    let done = apply_given(world, given, step);
-    debug_assert!(done.is_ok(), "{done:?}");
+    let result = apply_forced(world, forced, step);
+    debug_assert!(result.is_ok(), "{result:?}");
 }
 
 /// Applies an action that belongs to no process. If it is refused because other events are left out, it had no part in
@@ -311,14 +315,14 @@ fn apply_hidden(world: &mut World, at: Time, action: &Action, step: &mut Step) {
     }
 }
 
-fn apply_given(world: &mut World, given: &GivenEvent, step: &mut Step) -> Result<(), Refusal> {
+fn apply_forced(world: &mut World, forced: &ForcedEvent, step: &mut Step) -> Result<(), Refusal> {
     // A message that overtook none in the whole run may do so here, where what was lost is still on its way.
-    let mut done = world.apply_at(given.at, &given.action, step);
-    while let Err(Refusal::Fifo(message)) = done {
-        world.apply_at(given.at, &Action::Fault(Fault::Drop { message }), step)?;
-        done = world.apply_at(given.at, &given.action, step);
+    let mut result = world.apply_at(forced.at, &forced.action, step);
+    while let Err(Refusal::Fifo(message)) = result {
+        world.apply_at(forced.at, &Action::Fault(Fault::Drop { message }), step)?;
+        result = world.apply_at(forced.at, &forced.action, step);
     }
-    done?;
+    result?;
     world.clear_violations();
     step.row.flags &= !(flags::USER | flags::SCRIPT | flags::VIOLATION);
     for sent in &mut step.sent {

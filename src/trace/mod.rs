@@ -18,7 +18,7 @@ pub use crate::former::trace::*;
 pub use branches::{Branch, BranchFuture, BranchTree, MAX_BRANCHES, RemovedBranch};
 pub use chunks::ChunkedVec;
 pub use compare::{
-    Alignment, ComparedSide, DifferenceCause, EventMatch, LocalHistoryMatch, MOST_COMPARED, RunComparison,
+    Alignment, ComparedSide, DifferenceCause, EventMatch, LocalHistoryMatch, MAX_COMPARED_EVENTS, RunComparison,
 };
 pub use exchanges::{Exchange, ExchangePattern};
 pub use influence::{ReorderRange, unaffected_by};

@@ -6,16 +6,16 @@
 
 use std::rc::Rc;
 
-use super::knowledge::replay_given;
+use super::knowledge::replay_forced;
 use super::recording::Recording;
 use crate::sim::{Cause, Step, World};
 
 /// Greatest memory of keyframes for each event, in bytes. States that grow with the run would otherwise make its memory
 /// grow with the square of its length.
-const KEYFRAME_BYTES: usize = 256;
+const KEYFRAME_BYTES_PER_EVENT: usize = 256;
 
 /// Greatest number of words of states that are read for each event to measure them.
-const MEASURED_WORDS: usize = 32;
+const MEASURED_WORDS_PER_EVENT: usize = 32;
 
 /// Keyframe: the world after one event, from which later ones are found by replay.
 #[derive(Clone)]
@@ -31,7 +31,7 @@ pub struct Keyframe {
 pub struct StateSize {
     bytes: usize,
     /// Event from which on they may be measured again.
-    next: u32,
+    remeasure_at: u32,
 }
 
 /// Cache of a few worlds by their last event. The one that was used last is at the end.
@@ -40,28 +40,28 @@ pub struct WorldCache(Vec<(u32, Rc<World>)>);
 
 impl WorldCache {
     /// Greatest number of worlds: those that one frame asks for, at the playhead and where the picture begins.
-    const MOST: usize = 8;
+    const CAPACITY: usize = 8;
 
     /// Latest world between these events, both included.
-    fn last(&mut self, from: u32, to: u32) -> Option<(u32, Rc<World>)> {
-        let there = (0..self.0.len()).filter(|&place| (from..=to).contains(&self.0[place].0));
-        let place = there.max_by_key(|&place| self.0[place].0)?;
-        let found = self.0.remove(place);
+    fn latest_between(&mut self, from: u32, to: u32) -> Option<(u32, Rc<World>)> {
+        let in_range = (0..self.0.len()).filter(|&index| (from..=to).contains(&self.0[index].0));
+        let index = in_range.max_by_key(|&index| self.0[index].0)?;
+        let found = self.0.remove(index);
         self.0.push(found.clone());
         Some(found)
     }
 
     /// Adds a world, and removes the one that was not used for the longest time.
-    fn keep(&mut self, event: u32, world: Rc<World>) {
+    fn insert(&mut self, event: u32, world: Rc<World>) {
         self.0.retain(|(at, _)| *at != event);
-        if self.0.len() >= Self::MOST {
+        if self.0.len() >= Self::CAPACITY {
             self.0.remove(0);
         }
         self.0.push((event, world));
     }
 
     /// Removes worlds before this event.
-    pub fn forget(&mut self, first: u32) {
+    pub fn forget_before(&mut self, first: u32) {
         self.0.retain(|(event, _)| *event >= first);
     }
 }
@@ -78,9 +78,9 @@ impl Recording {
     /// Adds a keyframe for the newest moment.
     pub(super) fn add_keyframe(&mut self) {
         let event = self.last();
-        if event >= self.state_size.next {
+        if event >= self.state_size.remeasure_at {
             let (bytes, words) = self.head.state_size();
-            self.state_size = StateSize { bytes, next: event + (words / MEASURED_WORDS) as u32 };
+            self.state_size = StateSize { bytes, remeasure_at: event + (words / MEASURED_WORDS_PER_EVENT) as u32 };
         }
         self.keyframes.push(Keyframe { event, world: self.head.clone(), state_bytes: self.state_size.bytes });
     }
@@ -89,7 +89,11 @@ impl Recording {
     /// either there are fewer.
     pub(super) fn next_keyframe(&self) -> u32 {
         let (event, bytes) = self.keyframes.last().map_or((0, 0), |newest| (newest.event, newest.state_bytes));
-        event + self.spacing.max(self.head.pending().len() as u32 / 4).max((bytes / KEYFRAME_BYTES) as u32)
+        event
+            + self
+                .keyframe_spacing
+                .max(self.head.pending().len() as u32 / 4)
+                .max((bytes / KEYFRAME_BYTES_PER_EVENT) as u32)
     }
 
     /// World after this event: the newest one when the run is shorter, the oldest when this event is forgotten. It is
@@ -100,7 +104,7 @@ impl Recording {
             return self.head.clone();
         }
         let mut recent_worlds = self.recent_worlds.borrow_mut();
-        let (mut at, mut world) = match recent_worlds.last(self.first(), event) {
+        let (mut at, mut world) = match recent_worlds.latest_between(self.first(), event) {
             Some((at, world)) if at == event => return world,
             found => {
                 let (at, world) = self.keyframe_before(event);
@@ -108,16 +112,16 @@ impl Recording {
             }
         };
         // A frame asks for many worlds that are close to each other, and must not begin at a far keyframe each time.
-        let intermediate = event - event % self.spacing;
+        let intermediate = event - event % self.keyframe_spacing;
         if at < intermediate {
             let mut intermediate_worlds = self.intermediate_worlds.borrow_mut();
-            (at, world) = intermediate_worlds.last(at, intermediate).unwrap_or((at, world));
+            (at, world) = intermediate_worlds.latest_between(at, intermediate).unwrap_or((at, world));
             self.replay_to(&mut world, at, intermediate);
-            intermediate_worlds.keep(intermediate, world.clone());
+            intermediate_worlds.insert(intermediate, world.clone());
             at = intermediate;
         }
         self.replay_to(&mut world, at, event);
-        recent_worlds.keep(event, world.clone());
+        recent_worlds.insert(event, world.clone());
         world
     }
 
@@ -142,18 +146,18 @@ impl Recording {
         let before = self.world_at(earlier);
         let mut after = before.clone();
         self.replay(Rc::make_mut(&mut after), earlier, &mut step);
-        self.recent_worlds.borrow_mut().keep(event, after.clone());
+        self.recent_worlds.borrow_mut().insert(event, after.clone());
         ReplayedEvent { before, after, step }
     }
 
     /// Replays event `at + 1` in a world that stands at event `at`.
     pub(super) fn replay(&self, world: &mut World, at: u32, step: &mut Step) {
-        if let Some(given) = self.given_events.as_ref().and_then(|given_events| given_events.get(at as usize)) {
-            return replay_given(world, given, step);
+        if let Some(forced) = self.forced_events.as_ref().and_then(|forced_events| forced_events.get(at as usize)) {
+            return replay_forced(world, forced, step);
         }
         match self.decisions.binary_search_by_key(&at, |decision| decision.after) {
-            Ok(place) => {
-                let redone = world.apply(&self.decisions[place].action, Cause::User, step);
+            Ok(index) => {
+                let redone = world.apply(&self.decisions[index].action, Cause::User, step);
                 debug_assert!(redone.is_ok(), "a recorded decision was refused: {redone:?}");
             }
             Err(_) => {

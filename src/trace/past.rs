@@ -15,11 +15,11 @@ impl Recording {
             let row = run.message(*serial).filter(|row| row.ended == row.sent);
             row.is_some_and(|row| now.is_some_and(|now| now < row.due))
         };
-        let open: Vec<u32> = (run.messages.first() as u32..run.messages()).filter(is_open).collect();
+        let open: Vec<u32> = (run.messages.first_index() as u32..run.messages()).filter(is_open).collect();
         for serial in open {
             run.messages.get_mut(serial as usize).into_iter().for_each(reset_to_in_flight);
         }
-        run.given_events = Some(Rc::default());
+        run.forced_events = Some(Rc::default());
         run
     }
 }

@@ -16,7 +16,7 @@ use serde::{Deserialize, Serialize};
 
 use super::chunks::ChunkedVec;
 use super::density::EventDensity;
-use super::knowledge::GivenEvent;
+use super::knowledge::ForcedEvent;
 use super::moments::{Keyframe, StateSize, WorldCache};
 use crate::causality::CausalOrder;
 use crate::clocks::PhysicalClock;
@@ -36,11 +36,11 @@ pub const MAX_MESSAGES: u32 = 4_000_000;
 
 /// Steps that the algorithm of a recording may take, and how many more for each event: a stranger's program must not keep anybody
 /// waiting for long.
-const MOST_STEPS: u64 = 5_000_000;
-const STEPS_OF_EVENT: u64 = 2_000;
+const BASE_FUEL: u64 = 5_000_000;
+const FUEL_PER_EVENT: u64 = 2_000;
 
 /// Greatest number of an event or a message, however little of the recording is kept: their numbers have 32 bits.
-const LAST_EVENT: u32 = 2_000_000_000;
+const MAX_INDEX: u32 = 2_000_000_000;
 
 /// Stands for "has not ended" in [`MessageRow::ended`].
 pub const NEVER: u32 = u32::MAX;
@@ -83,15 +83,15 @@ pub struct Recording {
     pub(super) keyframes: Vec<Keyframe>,
     pub(super) head: Rc<World>,
     /// Requests and faults, by event.
-    acts: Vec<(u32, Action)>,
+    actions: Vec<(u32, Action)>,
     pub(super) decisions: Vec<Decision>,
     /// Decisions that were refused, for example because a link was made by another version.
-    refused: Vec<(Decision, Refusal)>,
-    interesting: Vec<u32>,
+    refused_decisions: Vec<(Decision, Refusal)>,
+    interesting_events: Vec<u32>,
     /// Clock of each process after the events that set it.
-    clocks: Map<ProcessId, Vec<(u32, PhysicalClock)>>,
+    clock_changes: Map<ProcessId, Vec<(u32, PhysicalClock)>>,
     /// Least number of events from one keyframe to the next.
-    pub(super) spacing: u32,
+    pub(super) keyframe_spacing: u32,
     pub(super) state_size: StateSize,
     /// Number of events at the end that stay seekable; `None` for all of them.
     window: Option<u32>,
@@ -103,12 +103,12 @@ pub struct Recording {
     /// Happened-before relation, computed up to where it was needed. Forks share it until they grow.
     causal_order: RefCell<Rc<CausalOrder>>,
     /// Given events that are replayed instead of chosen, in the run that a process knows.
-    pub(super) given_events: Option<Rc<Vec<GivenEvent>>>,
+    pub(super) forced_events: Option<Rc<Vec<ForcedEvent>>>,
     /// Steps that the algorithm has taken for these events.
-    steps: u64,
+    fuel_used: u64,
     /// Density of events, computed up to where it was needed. Forks share it until they grow.
     pub(super) density: RefCell<Rc<EventDensity>>,
-    pub(super) scratch: Step,
+    pub(super) scratch_step: Step,
 }
 
 impl Recording {
@@ -131,17 +131,17 @@ impl Recording {
             causal_order,
             density,
             head,
-            acts: Vec::new(),
+            actions: Vec::new(),
             decisions,
-            refused: Vec::new(),
-            interesting: Vec::new(),
-            clocks: Map::new(),
-            spacing,
+            refused_decisions: Vec::new(),
+            interesting_events: Vec::new(),
+            clock_changes: Map::new(),
+            keyframe_spacing: spacing,
             state_size: StateSize::default(),
             window: None,
-            given_events: None,
-            steps: 0,
-            scratch,
+            forced_events: None,
+            fuel_used: 0,
+            scratch_step: scratch,
         };
         recording.record_step();
         recording
@@ -158,50 +158,50 @@ impl Recording {
     }
 
     /// Whether the run ends here because its algorithm has worked for too long.
-    pub fn is_exhausted(&self) -> bool {
-        self.steps > MOST_STEPS + STEPS_OF_EVENT * u64::from(self.len())
+    pub fn is_out_of_fuel(&self) -> bool {
+        self.fuel_used > BASE_FUEL + FUEL_PER_EVENT * u64::from(self.len())
     }
 
     /// Records one more event. Returns false when nothing can happen.
     pub fn record(&mut self) -> bool {
-        if self.is_exhausted() {
+        if self.is_out_of_fuel() {
             return false;
         }
-        let before = self.algorithm().steps_taken();
+        let before = self.algorithm().fuel_used();
         let is_recorded = self.record_next();
-        self.steps += self.algorithm().steps_taken().wrapping_sub(before);
+        self.fuel_used += self.algorithm().fuel_used().wrapping_sub(before);
         is_recorded
     }
 
     fn record_next(&mut self) -> bool {
         let last = self.last();
-        if self.rows.held() as u32 >= MAX_EVENTS || self.messages.held() as u32 >= MAX_MESSAGES {
+        if self.rows.retained_len() as u32 >= MAX_EVENTS || self.messages.retained_len() as u32 >= MAX_MESSAGES {
             return false;
         }
-        if last >= LAST_EVENT || self.messages() >= LAST_EVENT {
+        if last >= MAX_INDEX || self.messages() >= MAX_INDEX {
             return false;
         }
         if last >= self.next_keyframe() {
             self.add_keyframe();
-            self.forget();
+            self.forget_before_window();
         }
-        if self.given_events.is_some() {
-            return self.record_given();
+        if self.forced_events.is_some() {
+            return self.record_forced();
         }
         let head = Rc::make_mut(&mut self.head);
-        while let Ok(place) = self.decisions.binary_search_by_key(&last, |decision| decision.after) {
-            match head.apply(&self.decisions[place].action, Cause::User, &mut self.scratch) {
+        while let Ok(index) = self.decisions.binary_search_by_key(&last, |decision| decision.after) {
+            match head.apply(&self.decisions[index].action, Cause::User, &mut self.scratch_step) {
                 Ok(()) => {
                     self.record_step();
                     return true;
                 }
                 Err(refusal) => {
-                    let decision = self.decisions.remove(place);
-                    self.refused.push((decision, refusal));
+                    let decision = self.decisions.remove(index);
+                    self.refused_decisions.push((decision, refusal));
                 }
             }
         }
-        if !head.advance(&mut self.scratch) {
+        if !head.advance(&mut self.scratch_step) {
             return false;
         }
         self.record_step();
@@ -213,7 +213,7 @@ impl Recording {
     /// only the arrival is left. Decisions are never forgotten.
     pub fn keep_last(&mut self, events: u32) {
         self.window = Some(events);
-        self.forget();
+        self.forget_before_window();
     }
 
     /// First event that is not forgotten: 0 unless [`Recording::keep_last`] was called.
@@ -221,22 +221,22 @@ impl Recording {
         self.keyframes.first().map_or(0, |keyframe| keyframe.event)
     }
 
-    fn forget(&mut self) {
+    fn forget_before_window(&mut self) {
         let Some(window) = self.window else { return };
         let oldest = self.last().saturating_sub(window);
-        let keep = self.keyframes.partition_point(|keyframe| keyframe.event <= oldest).saturating_sub(1);
-        if keep == 0 {
+        let first_kept = self.keyframes.partition_point(|keyframe| keyframe.event <= oldest).saturating_sub(1);
+        if first_kept == 0 {
             return;
         }
-        self.keyframes.drain(..keep);
+        self.keyframes.drain(..first_kept);
         let first = self.first();
         let first_sent = self.row(first).map_or(0, |row| row.first_sent);
-        self.rows.forget(first as usize);
-        self.messages.forget(first_sent as usize);
-        self.acts.drain(..self.acts.partition_point(|(event, _)| *event < first));
-        self.interesting.drain(..self.interesting.partition_point(|event| *event < first));
-        self.recent_worlds.get_mut().forget(first);
-        self.intermediate_worlds.get_mut().forget(first);
+        self.rows.forget_before(first as usize);
+        self.messages.forget_before(first_sent as usize);
+        self.actions.drain(..self.actions.partition_point(|(event, _)| *event < first));
+        self.interesting_events.drain(..self.interesting_events.partition_point(|event| *event < first));
+        self.recent_worlds.get_mut().forget_before(first);
+        self.intermediate_worlds.get_mut().forget_before(first);
     }
 
     /// Number of events, the start included: at least 1.
@@ -259,7 +259,7 @@ impl Recording {
 
     /// Rows of events `from` to `to`, both included, each with its number.
     pub fn rows(&self, from: u32, to: u32) -> impl Iterator<Item = (u32, &EventRow)> + '_ {
-        let from = from.max(self.rows.first() as u32);
+        let from = from.max(self.rows.first_index() as u32);
         self.rows
             .range(from as usize, to as usize + 1)
             .enumerate()
@@ -277,22 +277,22 @@ impl Recording {
 
     /// Serials of the messages sent at events `from` to `to`, both included.
     pub fn sent_between(&self, from: u32, to: u32) -> std::ops::Range<u32> {
-        let start = self.row(from.max(self.rows.first() as u32)).map_or(self.messages(), |row| row.first_sent);
+        let start = self.row(from.max(self.rows.first_index() as u32)).map_or(self.messages(), |row| row.first_sent);
         let end = self.row(to.saturating_add(1)).map_or(self.messages(), |row| row.first_sent);
         start..end
     }
 
     /// Action of this event, if it was a request or a fault.
     pub fn act(&self, event: u32) -> Option<&Action> {
-        let place = self.acts.binary_search_by_key(&event, |(event, _)| *event).ok()?;
-        Some(&self.acts[place].1)
+        let index = self.actions.binary_search_by_key(&event, |(event, _)| *event).ok()?;
+        Some(&self.actions[index].1)
     }
 
     /// All requests and faults of events `from` to `to`, both included.
     pub fn acts(&self, from: u32, to: u32) -> &[(u32, Action)] {
-        let start = self.acts.partition_point(|(event, _)| *event < from);
-        let end = self.acts.partition_point(|(event, _)| *event <= to);
-        &self.acts[start..end]
+        let start = self.actions.partition_point(|(event, _)| *event < from);
+        let end = self.actions.partition_point(|(event, _)| *event <= to);
+        &self.actions[start..end]
     }
 
     pub fn decisions(&self) -> &[Decision] {
@@ -300,20 +300,20 @@ impl Recording {
     }
 
     pub fn refused(&self) -> &[(Decision, Refusal)] {
-        &self.refused
+        &self.refused_decisions
     }
 
     /// Decisions, role changes, faults and violations, in order.
     pub fn interesting(&self) -> &[u32] {
-        &self.interesting
+        &self.interesting_events
     }
 
     /// Reading of the clock of this process at this event, before the event changes it. It needs no replay, and is the
     /// physical part of a hybrid timestamp.
     pub fn clock(&self, event: u32, process: ProcessId) -> Time {
         let true_time = self.row(event).map_or(Time::ZERO, |row| row.at).after(self.head.epoch().0);
-        let set = self.clocks.get(&process).map_or(&[][..], Vec::as_slice);
-        let last = set[..set.partition_point(|(at, _)| *at < event.max(1))].last();
+        let changes = self.clock_changes.get(&process).map_or(&[][..], Vec::as_slice);
+        let last = changes[..changes.partition_point(|(at, _)| *at < event.max(1))].last();
         last.map_or(true_time, |(_, clock)| clock.at(true_time))
     }
 
@@ -327,7 +327,7 @@ impl Recording {
 
     /// Assumptions of the algorithm that this run does not meet.
     pub fn unmet_assumptions(&self) -> Vec<UnmetAssumption> {
-        self.plan().missing_assumptions(&**self.algorithm())
+        self.plan().all_unmet_assumptions(&**self.algorithm())
     }
 
     /// World after the newest event.
@@ -362,7 +362,7 @@ impl Recording {
             return Err(refusal);
         }
         let mut fork = self.clone();
-        fork.cut_back(event, world);
+        fork.truncate_after(event, world);
         fork.decisions.push(Decision { after: event, action: action.clone() });
         fork.record();
         Ok(fork)
@@ -372,7 +372,7 @@ impl Recording {
     pub fn truncated_with(&self, event: u32, decisions: impl IntoIterator<Item = Decision>) -> Recording {
         let event = event.clamp(self.first(), self.last());
         let mut fork = self.clone();
-        fork.cut_back(event, self.world_at(event));
+        fork.truncate_after(event, self.world_at(event));
         fork.decisions.extend(decisions.into_iter().filter(|decision| decision.after >= event));
         debug_assert!(fork.decisions.is_sorted_by_key(|decision| decision.after));
         fork
@@ -384,7 +384,7 @@ impl Recording {
         if self.causal_order.borrow().len() < self.len() {
             let mut causal_order = self.causal_order.borrow_mut();
             let causal_order = Rc::make_mut(&mut causal_order);
-            causal_order.skip_to(self.rows.first() as u32);
+            causal_order.skip_to(self.rows.first_index() as u32);
             for (_, row) in self.rows(causal_order.len(), self.last()) {
                 causal_order.push(row, |serial| self.message(serial).map(|message| (message.id.from, message.sent)));
             }
@@ -395,24 +395,24 @@ impl Recording {
     /// Runs the plan again with another script, as far as this recording goes. Returns the new recording, and the last
     /// event that the two share. Decisions after that event are left out. `decisions` are those of this run, or fewer.
     pub fn rerun_with_script(&self, script: Vec<ScriptEntry>, decisions: &[Decision]) -> (Recording, u32) {
-        let (mut fork, mut same) = self.with_script(script, decisions);
+        let (mut fork, mut last_shared) = self.with_script(script, decisions);
         while fork.len() < self.len() {
-            let next = same + 1;
-            if fork.last() == same {
+            let next = last_shared + 1;
+            if fork.last() == last_shared {
                 if !fork.record() {
                     break;
                 }
                 if fork.row(next) == self.row(next) && fork.act(next) == self.act(next) {
-                    same = next;
+                    last_shared = next;
                 } else {
-                    fork.decisions.retain(|decision| decision.after <= same);
+                    fork.decisions.retain(|decision| decision.after <= last_shared);
                 }
             } else if !fork.record() {
                 break;
             }
         }
         fork.decisions.retain(|decision| decision.after < fork.rows.len() as u32);
-        (fork, same)
+        (fork, last_shared)
     }
 
     /// Recording with another script, cut back to an event before which the two scripts make no difference.
@@ -423,16 +423,17 @@ impl Recording {
             0
         } else {
             // Entries are taken in order, so nothing beyond the first that differs can have happened before it.
-            let first = |script: &[ScriptEntry]| match script.get(common).map(|entry| entry.when) {
-                Some(When::At(at)) => self.before(at),
+            let last_unaffected = |script: &[ScriptEntry]| match script.get(common).map(|entry| entry.when) {
+                Some(When::At(at)) => self.last_event_before(at),
                 Some(When::After(events)) => events,
                 Some(When::Once(_)) | None => self.last(),
             };
-            first(old).min(first(&script)).min(self.last())
+            last_unaffected(old).min(last_unaffected(&script)).min(self.last())
         };
-        let alike = self.decisions.iter().zip(decisions).take_while(|(old, new)| old == new).count();
-        let first = |decisions: &[Decision]| decisions.get(alike).map_or(base, |decision| decision.after);
-        let base = base.min(first(&self.decisions)).min(first(decisions));
+        let common_decisions = self.decisions.iter().zip(decisions).take_while(|(old, new)| old == new).count();
+        let last_unaffected =
+            |decisions: &[Decision]| decisions.get(common_decisions).map_or(base, |decision| decision.after);
+        let base = base.min(last_unaffected(&self.decisions)).min(last_unaffected(decisions));
         let plan = Rc::new(Plan { script, ..(**self.plan()).clone() });
         let mut fork = self.truncated_with(base, decisions.iter().cloned());
         for keyframe in &mut fork.keyframes {
@@ -443,7 +444,7 @@ impl Recording {
     }
 
     /// Last event before this time; the start if there is none.
-    pub fn before(&self, at: Time) -> u32 {
+    pub fn last_event_before(&self, at: Time) -> u32 {
         let (mut low, mut high) = (0, self.len());
         while low < high {
             let middle = low + (high - low) / 2;
@@ -454,30 +455,31 @@ impl Recording {
 
     /// Approximate memory of this recording in bytes, shared parts included.
     pub fn bytes(&self) -> usize {
-        let rows = self.rows.held() * size_of::<EventRow>() + self.messages.held() * size_of::<MessageRow>();
-        let kept = |Keyframe { world, state_bytes, .. }: &Keyframe| {
+        let rows =
+            self.rows.retained_len() * size_of::<EventRow>() + self.messages.retained_len() * size_of::<MessageRow>();
+        let keyframe_bytes = |Keyframe { world, state_bytes, .. }: &Keyframe| {
             let host_bytes = world.hosts().len() * size_of::<Host>();
             size_of::<World>() + world.pending().len() * size_of::<crate::sim::Pending>() + host_bytes + state_bytes
         };
-        rows + self.keyframes.iter().map(kept).sum::<usize>()
-            + self.interesting.len() * 4
+        rows + self.keyframes.iter().map(keyframe_bytes).sum::<usize>()
+            + self.interesting_events.len() * 4
             + self.density.borrow().bytes()
     }
 
     /// Removes everything after `event`, whose world is `world`.
-    pub(super) fn cut_back(&mut self, event: u32, world: Rc<World>) {
+    pub(super) fn truncate_after(&mut self, event: u32, world: Rc<World>) {
         // Steps are not kept by event, so the share that remains is estimated.
-        self.steps = self.steps * u64::from(event + 1) / u64::from(self.len().max(1));
+        self.fuel_used = self.fuel_used * u64::from(event + 1) / u64::from(self.len().max(1));
         self.rows.truncate(event as usize + 1);
         self.messages.truncate(world.serials() as usize);
         self.keyframes.truncate(self.keyframes.partition_point(|keyframe| keyframe.event <= event));
-        self.acts.truncate(self.acts.partition_point(|(at, _)| *at <= event));
-        self.interesting.truncate(self.interesting.partition_point(|at| *at <= event));
-        for (_, set) in self.clocks.iter_mut() {
-            set.truncate(set.partition_point(|(at, _)| *at <= event));
+        self.actions.truncate(self.actions.partition_point(|(at, _)| *at <= event));
+        self.interesting_events.truncate(self.interesting_events.partition_point(|at| *at <= event));
+        for (_, changes) in self.clock_changes.iter_mut() {
+            changes.truncate(changes.partition_point(|(at, _)| *at <= event));
         }
         self.decisions.retain(|decision| decision.after < event);
-        self.refused.retain(|(decision, _)| decision.after < event);
+        self.refused_decisions.retain(|(decision, _)| decision.after < event);
         (*self.recent_worlds.get_mut(), *self.intermediate_worlds.get_mut()) = Default::default();
         self.state_size = StateSize::default();
         if self.causal_order.get_mut().len() > event + 1 {
@@ -487,7 +489,7 @@ impl Recording {
             Rc::make_mut(self.density.get_mut()).truncate(event + 1);
         }
         // What ended later is under way again, at the time at which this world expects it.
-        let reopened: Vec<u32> = (self.messages.first() as u32..self.messages())
+        let reopened: Vec<u32> = (self.messages.first_index() as u32..self.messages())
             .filter(|&serial| self.message(serial).is_some_and(|row| row.ended != NEVER && row.ended > event))
             .collect();
         for serial in reopened {
@@ -508,7 +510,7 @@ impl Recording {
     /// Records the event that the scratch step reports.
     pub(super) fn record_step(&mut self) {
         let event = self.len();
-        let step = &mut self.scratch;
+        let step = &mut self.scratch_step;
         for sent in &step.sent {
             self.messages.push(MessageRow::new(sent, event));
         }
@@ -529,20 +531,20 @@ impl Recording {
             }
         }
         if let Some(action) = step.act.take() {
-            self.acts.push((event, action));
+            self.actions.push((event, action));
         }
-        let set = match step.row.at_process() {
+        let changed_clocks = match step.row.at_process() {
             Some(process) if step.row.has(flags::CLOCK) => process.0..process.0 + 1,
             None if event == 0 && step.row.has(flags::CLOCK) => 0..self.head.plan().processes,
             _ => 0..0,
         };
-        for process in set.map(ProcessId) {
-            if let Some(clock) = self.head.host(process).and_then(Host::physical) {
-                self.clocks.get_or_insert_with(process, Vec::new).push((event, *clock));
+        for process in changed_clocks.map(ProcessId) {
+            if let Some(clock) = self.head.host(process).and_then(Host::physical_clock) {
+                self.clock_changes.get_or_insert_with(process, Vec::new).push((event, *clock));
             }
         }
         if step.row.is_interesting() {
-            self.interesting.push(event);
+            self.interesting_events.push(event);
         }
         self.rows.push(step.row);
     }

@@ -8,7 +8,7 @@ use crate::model::ProcessId;
 use crate::sim::{Action, EventKind, Refusal, Step, World};
 
 /// Greatest number of events that an explanation replays in all. After that it stays as coarse as it is.
-const WORK: u32 = 300_000;
+const MAX_REPLAYED_EVENTS: u32 = 300_000;
 
 impl Recording {
     /// Action that made this event happen; `None` for the start.
@@ -27,7 +27,7 @@ impl Recording {
     /// after its last event inside, and messages that were sent inside and not received there are in flight. Faults of
     /// messages and links are applied again in their turn.
     pub fn state_of(&self, cut: &Frontier) -> Rc<World> {
-        let (from, events) = self.beyond(cut);
+        let (from, events) = self.split_cut(cut);
         let mut world = self.world_at(from);
         let mut step = Step::default();
         for event in events {
@@ -55,8 +55,8 @@ impl Recording {
             });
             let state = match below {
                 None => self.state_of(cut),
-                Some((place, event, below)) => {
-                    let mut state = states[place].clone();
+                Some((index, event, below)) => {
+                    let mut state = states[index].clone();
                     let last = newest(&below).map_or(0, |last| last.event);
                     let missed = (last + 1..event).filter(|between| causal_order.point(*between).is_none());
                     for event in missed.chain([event]) {
@@ -85,13 +85,13 @@ impl Recording {
     /// Smallest consistent cut found in which this property is violated as it is at `event`: the only part of the run
     /// that the violation needs. Often that is the past of the event. If the violation also takes concurrent events of
     /// other processes, as with two leaders, it is the past and as few events of each other process as possible.
-    pub fn needed_for(&self, event: u32, property: u8) -> Frontier {
-        let whole = self.causal_order().at(event);
+    pub fn minimal_violating_cut(&self, event: u32, property: u8) -> Frontier {
+        let whole = self.causal_order().frontier_at(event);
         let Some(point) = self.causal_order().point(event) else { return whole };
-        let mut work = 0;
+        let mut replayed_events = 0;
         let mut violates = |cut: &Frontier| {
-            work += event - self.beyond(cut).0.min(event);
-            work <= WORK && self.state_of(cut).has_violated(property)
+            replayed_events += event - self.split_cut(cut).0.min(event);
+            replayed_events <= MAX_REPLAYED_EVENTS && self.state_of(cut).has_violated(property)
         };
         let past = self.causal_order().past(point);
         if violates(&past) {
@@ -99,20 +99,20 @@ impl Recording {
         }
         let mut needed = whole;
         for process in ProcessId::all(needed.0.len() as u16) {
-            let (mut least, mut enough) = (past.of(process), needed.of(process));
+            let (mut low, mut high) = (past.of(process), needed.of(process));
             // All of it or nothing is the usual answer, so nothing is tried first.
-            let mut tried = least;
-            while least < enough {
+            let mut tried = low;
+            while low < high {
                 let mut fewer = needed.clone();
                 fewer.0[process.index()] = tried;
                 let fewer = self.causal_order().largest_consistent_below(&fewer);
                 if violates(&fewer) {
-                    enough = fewer.of(process);
+                    high = fewer.of(process);
                     needed = fewer;
                 } else {
-                    least = tried + 1;
+                    low = tried + 1;
                 }
-                tried = least + (enough - least.min(enough)) / 2;
+                tried = low + (high - low.min(high)) / 2;
             }
         }
         needed
@@ -120,7 +120,7 @@ impl Recording {
 
     /// Newest event up to which the cut contains everything, and the events that it contains beyond. Events without a
     /// process between them are included.
-    fn beyond(&self, cut: &Frontier) -> (u32, Vec<u32>) {
+    fn split_cut(&self, cut: &Frontier) -> (u32, Vec<u32>) {
         let causal_order = self.causal_order();
         let (mut from, mut newest) = (self.last(), 0);
         for process in ProcessId::all(causal_order.processes()) {
@@ -131,8 +131,9 @@ impl Recording {
             newest = newest.max(causal_order.nth_of(process, last).map_or(0, |last| last.event));
         }
         let from = from.min(newest);
-        let inside =
-            |event: &u32| causal_order.point(*event).is_none_or(|at| causal_order.nth(at) <= cut.of(at.process));
+        let inside = |event: &u32| {
+            causal_order.point(*event).is_none_or(|at| causal_order.number_in_lane(at) <= cut.of(at.process))
+        };
         (from, (from + 1..=newest).filter(inside).collect())
     }
 
@@ -146,10 +147,10 @@ impl Recording {
         }
         let without_process = self.causal_order().point(event).is_none();
         let before = (without_process && !lost).then(|| world.clone());
-        let done = world.apply_at(row.at, &action, step);
-        debug_assert!(done.is_ok() || without_process, "event {event}: {done:?}");
+        let result = world.apply_at(row.at, &action, step);
+        debug_assert!(result.is_ok() || without_process, "event {event}: {result:?}");
         // Of what is under way here, a cut destroys only what it did destroy: the rest had been received by then.
-        if let Some(before) = before.filter(|_| done.is_ok() && !step.fates.is_empty()) {
+        if let Some(before) = before.filter(|_| result.is_ok() && !step.fates.is_empty()) {
             let fates = self.replayed(event).step.fates;
             let lost: Vec<_> = fates.iter().filter_map(|(serial, _)| Some(self.message(*serial)?.id)).collect();
             world.restore_deliveries(&before, &lost);

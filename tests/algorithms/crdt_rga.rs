@@ -29,7 +29,7 @@ fn edit(process: ProcessId, request: Request) -> Action {
 
 /// Letters and tombstones of a replica, named by their timestamps.
 fn list(run: &Run, replica: ProcessId) -> Vec<HeldCell> {
-    run.world.held(replica).expect("it is up").cells
+    run.world.holdings(replica).expect("it is up").cells
 }
 
 fn text(run: &Run, replica: ProcessId) -> String {

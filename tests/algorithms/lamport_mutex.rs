@@ -81,7 +81,7 @@ fn the_published_bank_serves_its_transactions_in_the_same_order_and_at_the_same_
     const LOS_ANGELES: u16 = 0;
     const SEATTLE: u16 = 1;
     let at = |ms: u64| Time(ms * MILLISECOND);
-    let network = Network::of(DelayDistribution::Constant { micros: 25 * MILLISECOND });
+    let network = Network::reliable(DelayDistribution::Constant { micros: 25 * MILLISECOND });
     let plan = plan().processes(2).network(network);
     let plan = plan.at(0).act(enter(SEATTLE)).at(10 * MILLISECOND).act(enter(LOS_ANGELES));
     let (mut run, mut done) = (Run::new(entry(), &plan), Vec::new());

@@ -161,7 +161,7 @@ fn the_clocks_of_a_run_agree_with_the_algorithms_that_are_clocks() {
             let mut agrees = true;
             for (event, row) in recording.rows(0, recording.last()) {
                 let clock = |process| recording.clock(event, process).0;
-                let stamps = scan.next(row, clock, |serial| recording.carries(serial)).cloned();
+                let stamps = scan.next(row, clock, |serial| recording.sent_message_info(serial)).cloned();
                 let Some(own) = own_timestamp(&recording, event) else { continue };
                 let stamps = stamps.expect("the event of a process");
                 let same = match own {

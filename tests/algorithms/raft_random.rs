@@ -22,7 +22,7 @@ fn random_plan(dice: &mut Dice) -> Plan {
         _ => DelayDistribution::Exponential { min: 1_000, mean: 15_000 },
     };
     let (loss, duplicate) = ([0, 50, 200][dice.below(3)], [0, 100][dice.below(2)]);
-    let network = Network { loss, duplicate, fifo: dice.below(3) == 0, ..Network::of(delay) };
+    let network = Network { loss, duplicate, fifo: dice.below(3) == 0, ..Network::reliable(delay) };
     let processes = 3 + dice.below(3) as u16;
     let plan = Plan::new(raft().card).processes(processes).seed(dice.next()).network(network);
     plan.set("election-timeout", 40 + dice.below(100) as i64).set("election-spread", 100).set("heartbeat", 25)

@@ -132,12 +132,12 @@ fn key(world: &World, renaming: &Renaming, budget: Budget, repeats: bool) -> Key
     let names: Vec<u64> = renaming.iter().map(|&name| u64::from(name)).collect();
     let mut processes = vec![0; names.len()];
     for process in ProcessId::all(names.len() as u16) {
-        processes[usize::from(renaming[process.index()])] = world.process_print(process, Some(&names));
+        processes[usize::from(renaming[process.index()])] = world.process_fingerprint_renamed(process, Some(&names));
     }
     let mut sent: Vec<(u32, MessageId, u64)> = Vec::new();
     for pending in world.pending() {
         if let PendingEvent::Message(message) = &pending.what {
-            sent.push((message.serial, message.id, message.print(&names)));
+            sent.push((message.serial, message.id, message.fingerprint_renamed(&names)));
         }
     }
     sent.sort_unstable();
@@ -151,7 +151,7 @@ fn key(world: &World, renaming: &Renaming, budget: Budget, repeats: bool) -> Key
     if repeats {
         letters.dedup();
     }
-    Key { processes, letters, surroundings: world.surroundings_print(&names), budget: budget.write() }
+    Key { processes, letters, surroundings: world.surroundings_fingerprint_renamed(&names), budget: budget.write() }
 }
 
 /// What can be said of the properties without naming anybody.

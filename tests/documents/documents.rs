@@ -33,7 +33,7 @@ fn rich() -> Document {
         loss: 12,
         duplicate: 3,
         fifo: false,
-        ..Network::of(DelayDistribution::Exponential { min: 1_000, mean: 7_000 })
+        ..Network::reliable(DelayDistribution::Exponential { min: 1_000, mean: 7_000 })
     };
     let plan = Plan::new(rumor().card)
         .processes(9)

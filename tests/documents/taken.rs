@@ -8,7 +8,7 @@ use orrery::document::{Document, open};
 use orrery::faults::{Fault, When};
 use orrery::model::{ProcessId, Time};
 use orrery::scene::words::sentence;
-use orrery::sim::{Action, BuiltinScenario, ExpectedOutcome, Plan, read_act};
+use orrery::sim::{Action, BuiltinScenario, ExpectedOutcome, Plan, read_action};
 use orrery::{catalog, command};
 
 use crate::support::pixels::Pixels;
@@ -176,7 +176,7 @@ fn the_words_of_an_act_mean_that_act() {
         let faults = faults.iter().filter(|_| plan.processes > 2).cloned().map(Action::Fault);
         for act in requests.chain(faults) {
             let words = sentence::action(&*algorithm, &act);
-            assert_eq!(read_act(&words, &*algorithm, &plan), Ok(act), "{}: {words}", entry.card.id);
+            assert_eq!(read_action(&words, &*algorithm, &plan), Ok(act), "{}: {words}", entry.card.id);
         }
     }
 }
@@ -209,7 +209,7 @@ fn the_first_of_two_ends_counts_and_times_are_taken_as_people_write_them() {
 #[test]
 fn algorithms_of_other_packages_have_the_whole_command() {
     use crate::simulator::programs::greeting::ENTRY;
-    catalog::set_own([ENTRY]);
+    catalog::register_custom([ENTRY]);
     let told = |words: &[&str]| {
         let mut out = Vec::new();
         let status = command::run_words(words.iter().map(|word| (*word).into()), &mut out);

@@ -272,7 +272,7 @@ fn the_global_states_begin_at_the_initial_state() {
     let view = session.states();
     assert!(view.from > 0 && !view.lattice.exceeded && view.lattice.len() <= 600, "{}", view.lattice.len());
     let history = session.recording().causal_order();
-    let [before, end] = [view.from - 1, session.playback.event].map(|event| history.at(event));
+    let [before, end] = [view.from - 1, session.playback.event].map(|event| history.frontier_at(event));
     assert!(history.lattice(&before, &end, 600).exceeded, "one event more would be too many");
 }
 

@@ -26,7 +26,7 @@ fn both_voted_yes(events: u32) -> Recording {
     let plan = Plan::new(catalog::find("two-phase-commit").expect("in the catalogue").card)
         .processes(3)
         .seed(147)
-        .network(Network::of(delay));
+        .network(Network::reliable(delay));
     let plan = plan.then(When::At(Time(0)), Action::Request { process: A, offer: 0, argument: 0 });
     let crash = Fault::CrashAfterEffects { process: A, count: 0, of: EffectFilter::All };
     recorded("two-phase-commit", plan.then(When::After(4), Action::Fault(crash)), events)

@@ -75,12 +75,12 @@ fn a_violation_says_which_property_is_broken() {
                 let broken = world.violations().iter().find(|broken| broken.event == event).expect("it is broken");
                 let acted = recording.row(event).and_then(|row| row.at_process());
                 let evidence = world.evidence(broken.property, acted);
-                joined += u32::from(evidence.between.is_some());
+                joined += u32::from(evidence.conflict.is_some());
                 for size in SIZES {
                     let place = format!("{} {}, event {event}, {} px", entry.card.id, shipped.id, size.1);
                     let list = drawn(&recording, event, size);
                     written(&list, &place, &mut found);
-                    let says = texts(&list).join(" ").contains(evidence.words);
+                    let says = texts(&list).join(" ").contains(evidence.label);
                     if !says && shipped.plan.processes <= 12 {
                         found.entry("no word of the property").or_default().push(place);
                     }
@@ -98,7 +98,7 @@ fn every_property_has_a_few_words() {
     for entry in catalog::ALL {
         let recording = recorded(entry.card.id, None);
         for (info, place) in recording.algorithm().properties().iter().zip(0u8..) {
-            let words = recording.head().evidence(place, None).words;
+            let words = recording.head().evidence(place, None).label;
             // Some names are short enough themselves: “everybody decides”.
             assert!(words != info.name || words.contains(' '), "{}: {}", entry.card.id, info.name);
             assert!(words.chars().count() <= 34, "{}: “{words}” is too long", entry.card.id);

@@ -81,7 +81,7 @@ always \"busy\": count(x >= 0 for x in range(2000)) > 0
     assert_eq!(session.recording().algorithm().card().id, "program");
     session.record_to(1_000_000);
     let recorded = session.recording().len();
-    assert!(session.recording().is_exhausted() && (100..2_000).contains(&recorded), "{recorded}");
+    assert!(session.recording().is_out_of_fuel() && (100..2_000).contains(&recorded), "{recorded}");
     session.update(PlaybackMessage::Newest);
     session.update(PlaybackMessage::Step(1));
     let said = session.feedback.notice.as_ref().map_or("", |notice| &notice.text);

@@ -13,7 +13,7 @@ mod twins;
 use std::rc::Rc;
 
 use orrery::program::{Program, read};
-use orrery::program_run::{algorithm, first_plan, validate};
+use orrery::program_run::{algorithm, default_plan, validate};
 use orrery::session::{EXAMPLE_PROGRAMS, ExampleProgram, OTHER_TWINS};
 use orrery::sim::{Plan, PropertyStatus, Step, World};
 
@@ -32,7 +32,7 @@ fn example(name: &str) -> &'static str {
 /// A program with the plan that it begins with.
 fn program(text: &str) -> (Rc<Program>, Plan) {
     let program = Rc::new(read(text).unwrap());
-    let plan = first_plan(&program);
+    let plan = default_plan(&program);
     assert_eq!(validate(&program, &plan), Ok(()));
     (program, plan)
 }

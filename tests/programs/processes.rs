@@ -1,7 +1,7 @@
 //! Processes that follow a program: crashes, steps, clients, parameters.
 
 use orrery::faults::Fault;
-use orrery::program_run::{passages, validate};
+use orrery::program_run::{trace_lines, validate};
 use orrery::scene::words::{sentence, telling};
 use orrery::sim::{Action, Effect, PlanError, ProcessStep, ProcessStepCause, PropertyStatus};
 use orrery::trace::Recording;
@@ -83,7 +83,7 @@ fn a_step_can_be_run_again_for_its_values() {
         cause: ProcessStepCause::Timer { timer: row.timer, waited: 0, early: false },
         step: &replayed.step,
     };
-    let passages = passages(&loaded.0, &loaded.1, &step);
+    let passages = trace_lines(&loaded.0, &loaded.1, &step);
     let told: Vec<String> = passages.iter().map(|passage| format!("{} {}", passage.line, passage.value)).collect();
     // The last line sets a timer to a random time: it is the one that the step has drawn.
     let set = replayed.step.effects.list.iter().find_map(|entry| match entry.effect {

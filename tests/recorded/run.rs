@@ -28,7 +28,7 @@ fn happened(recording: &Recording) -> Vec<(u32, Vec<u64>, u64)> {
     let mut happened = Vec::new();
     for (event, row) in recording.rows(0, recording.last()) {
         let clock = |process| recording.clock(event, process).0;
-        let stamps = scan.next(row, clock, |serial| recording.carries(serial)).cloned();
+        let stamps = scan.next(row, clock, |serial| recording.sent_message_info(serial)).cloned();
         let is_event = matches!(row.kind, EventKind::Local | EventKind::Deliver) && !row.has(flags::JOINED);
         if let Some(stamps) = stamps.filter(|_| is_event) {
             happened.push((

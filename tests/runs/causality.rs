@@ -89,7 +89,7 @@ fn cuts_are_judged_and_mended_as_their_definition_says() {
     random_runs(60, |name, recording, dice| {
         let (history, graph) = (recording.causal_order(), Graph::of(recording));
         for _ in 0..60 {
-            let near = history.at(dice.below(recording.len() as usize) as u32);
+            let near = history.frontier_at(dice.below(recording.len() as usize) as u32);
             let cut = Frontier(
                 ProcessId::all(history.processes())
                     .map(|process| {
@@ -110,7 +110,7 @@ fn cuts_are_judged_and_mended_as_their_definition_says() {
             assert!(history.is_consistent(&above) && history.is_consistent(&below));
         }
         for event in 0..recording.len() {
-            assert!(history.is_consistent(&history.at(event)), "{name}: what has happened up to {event}");
+            assert!(history.is_consistent(&history.frontier_at(event)), "{name}: what has happened up to {event}");
         }
     });
     assert!(consistent > 300 && inconsistent > 300, "{consistent} consistent, {inconsistent} inconsistent");
@@ -126,10 +126,11 @@ fn every_clock_keeps_its_promise_on_every_event() {
             |event: u32, process: ProcessId| recording.row(event).map_or(0, |row| row.at.0) + offsets[process.index()];
         let mut scan = TimestampScan::new(history.processes(), true);
         let mut hybrids = vec![HybridTimestamp::default(); recording.len() as usize];
-        let depths = history.depths();
+        let depths = history.lamport_times();
         for (event, row) in recording.rows(0, recording.last()) {
-            let stamps =
-                scan.next(row, |process| physical(event, process), |serial| recording.carries(serial)).cloned();
+            let stamps = scan
+                .next(row, |process| physical(event, process), |serial| recording.sent_message_info(serial))
+                .cloned();
             assert_eq!(stamps.is_some(), history.point(event).is_some(), "{name}: {event}");
             let (Some(stamps), Some(point)) = (stamps, history.point(event)) else { continue };
             assert_eq!(history.is_counted(point), graph.is_counted(point), "{name}: {event}");
@@ -213,7 +214,7 @@ fn the_clocks_of_a_run_through_the_eyes_of_one_process_are_right() {
         let (recording, all) = (&known.recording, whole.causal_order());
         let mut scan = TimestampScan::new(whole.plan().processes, false);
         for (event, row) in recording.rows(0, recording.last()) {
-            let stamps = scan.next(row, |_| 0, |serial| recording.carries(serial)).cloned();
+            let stamps = scan.next(row, |_| 0, |serial| recording.sent_message_info(serial)).cloned();
             let Some(point) = all.point(known.events[event as usize]) else { continue };
             let vector = stamps.expect("the event of a process").vector;
             assert_eq!(vector, all.vector(&all.past(point)), "{process} at {event}");

@@ -96,7 +96,7 @@ fn exactly_the_events_with_one_local_history_are_tied() {
                         }
                     }
                 }
-                let alike = comparison.alike(process, [whole.last(), fork.last()]);
+                let alike = comparison.local_history_match(process, [whole.last(), fork.last()]);
                 let differs = [one.get(same), other.get(same)].map(|event| event.map(|event| event.0));
                 assert_eq!(alike.differs, differs, "{}: {process}", entry.card.id);
                 tied += same as u32;
@@ -133,13 +133,13 @@ fn check_links(comparison: &RunComparison, recordings: [&Recording; 2]) {
     for side in 0..2 {
         for event in 0..=recordings[side].last() {
             for align in [Alignment::Step, Alignment::Time, Alignment::Match] {
-                let there = comparison.linked(recordings, side, event, align);
+                let there = comparison.aligned_event(recordings, side, event, align);
                 assert!(there <= recordings[1 - side].last());
                 if event <= comparison.base {
                     assert_eq!(there, event);
                 }
             }
-            let there = comparison.linked(recordings, side, event, Alignment::Time);
+            let there = comparison.aligned_event(recordings, side, event, Alignment::Time);
             let at = |recording: &Recording, event| recording.row(event).map_or(Time::ZERO, |row| row.at);
             assert!(at(recordings[1 - side], there) <= at(recordings[side], event));
         }

@@ -32,7 +32,7 @@ fn counted(recording: &Recording, event: u32) -> Vec<(ClassCounts, ProcessCondit
         .map(|group| {
             (
                 [0; CLASSES],
-                condition((group * usize::from(density.each())).min(recording.plan().processes as usize - 1)),
+                condition((group * usize::from(density.group_size())).min(recording.plan().processes as usize - 1)),
             )
         })
         .collect();
@@ -54,7 +54,7 @@ fn counted(recording: &Recording, event: u32) -> Vec<(ClassCounts, ProcessCondit
 fn holds(recording: &Recording) {
     let density = recording.density();
     assert_eq!(density.len(), recording.len());
-    let grain = density.grain();
+    let grain = density.block_len();
     let mut sums = vec![[0; CLASSES]; density.groups()];
     let mut conditions: Vec<ProcessCondition> =
         counted(recording, 0).into_iter().map(|(_, condition)| condition).collect();
@@ -74,8 +74,8 @@ fn holds(recording: &Recording) {
     }
     for block in 0..=recording.len() / grain {
         for (group, (counts, condition)) in counted(recording, block * grain).into_iter().enumerate() {
-            assert_eq!(density.before(group, block * grain), counts, "group {group} before {}", block * grain);
-            if density.each() == 1 {
+            assert_eq!(density.counts_before(group, block * grain), counts, "group {group} before {}", block * grain);
+            if density.group_size() == 1 {
                 assert_eq!(density.condition(group, block * grain), condition, "{group} at {}", block * grain);
             }
         }
@@ -83,7 +83,7 @@ fn holds(recording: &Recording) {
     let rare = |event: &u32| is_rare(recording.row(*event).expect("recorded"));
     let listed: Vec<u32> = (0..recording.len()).filter(rare).collect();
     assert_eq!(density.rare(0, recording.last()), listed);
-    let budget = 3 * recording.len() as usize + density.grain() as usize * 4;
+    let budget = 3 * recording.len() as usize + density.block_len() as usize * 4;
     assert!(density.bytes() <= budget, "{} bytes for {} events", density.bytes(), recording.len());
 }
 
@@ -101,7 +101,7 @@ fn counts_only_grow_from_event_to_event() {
     for group in 0..density.groups() {
         let mut last = [0; CLASSES];
         for event in 0..=recording.len() {
-            let counts = density.before(group, event);
+            let counts = density.counts_before(group, event);
             assert!(counts.iter().zip(&last).all(|(now, before)| now >= before), "{group} at {event}");
             last = counts;
         }

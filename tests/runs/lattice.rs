@@ -25,7 +25,7 @@ const C: ProcessId = ProcessId(2);
 /// The last few events of a run, as two cuts: few enough for brute force.
 fn window(recording: &Recording, events: u32) -> (Frontier, Frontier) {
     let history = recording.causal_order();
-    (history.at(recording.last().saturating_sub(events)), history.at(recording.last()))
+    (history.frontier_at(recording.last().saturating_sub(events)), history.frontier_at(recording.last()))
 }
 
 /// Every cut between two others, consistent or not.
@@ -57,7 +57,7 @@ fn the_lattice_is_every_consistent_cut_and_its_ways_are_every_order() {
             .filter_map(|event| history.point(event))
             .collect();
         let orders = orders_of(&graph, &inside);
-        let counted = lattice.orders().last().copied();
+        let counted = lattice.order_counts().last().copied();
         assert_eq!(counted, Some(orders.len() as u64), "{name}");
         let ways: BTreeSet<Vec<ProcessEvent>> = lattice.reorderings(&history, usize::MAX).into_iter().collect();
         assert_eq!(ways, orders, "{name}");
@@ -146,7 +146,7 @@ fn the_state_of_a_cut_is_that_of_its_processes_and_channels() {
         let history = recording.causal_order();
         for _ in 0..25 {
             let any = dice.below(recording.len() as usize) as u32;
-            let mut cut = history.at(any);
+            let mut cut = history.frontier_at(any);
             for count in &mut cut.0 {
                 *count = count.saturating_sub(dice.below(4) as u32).max(1);
             }
@@ -158,7 +158,7 @@ fn the_state_of_a_cut_is_that_of_its_processes_and_channels() {
                 assert_eq!(holdings(&state, process), holdings(&then, process), "{name}: {process} at {cut:?}");
             }
             // Sent inside and received outside is under way; what is under way was sent inside and not received there.
-            let inside = |point: ProcessEvent| history.nth(point) <= cut.of(point.process);
+            let inside = |point: ProcessEvent| history.number_in_lane(point) <= cut.of(point.process);
             let ways = under_way(&state);
             for serial in 0..recording.messages() {
                 let Some(row) = recording.message(serial) else { continue };
@@ -286,9 +286,9 @@ fn a_violation_is_explained_by_the_least_that_brings_it_about() {
         };
         // A promise about the end is broken by nothing in particular.
         let Some(violated) = world.violations().iter().find(broken) else { return };
-        let needed = recording.needed_for(violated.event, violated.property);
+        let needed = recording.minimal_violating_cut(violated.event, violated.property);
         let history = recording.causal_order();
-        let whole = history.at(violated.event);
+        let whole = history.frontier_at(violated.event);
         assert!(history.is_consistent(&needed), "{}", scenario.id);
         assert!(needed.0.iter().zip(&whole.0).all(|(needed, whole)| needed <= whole), "{}", scenario.id);
         let again = recording.state_of(&needed);
@@ -362,7 +362,7 @@ fn the_single_token_of_chandy_and_lamport() {
     let back = lab.ask(B, SAY);
     let run = &lab.0;
     let history = run.causal_order();
-    let lattice = history.lattice(&history.at(0), &history.at(run.last()), 100);
+    let lattice = history.lattice(&history.frontier_at(0), &history.frontier_at(run.last()), 100);
     assert_eq!((lattice.len(), lattice.levels.len()), (4, 4), "in-p, in-C, in-q, in-C': one after another");
     let tokens: Vec<usize> = run.states_of(&lattice).iter().map(|state| crate::support::in_flight(state)).collect();
     assert_eq!(tokens, [0, 1, 0, 1]);
@@ -409,10 +409,10 @@ fn a_lattice_that_is_too_large_says_so_and_keeps_whole_levels() {
         }
     }
     let history = lab.0.causal_order();
-    let (from, to) = (history.at(0), history.at(lab.0.last()));
+    let (from, to) = (history.frontier_at(0), history.frontier_at(lab.0.last()));
     let all = history.lattice(&from, &to, 10_000);
     assert_eq!((all.len(), all.exceeded), (4usize.pow(6), false), "four states of each of six independent processes");
-    assert_eq!(all.orders().last(), Some(&137_225_088_000), "18! / 3!⁶");
+    assert_eq!(all.order_counts().last(), Some(&137_225_088_000), "18! / 3!⁶");
     let some: CutLattice = history.lattice(&from, &to, 100);
     assert!(some.exceeded && some.len() <= 100);
     assert_eq!(some.cuts, all.cuts[..some.len()]);

@@ -18,7 +18,7 @@ fn built() -> Session {
     let mut session = Session::with_plan(entry, plan, 40, 0);
     session.run.title = "Crashed, or only slow?".to_owned();
     let coordinator = ProcessId(0);
-    let silent = session.recording().before(Time(15 * MILLISECOND));
+    let silent = session.recording().last_event_before(Time(15 * MILLISECOND));
     let faults = [
         (Fault::Crash { process: coordinator }, "A has crashed"),
         (Fault::Pause { process: coordinator }, "A is only slow"),

@@ -56,14 +56,14 @@ fn what_a_process_knows_is_its_causal_past_and_nothing_else() {
                 let counts = history.vector(&past);
                 assert_eq!(known.events.last(), Some(&own), "{name}");
                 let expected = (1..=own).filter(|event| {
-                    history.point(*event).is_some_and(|point| history.nth(point) <= past.of(point.process))
+                    history.point(*event).is_some_and(|point| history.number_in_lane(point) <= past.of(point.process))
                 });
                 let expected: Vec<u32> = [0].into_iter().chain(expected).collect();
                 assert_eq!(known.events, expected, "{name}");
                 events += u64::from(known.recording.last());
                 hidden += u64::from(moment - known.recording.last());
                 for other in ProcessId::all(shipped.plan.processes) {
-                    let heard = known.viewpoint().of(other);
+                    let heard = known.viewpoint().last_heard(other);
                     assert_eq!(heard.map_or(0, |heard| heard.events), counts.of(other), "{name}: of {other}");
                     let Some(heard) = heard else { continue };
                     let at = known.events[heard.event as usize];
@@ -226,7 +226,7 @@ fn misdeed(whole: &Recording, dice: &mut Dice) -> Option<(u32, Action, ProcessId
 /// that are in no future, in either run, of anything that is.
 fn unreached(whole: &Recording, fork: &Recording, event: u32, concerned: ProcessId) -> Vec<u32> {
     let mut common = vec![u32::MAX; usize::from(whole.plan().processes)];
-    common[concerned.index()] = whole.causal_order().at(event).of(concerned);
+    common[concerned.index()] = whole.causal_order().frontier_at(event).of(concerned);
     loop {
         let before = common.clone();
         for history in [whole.causal_order(), fork.causal_order()] {

@@ -8,7 +8,7 @@ use orrery::model::{
     Badge, CardOf, MessageFamily, MessageKind, ProcessId, PseudocodeLine, Role, RoleStyle, Value, Variable,
 };
 use orrery::scene::words::sentence;
-use orrery::sim::{AlgorithmFacts, DynAlgorithm, DynValue, Effect, HandlerEffects, HandlerEnv, Plan, on_links};
+use orrery::sim::{AlgorithmFacts, DynAlgorithm, DynValue, Effect, HandlerEffects, HandlerEnv, Plan, with_link_layer};
 use orrery::trace::Recording;
 use self_cell::self_cell;
 
@@ -103,7 +103,7 @@ fn an_algorithm_made_of_a_text_runs_by_the_names_in_it() {
 #[test]
 fn it_stands_on_links_like_any_other() {
     let stack = LinkStack { kind: LinkAbstraction::Perfect, ..LinkStack::default() };
-    let algorithm = on_links(conversation("How are you\nFine"), stack);
+    let algorithm = with_link_layer(conversation("How are you\nFine"), stack);
     assert_eq!(algorithm.layers(), ["How are you", "Perfect links"]);
     let names: Vec<&str> = algorithm.kinds().iter().map(|kind| kind.name).collect();
     assert_eq!(names, ["How are you", "Fine", "Retransmission", "Acknowledgement"]);

@@ -17,7 +17,7 @@ const B: ProcessId = ProcessId(1);
 const C: ProcessId = ProcessId(2);
 
 fn constant(micros: u64) -> Network {
-    Network::of(DelayDistribution::Constant { micros })
+    Network::reliable(DelayDistribution::Constant { micros })
 }
 
 fn flap(period: u64, down: u16, phase: u64, in_transit: CutPolicy) -> Option<FlapSchedule> {
@@ -30,7 +30,7 @@ fn message(nth: u32) -> MessageId {
 
 /// Delays of one law, sorted.
 fn sample(delay: DelayDistribution) -> Vec<u64> {
-    let network = Network { fifo: false, ..Network::of(delay) };
+    let network = Network { fifo: false, ..Network::reliable(delay) };
     let mut sample: Vec<u64> = (0..40_000).map(|nth| network.delay_of(5, message(nth))).collect();
     sample.sort_unstable();
     sample
@@ -163,14 +163,18 @@ fn a_flapping_link_carries_as_its_setting_says() {
         let up = |at: u64| !with(CutPolicy::Lose).is_down(Time(at));
         let all_up = (leaves.0..=leaves.0 + micros).all(up);
         let arrives = Some(leaves.after(micros));
-        assert_eq!(with(CutPolicy::Lose).carries(leaves, micros), arrives.filter(|_| all_up));
-        assert_eq!(with(CutPolicy::Arrive).carries(leaves, micros), arrives.filter(|_| up(leaves.0)));
+        assert_eq!(with(CutPolicy::Lose).arrival_time(leaves, micros), arrives.filter(|_| all_up));
+        assert_eq!(with(CutPolicy::Arrive).arrival_time(leaves, micros), arrives.filter(|_| up(leaves.0)));
         let (mut at, mut left) = (leaves.0, micros);
         while left > 0 || !up(at) {
             left -= u64::from(up(at));
             at += 1;
         }
-        assert_eq!(with(CutPolicy::Wait).carries(leaves, micros), Some(Time(at)), "{period} {down} {phase} {leaves:?}");
+        assert_eq!(
+            with(CutPolicy::Wait).arrival_time(leaves, micros),
+            Some(Time(at)),
+            "{period} {down} {phase} {leaves:?}"
+        );
     }
 }
 
@@ -209,8 +213,10 @@ fn a_cut_loses_lets_arrive_or_makes_wait() {
 fn what_waited_at_a_cut_goes_on_when_it_heals() {
     for seed in 0..300 {
         let mut dice = Dice::new(seed);
-        let network =
-            Network { fifo: dice.percent(50), ..Network::of(DelayDistribution::Uniform { min: 1_000, max: 20_000 }) };
+        let network = Network {
+            fifo: dice.percent(50),
+            ..Network::reliable(DelayDistribution::Uniform { min: 1_000, max: 20_000 })
+        };
         let mut lab = Lab::new(plan().processes(4).network(network).seed(seed));
         let mut posted = [0u32; 4];
         for _ in 0..40 {
@@ -303,7 +309,7 @@ fn a_timing_model_keeps_its_promise() {
         DelayDistribution::Pareto { min: MILLISECOND, alpha: 60, max: MAX_DELAY },
     ];
     for (law, fifo) in laws.into_iter().flat_map(|law| [(law, true), (law, false)]) {
-        let network = Network { fifo, duplicate: 100, ..Network::of(law) };
+        let network = Network { fifo, duplicate: 100, ..Network::reliable(law) };
         let play = |timing: TimingModel| {
             let mut plan = plan().network(network).timing(timing);
             for process in (0..80).flat_map(|_| [A, B]) {
@@ -315,7 +321,7 @@ fn a_timing_model_keeps_its_promise() {
             while lab.world.advance(&mut lab.step) {
                 let now = lab.world.now();
                 for sent in &lab.step.sent {
-                    assert!(timing.latest(now).is_none_or(|latest| sent.due <= latest), "{law:?}: {sent:?}");
+                    assert!(timing.latest_arrival(now).is_none_or(|latest| sent.due <= latest), "{law:?}: {sent:?}");
                     late += usize::from(sent.due > now.after(bound));
                     worst = worst.max(sent.due.since(now));
                 }
@@ -352,7 +358,7 @@ fn contradictions_are_explained_before_the_run() {
     assert!(bad(Network { flap: flap(10, 100, 0, CutPolicy::Lose), ..fast }).contains("period"));
     assert!(bad(Network { flap: flap(SECOND, 1_000, 0, CutPolicy::Lose), ..fast }).contains("down for 1 to 999"));
     assert!(
-        bad(Network::of(DelayDistribution::Pareto { min: 1, alpha: 0, max: 2 }))
+        bad(Network::reliable(DelayDistribution::Pareto { min: 1, alpha: 0, max: 2 }))
             .contains("alpha is given in hundredths")
     );
     let nowhere = LinkOverride { from: A, to: C, both: false, network: None };
@@ -425,7 +431,7 @@ fn foul(dice: &mut Dice) -> Network {
     let (loss, duplicate, corrupt) = (dice.below(500) as u16, dice.below(500) as u16, dice.below(300) as u16);
     let flap = flap(200 * MILLISECOND, 400, 0, CutPolicy::Lose).filter(|_| dice.percent(30));
     let bandwidth = if dice.percent(30) { 200 } else { 0 };
-    Network { loss, duplicate, corrupt, flap, bandwidth, fifo: dice.percent(20), ..Network::of(delay) }
+    Network { loss, duplicate, corrupt, flap, bandwidth, fifo: dice.percent(20), ..Network::reliable(delay) }
 }
 
 #[test]

@@ -55,8 +55,8 @@ pub const fn same_updates_same_state<A: Replica>() -> Property<A> {
         "Replicas that have had the same updates are in the same state.",
         strong_convergence::<A>,
     )
-    .in_short("the same changes, the same value")
-    .reading(|view| Evidence::against(view, |a, b| a.updates() == b.updates() && a.object() != b.object()))
+    .with_label("the same changes, the same value")
+    .with_evidence(|view| Evidence::find_conflict(view, |a, b| a.updates() == b.updates() && a.object() != b.object()))
 }
 
 /// Every update is known to all when each replica has sent its state to each of the others once.
@@ -66,7 +66,7 @@ pub const fn replicas_agree<A: Replica>() -> Property<A> {
         "When no updates are made for a while, all replicas come to the same state.",
         agreement::<A>,
     )
-    .in_short("in the end all have the same")
+    .with_label("in the end all have the same")
     .within(|view, delay| u64::from(view.count()) * A::period(view.options()) + 2 * delay)
 }
 

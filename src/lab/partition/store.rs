@@ -78,7 +78,7 @@ impl Store {
         let micros = |ms: usize| ms as u64 * MILLISECOND;
         let mut plan = Plan::new(entry.card)
             .processes(self.copies)
-            .network(Network::of(DelayDistribution::Constant { micros: micros(self.distance) }))
+            .network(Network::reliable(DelayDistribution::Constant { micros: micros(self.distance) }))
             .variant("no-write-back")
             .set("single-writer", 1)
             .set("resend", TIME_LIMIT as i64)

@@ -64,7 +64,7 @@ pub fn details(
     let font = Font::MARK.scaled(s);
     for (name, value) in summary.notes.iter().take(notes) {
         row(list, 15.0, &mut |list, y| {
-            let text = fit(input.measure, &format!("{name} {}", value.words()), font, place.room).into_owned();
+            let text = fit(input.measure, &format!("{name} {}", value.to_phrase()), font, place.room).into_owned();
             let width = input.measure.width(&text, font);
             let x = place.start(width);
             list.text(Text::new(text, pt(x, y + font.baseline_offset()), font, Tone::Ink1).halo(Tone::Canvas));

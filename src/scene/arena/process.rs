@@ -28,7 +28,7 @@ pub(super) fn process(list: &mut DisplayList, input: &SceneInput<'_>, geometry: 
         list.circle(at, r + if geometry.detailed { 16.0 } else { 6.0 } * geometry.scale, Some(Fill::Solid(tone)), None);
     }
     if let Some(viewpoint) = input.viewpoint().filter(|viewpoint| viewpoint.process != process) {
-        if !viewpoint.is_blank(process) {
+        if !viewpoint.never_heard_of(process) {
             list.faded(knowledge::HEARSAY, |list| disc(list, input, geometry, process, host, at));
         }
         list.hit(
@@ -70,7 +70,7 @@ pub(super) fn beside(
     process: ProcessId,
 ) -> Option<Rect> {
     let (host, place) = (input.world.host(process)?, geometry.places.get(process.index())?);
-    if input.viewpoint().is_some_and(|viewpoint| viewpoint.is_blank(process)) {
+    if input.viewpoint().is_some_and(|viewpoint| viewpoint.never_heard_of(process)) {
         return None;
     }
     let state = host.state.as_ref().filter(|_| place.room >= 40.0 * geometry.scale)?;

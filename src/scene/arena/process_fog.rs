@@ -24,7 +24,7 @@ pub fn draw_process_fog(
         return;
     }
     let font = Font::MARK.scaled(s);
-    if viewpoint.is_blank(process) {
+    if viewpoint.never_heard_of(process) {
         let name = Font::NODE.scaled(s);
         list.text(
             Text::new(process.to_string(), at + pt(0.0, name.baseline_offset()), name, Tone::Ink2)

@@ -30,7 +30,8 @@ pub(super) fn draw(list: &mut DisplayList, input: &SceneInput<'_>, geometry: &Ar
     for (process, hatch, hue) in shown {
         let state = process.and_then(|process| input.world.host(process)).and_then(|host| host.state.as_ref());
         let Some(state) = state else { continue };
-        let blank = |viewpoint: &crate::trace::Viewpoint| process.is_none_or(|process| viewpoint.is_blank(process));
+        let blank =
+            |viewpoint: &crate::trace::Viewpoint| process.is_none_or(|process| viewpoint.never_heard_of(process));
         if input.viewpoint().is_some_and(blank) {
             continue;
         }

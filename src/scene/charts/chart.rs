@@ -93,7 +93,7 @@ impl Chart<'_> {
         match self.input.viewpoint() {
             Some(viewpoint) => {
                 let heard = viewpoint
-                    .of(process)
+                    .last_heard(process)
                     .map_or(0.0, |heard| self.input.time_scale().place(heard.event as f32, process));
                 self.geometry.along(heard + HEARD)
             }

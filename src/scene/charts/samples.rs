@@ -64,7 +64,7 @@ impl ChartSample {
         let mut leaders = Vec::new();
         let mut measures = Vec::new();
         for (process, host) in ProcessId::all(world.plan().processes).zip(world.hosts()) {
-            let heard_of = viewpoint.is_none_or(|viewpoint| !viewpoint.is_blank(process));
+            let heard_of = viewpoint.is_none_or(|viewpoint| !viewpoint.never_heard_of(process));
             let Some(state) = host.state.as_ref().filter(|_| heard_of) else {
                 measures.push(None);
                 continue;

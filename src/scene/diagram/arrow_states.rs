@@ -68,7 +68,7 @@ pub fn original(geometry: &DiagramGeometry, input: &SceneInput<'_>, serial: u32,
     let before = input.recording.world_at(delayed.checked_sub(1)?);
     let is_it = |waiting: &PendingEvent| matches!(waiting, PendingEvent::Message(message) if message.serial == serial);
     let due = before.pending().iter().find(|pending| is_it(&pending.what))?.due;
-    let event = input.recording.before(due).max(delayed) as f32 + 0.5;
+    let event = input.recording.last_event_before(due).max(delayed) as f32 + 0.5;
     Some(geometry.point(input.time_scale().place(event.min(row.ended as f32 - 0.5), row.id.to), row.id.to.0))
 }
 

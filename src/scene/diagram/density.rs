@@ -91,7 +91,7 @@ struct VisibleColumns<'a> {
 impl<'a> VisibleColumns<'a> {
     fn of(geometry: &'a DiagramGeometry, input: &'a SceneInput<'a>, from: u32, to: u32) -> VisibleColumns<'a> {
         let density = input.recording.density();
-        let (groups, each) = (density.groups(), density.each());
+        let (groups, each) = (density.groups(), density.group_size());
         let length = (geometry.far() - geometry.near()).max(1.0);
         let width = COLUMN.max(length * groups as f32 / BARS).max(length / 2_000.0);
         let columns = (length / width).ceil() as usize;
@@ -146,7 +146,7 @@ impl<'a> VisibleColumns<'a> {
     fn count_events(&mut self, from: u32, to: u32) {
         let (recording, time_scale) = (self.input.recording, self.input.time_scale());
         let density = recording.density();
-        let (near, block) = (self.geometry.near(), from / density.grain() * density.grain());
+        let (near, block) = (self.geometry.near(), from / density.block_len() * density.block_len());
         let mut now: Vec<ProcessCondition> = (0..self.groups).map(|group| density.condition(group, block)).collect();
         // On other axes a column begins elsewhere on each lane.
         let edges = time_scale.axis.is_shared().then(|| self.edges(ProcessId(0)));
@@ -203,12 +203,12 @@ impl<'a> VisibleColumns<'a> {
             if !shared && group > 0 {
                 at = self.edges(ProcessId(group as u16 * self.each));
             }
-            let mut before = density.before(group, at[0]);
+            let mut before = density.counts_before(group, at[0]);
             for column in 0..self.columns {
                 if column == 0 || at[column + 1] > at[column] {
                     self.changes(group, self.start(column), density.condition(group, at[column]));
                 }
-                let after = density.before(group, at[column + 1]);
+                let after = density.counts_before(group, at[column + 1]);
                 self.cells[group * self.columns + column].counts =
                     std::array::from_fn(|class| after[class].saturating_sub(before[class]));
                 before = after;
@@ -410,7 +410,7 @@ impl<'a> VisibleColumns<'a> {
     /// Whether the process of the lens has heard of this event; always, without a lens.
     fn is_known(&self, event: u32, row: &EventRow) -> bool {
         let Some(viewpoint) = self.input.viewpoint() else { return true };
-        row.at_process().and_then(|process| viewpoint.of(process)).is_some_and(|heard| event <= heard.event)
+        row.at_process().and_then(|process| viewpoint.last_heard(process)).is_some_and(|heard| event <= heard.event)
     }
 
     /// Draws the marks that no zoom hides. Pins of one kind on one lane that would cover each other share one.
@@ -485,7 +485,7 @@ fn pins_of(row: &EventRow) -> impl Iterator<Item = (GlyphKind, Tone, usize)> + u
         EventKind::Pause => Some((GlyphKind::Pause, Tone::Hue(Hue::Amber), 2)),
         EventKind::Slow => Some((GlyphKind::Slow, Tone::Hue(Hue::Amber), 7)),
         EventKind::Cut => Some((GlyphKind::IconKnife, Tone::Ink0, 3)),
-        kind if kind.is_done() => Some((fault_icon(kind), Tone::Ink0, 4)),
+        kind if kind.is_injected_fault() => Some((fault_icon(kind), Tone::Ink0, 4)),
         _ => None,
     };
     let user = row.has(flags::USER).then_some((GlyphKind::UserTab, Tone::Ink0, 5));

@@ -16,7 +16,7 @@ pub fn draw_fog(list: &mut DisplayList, geometry: &DiagramGeometry, input: &Scen
     let half = (geometry.pitch / 2.0).min(26.0 * geometry.scale);
     for process in ProcessId::all(input.count()) {
         let own = process == viewpoint.process;
-        let from = match viewpoint.of(process) {
+        let from = match viewpoint.last_heard(process) {
             Some(heard) => input.time_scale().place(heard.event as f32, process) + if own { 0.55 } else { 0.45 },
             None => geometry.view.first - 1.0,
         };
@@ -29,7 +29,7 @@ pub fn draw_fog(list: &mut DisplayList, geometry: &DiagramGeometry, input: &Scen
         list.fill_rect(band, Fill::Solid(Tone::Canvas));
         list.faded(0.5, |list| list.fill_rect(band, Fill::DOTS));
         // The edge of what is known.
-        if viewpoint.of(process).is_some() && !own {
+        if viewpoint.last_heard(process).is_some() && !own {
             let at = geometry.along(from);
             let (a, b) = (geometry.place(at, across - half * 0.7), geometry.place(at, across + half * 0.7));
             list.line(a, b, Stroke::new(Tone::Ink2, 1.0).dash(Dash::Dots));
@@ -44,7 +44,7 @@ pub fn ages(geometry: &DiagramGeometry, input: &SceneInput<'_>) -> Vec<(Point, S
     };
     let others = ProcessId::all(input.count()).filter(|other| *other != viewpoint.process);
     let at = |other: ProcessId| {
-        let along = viewpoint.of(other).map_or(geometry.near() + 8.0, |heard| {
+        let along = viewpoint.last_heard(other).map_or(geometry.near() + 8.0, |heard| {
             geometry.along(input.time_scale().place(heard.event as f32, other) + 0.6)
         });
         let along = along.max(geometry.near() + 4.0);

@@ -100,7 +100,7 @@ pub fn draw(
             let placed = stretch.placed(place);
             list.faded(if begun { 1.0 } else { NOT_YET }, |list| rail_signs(list, geometry, process, &placed, words));
             let along = geometry.along(place(stretch.from)).max(geometry.near());
-            let known = input.viewpoint().is_none_or(|viewpoint| !viewpoint.is_blank(process));
+            let known = input.viewpoint().is_none_or(|viewpoint| !viewpoint.never_heard_of(process));
             if known && wordy && along <= geometry.far() && stretch.from <= input.moment {
                 let badge = stretch.fresh_badge && stretch.badge > 0;
                 let texts = [

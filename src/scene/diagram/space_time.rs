@@ -168,7 +168,7 @@ fn draw_event(
         }
         return;
     };
-    if row.kind.is_done() && row.peer != NO_PROCESS {
+    if row.kind.is_injected_fault() && row.peer != NO_PROCESS {
         return fault_on_link(list, geometry, input, event, row, labels);
     }
     let at = geometry.point(place, process.0);

@@ -135,7 +135,7 @@ pub fn ticks(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneIn
     for tick in at(from).div_ceil(every)..=(at(to) / every).min(at(from) / every + MAX_TICKS) {
         let time = tick * every;
         // Between the last event until then and the next.
-        let event = recording.before(Time(time + 1));
+        let event = recording.last_event_before(Time(time + 1));
         let span = at(event + 1).saturating_sub(at(event)).max(1) as f32;
         let moment = event as f32 + (time.saturating_sub(at(event)) as f32 / span).min(1.0);
         for process in input.lanes() {

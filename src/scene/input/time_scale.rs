@@ -155,7 +155,7 @@ impl<'a> TimeScale<'a> {
 
     /// Lamport time, and for a crash or a recovery, which do not move it on, a place before the next event.
     fn logical(&self, history: &CausalOrder, own: u32, process: ProcessId) -> f32 {
-        let after = history.places_after_event(ProcessEvent { event: own, process }) as f32;
+        let after = history.entries_since_counted(ProcessEvent { event: own, process }) as f32;
         self.recording.row(own).map_or(0.0, |row| row.lamport as f32) + after / (after + 1.0)
     }
 

@@ -78,7 +78,7 @@ impl TimestampCache {
         let scan = self.scan.as_mut().filter(|_| event < recording.len())?;
         for (number, row) in recording.rows(next, event).filter(|_| next <= event) {
             let clock = |process| recording.clock(number, process).0;
-            let stamps = scan.next(row, clock, |serial| recording.carries(serial)).cloned();
+            let stamps = scan.next(row, clock, |serial| recording.sent_message_info(serial)).cloned();
             // Only what could be asked for in one picture is worth keeping.
             self.timestamps.push_back(stamps.filter(|_| number + KEPT > event));
             if self.timestamps.len() as u32 > KEPT {

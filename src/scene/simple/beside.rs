@@ -15,7 +15,7 @@ use crate::scene::draw::text::Font;
 use crate::scene::draw::theme::Tone;
 use crate::scene::input::scene_input::SceneInput;
 use crate::scene::words::short::rough;
-use crate::sim::{ArmedTimer, Held, ProcessStatus, World};
+use crate::sim::{ArmedTimer, Holdings, ProcessStatus, World};
 
 /// Length of the longest timer's line, px.
 const LONGEST: f32 = 216.0;
@@ -41,23 +41,23 @@ pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, now: &Now, layout: &
         let Some(host) = input.world.host(process) else { continue };
         let mut area = held_area(list, input, now, layout, (process, across));
         if host.status() == ProcessStatus::Crashed {
-            draw_held(list, &mut area, &Held::state("is down"), None);
+            draw_held(list, &mut area, &Holdings::state("is down"), None);
             continue;
         }
-        let timer = input.next_timer(host).filter(|_| input.world.held(process).is_none());
-        let held = input.world.held_or_summed_up(process).unwrap_or_default();
+        let timer = input.next_timer(host).filter(|_| input.world.holdings(process).is_none());
+        let held = input.world.holdings_or_summary(process).unwrap_or_default();
         waits |= timer.is_some();
         let held = match timer {
             Some(timer) => {
                 draw_timer(list, &mut area, timer, longest, usual);
                 // Beside a timer there is room for little.
                 let count = held.count;
-                Held { cells: if count.is_some() { Vec::new() } else { held.cells }, count, ..Held::default() }
+                Holdings { cells: if count.is_some() { Vec::new() } else { held.cells }, count, ..Holdings::default() }
             }
             None => held,
         };
         let earlier = before.as_ref().filter(|(acted, _)| *acted == process);
-        let earlier = earlier.and_then(|(_, world)| world.held(process));
+        let earlier = earlier.and_then(|(_, world)| world.holdings(process));
         holds |= draw_held(list, &mut area, &held, earlier.as_ref());
         lowest = lowest.max(area.lowest);
     }

@@ -49,7 +49,7 @@ fn event(
     let said =
         (row.sent > 0 && row.kind == EventKind::Request).then(|| input.recording.message(row.first_sent)).flatten();
     let tone = about.or(said).map_or(Tone::Hue(Hue::Slate), |message| family_of(kinds, message).tone());
-    let on_link = row.kind.is_done() && row.peer != NO_PROCESS;
+    let on_link = row.kind.is_injected_fault() && row.peer != NO_PROCESS;
     let mut glyph = glyph_of(row, at, tone);
     if on_link {
         glyph = Glyph::new(fault_icon(row.kind), at - layout.point(0.0, 12.0 * mark_scale), Tone::Ink0);

@@ -48,7 +48,7 @@ fn state(input: &SceneInput<'_>, process: ProcessId) -> (Role, bool) {
     let host = input.world.host(process);
     let up = host.filter(|host| host.status() != ProcessStatus::Crashed).and_then(|host| host.state.as_ref());
     match up {
-        Some(state) => (input.world.algorithm().among_many(&**state), false),
+        Some(state) => (input.world.algorithm().group_role(&**state), false),
         None => (DOWN, true),
     }
 }

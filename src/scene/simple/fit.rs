@@ -89,5 +89,5 @@ fn fold(input: &SceneInput<'_>, events: &[Column], named: &Set<u32>, folded: Fol
 /// Is it a request, a fault, a decision or a violation?
 fn matters(row: &EventRow) -> bool {
     let decides = row.mark.is_some_and(|mark| mark > IndicationKind::Deliver) || row.has(flags::VIOLATION);
-    decides || row.kind == EventKind::Request || row.kind.is_done() || row.has(flags::CRASHED)
+    decides || row.kind == EventKind::Request || row.kind.is_injected_fault() || row.has(flags::CRASHED)
 }

@@ -7,7 +7,7 @@ use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::text::{Font, FontWeight, wrap};
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::input::scene_input::{SceneInput, tint_of};
-use crate::sim::{Held, HeldCell, HeldCount, PendingEvent};
+use crate::sim::{HeldCell, HeldCount, Holdings, PendingEvent};
 
 /// Greatest number of dots; a larger count is written as a number.
 const MOST_DOTS: u16 = 9;
@@ -35,8 +35,8 @@ pub struct HeldArea<'a> {
 }
 
 /// Draws what a process holds, as far as there is room. What differs from before is lit. Says whether there was anything.
-pub fn draw_held(list: &mut DisplayList, area: &mut HeldArea<'_>, held: &Held, before: Option<&Held>) -> bool {
-    if *held == Held::default() {
+pub fn draw_held(list: &mut DisplayList, area: &mut HeldArea<'_>, held: &Holdings, before: Option<&Holdings>) -> bool {
+    if *held == Holdings::default() {
         return false;
     }
     if area.layout.is_down() {
@@ -50,7 +50,7 @@ pub fn draw_held(list: &mut DisplayList, area: &mut HeldArea<'_>, held: &Held, b
         area.words(list, held);
     }
     let Some(count) = &held.count else { return true };
-    let label = if has_line || held.words.is_empty() { &count.label } else { &held.words };
+    let label = if has_line || held.label.is_empty() { &count.label } else { &held.label };
     if has_line && start.y + (UNDER + 12.0) * area.scale <= area.bottom {
         area.at = start + pt(0.0, UNDER * area.scale);
     }
@@ -81,7 +81,7 @@ impl HeldArea<'_> {
     }
 
     /// What a process holds on a phone: line under line.
-    fn column(&mut self, list: &mut DisplayList, held: &Held) {
+    fn column(&mut self, list: &mut DisplayList, held: &Holdings) {
         let font = self.font;
         for cell in held.cells.iter().rev().take(MOST_CELLS).rev() {
             let tone = if cell.settled { Tone::Ink0 } else { Tone::Ink1 };
@@ -90,35 +90,35 @@ impl HeldArea<'_> {
         if held.settled {
             self.font = font.weight(FontWeight::Strong);
         }
-        let has_words = !held.words.is_empty() || !held.result.is_empty();
+        let has_words = !held.label.is_empty() || !held.result.is_empty();
         if has_words {
-            self.line(list, &held.in_words(), if held.settled { Tone::Ink0 } else { Tone::Ink1 });
+            self.line(list, &held.state_text(), if held.settled { Tone::Ink0 } else { Tone::Ink1 });
         }
         self.font = font;
         let Some(count) = &held.count else { return };
         self.small_dots(list, count);
-        self.line(list, &format!("{} of {}", count.have, count.of), Tone::Ink0);
+        self.line(list, &format!("{} of {}", count.counted, count.total), Tone::Ink0);
     }
 
     /// Dots without letters, in one row.
     fn small_dots(&mut self, list: &mut DisplayList, count: &HeldCount) {
         let (step, radius) = (11.0, 4.5);
-        let bar = if count.enough > 0 && count.enough < count.of { 5.0 } else { 0.0 };
-        let width = step * f32::from(count.of) + bar;
+        let bar = if count.threshold > 0 && count.threshold < count.total { 5.0 } else { 0.0 };
+        let width = step * f32::from(count.total) + bar;
         if width > 2.0 * (self.end - self.at.x) || self.at.y + 16.0 > self.bottom {
             return;
         }
         let (first, line) = (self.at.x - 0.5 * width + 0.5 * step, self.at.y + 9.0);
-        for place in 0..count.of {
-            let behind = if place >= count.enough { bar } else { 0.0 };
+        for place in 0..count.total {
+            let behind = if place >= count.threshold { bar } else { 0.0 };
             let at = pt(first + step * f32::from(place) + behind, line);
-            match place < count.have {
+            match place < count.counted {
                 true => list.circle(at, radius, Some(Fill::Solid(Tone::Hue(Hue::Green))), None),
                 false => list.circle(at, radius - 0.5, None, Some(Stroke::new(Tone::Ink1, 1.0))),
             }
         }
         if bar > 0.0 {
-            let x = first + step * (f32::from(count.enough) - 0.5) + 0.5 * bar;
+            let x = first + step * (f32::from(count.threshold) - 0.5) + 0.5 * bar;
             list.line(pt(x, line - 6.5), pt(x, line + 6.5), Stroke::new(Tone::Ink0, 1.75));
         }
         self.at.y += 16.0;
@@ -170,23 +170,23 @@ impl HeldArea<'_> {
     }
 
     /// Writes a state, or words with the result to which they lead.
-    fn words(&mut self, list: &mut DisplayList, held: &Held) {
-        if held.words.is_empty() && held.result.is_empty() {
+    fn words(&mut self, list: &mut DisplayList, held: &Holdings) {
+        if held.label.is_empty() && held.result.is_empty() {
             return;
         }
         let strong = self.font.weight(FontWeight::Strong);
         let font = if held.settled { strong } else { self.font };
         let measure = self.input.measure;
         let large = strong.scaled(1.25);
-        let gap = if held.words.is_empty() || held.result.is_empty() { 0.0 } else { 0.35 * font.size };
-        let (width, result) = (measure.width(&held.words, font), measure.width(&held.result, large));
+        let gap = if held.label.is_empty() || held.result.is_empty() { 0.0 } else { 0.35 * font.size };
+        let (width, result) = (measure.width(&held.label, font), measure.width(&held.result, large));
         if self.at.x + width + gap + result > self.end {
             return;
         }
         let ink = if held.settled { Tone::Ink0 } else { Tone::Ink1 };
         let base = pt(0.0, font.baseline_offset());
-        if !held.words.is_empty() {
-            list.text(Text::new(held.words.clone(), self.at + base, font, ink));
+        if !held.label.is_empty() {
+            list.text(Text::new(held.label.clone(), self.at + base, font, ink));
         }
         if !held.result.is_empty() {
             list.text(Text::new(held.result.clone(), self.at + base + pt(width + gap, 0.0), large, Tone::Ink0));
@@ -199,12 +199,12 @@ impl HeldArea<'_> {
     /// it has a dashed dot with a letter.
     fn count(&mut self, list: &mut DisplayList, count: &HeldCount, label: &str) {
         let (radius, step) = (11.0 * self.scale, 25.0 * self.scale);
-        let bar = if count.enough > 0 && count.enough < count.of { 8.0 * self.scale } else { 0.0 };
+        let bar = if count.threshold > 0 && count.threshold < count.total { 8.0 * self.scale } else { 0.0 };
         let measure = self.input.measure;
         let font = self.scaled_font(13.0);
-        let dots = step * f32::from(count.of) + bar;
-        if count.of > MOST_DOTS || self.at.x + dots > self.end {
-            let short = format!("{} of {}", count.have, count.of);
+        let dots = step * f32::from(count.total) + bar;
+        if count.total > MOST_DOTS || self.at.x + dots > self.end {
+            let short = format!("{} of {}", count.counted, count.total);
             let forms = [format!("{short} {label}"), short];
             let fits = |text: &&String| self.at.x + measure.width(text.trim(), self.font) <= self.end;
             if let Some(text) = forms.iter().find(fits) {
@@ -216,15 +216,15 @@ impl HeldArea<'_> {
         }
         let letter = self.scaled_font(12.0).weight(FontWeight::Id);
         let coming = self.coming(count);
-        for place in 0..count.of {
-            let behind = if place >= count.enough { bar } else { 0.0 };
+        for place in 0..count.total {
+            let behind = if place >= count.threshold { bar } else { 0.0 };
             let middle = self.at + pt(radius + step * f32::from(place) + behind, 0.0);
-            let member = match place.checked_sub(count.have) {
+            let member = match place.checked_sub(count.counted) {
                 None => count.members.get(usize::from(place)),
                 Some(place) => coming.get(usize::from(place)),
             };
-            let is_lit = member.is_some_and(|member| count.lit.contains(member));
-            let ink = match place < count.have {
+            let is_lit = member.is_some_and(|member| count.highlighted.contains(member));
+            let ink = match place < count.counted {
                 _ if is_lit => {
                     let edge = Stroke::new(Tone::Ink0, 1.5);
                     list.circle(middle, radius, Some(Fill::Solid(Tone::Selection)), Some(edge));
@@ -246,7 +246,7 @@ impl HeldArea<'_> {
             }
         }
         if bar > 0.0 {
-            let x = self.at.x + step * f32::from(count.enough) + 0.5 * bar - 1.0;
+            let x = self.at.x + step * f32::from(count.threshold) + 0.5 * bar - 1.0;
             let half = 13.0 * self.scale;
             list.line(pt(x, self.at.y - half), pt(x, self.at.y + half), Stroke::new(Tone::Ink0, 2.0 * self.scale));
         }

@@ -46,7 +46,7 @@ pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, layout: &Layout, wor
         let until = match input.viewpoint() {
             // Nobody knows more of others than what was heard.
             Some(viewpoint) if viewpoint.process != process => {
-                viewpoint.of(process).map_or(0.0, |heard| layout.along(heard.event) + 20.0)
+                viewpoint.last_heard(process).map_or(0.0, |heard| layout.along(heard.event) + 20.0)
             }
             _ => layout.playhead(),
         };

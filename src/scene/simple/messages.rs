@@ -53,7 +53,7 @@ fn known(input: &SceneInput<'_>, row: &MessageRow) -> KnownStatus {
         DeliveryStatus::Cut => KnownStatus::Stopped,
         _ if row.ended > row.sent => KnownStatus::Lost(row.ended),
         _ => {
-            let due = input.recording.before(row.due) + 1;
+            let due = input.recording.last_event_before(row.due) + 1;
             if due <= input.event { KnownStatus::Lost(due) } else { KnownStatus::UnderWay }
         }
     }
@@ -203,7 +203,7 @@ fn arrived(input: &SceneInput<'_>, row: &MessageRow) -> ArrowState {
 pub fn progress(input: &SceneInput<'_>, (serial, row): (u32, &MessageRow)) -> f32 {
     let sent = input.recording.row(row.sent);
     let elapsed = input.world.now().since(sent.map_or(row.due, |sent| sent.at)) as f32;
-    let usual = input.recording.plan().network.delay.usual().max(1) as f32;
+    let usual = input.recording.plan().network.delay.typical_micros().max(1) as f32;
     // Of a large broadcast every other message is ahead, so that none hides another.
     let is_ahead = sent.is_some_and(|sent| sent.sent > 3 && serial.wrapping_sub(sent.first_sent) % 2 == 1);
     let start = if is_ahead { 0.4 } else { 0.25 };

@@ -31,7 +31,7 @@ pub fn draw(list: &mut DisplayList, shape_area: &mut ShapeArea<'_>, shape: &Ring
     for spot in &spots {
         shape_area.block(spot);
     }
-    let owner = shape.keys.iter().filter(|key| key.sought).find_map(|key| ring.highlight(list, shape_area, key));
+    let owner = shape.keys.iter().filter(|key| key.is_sought).find_map(|key| ring.highlight(list, shape_area, key));
     if shape.one_way {
         ring.directions(list, shape_area, &spots);
     } else {
@@ -58,9 +58,9 @@ pub fn draw(list: &mut DisplayList, shape_area: &mut ShapeArea<'_>, shape: &Ring
 /// stands outside of the ring, and there are no labels.
 fn laid_out<'a>(shape_area: &ShapeArea<'_>, shape: &'a RingShape) -> (Ring<'a>, Vec<Spot>) {
     let mut nodes: Vec<&RingNode> = shape.nodes.iter().collect();
-    nodes.sort_by_key(|node| (node.place, node.process));
-    let places = shape.places.max(1) as f32;
-    let mut turns: Vec<f32> = nodes.iter().map(|node| node.place as f32 / places).collect();
+    nodes.sort_by_key(|node| (node.position, node.process));
+    let places = shape.position_count.max(1) as f32;
+    let mut turns: Vec<f32> = nodes.iter().map(|node| node.position as f32 / places).collect();
     let count = nodes.len().max(1) as f32;
     let (large, small) = shape_area.radii;
     let usual = radius(shape_area, shape);
@@ -116,17 +116,17 @@ fn apart(turns: &mut [f32], least: f32) {
 impl Ring<'_> {
     /// Turn from the top at which a place is drawn: between the same nodes as on the ring itself.
     fn turn(&self, place: u32) -> f32 {
-        let places = self.shape.places.max(1) as f32;
+        let places = self.shape.position_count.max(1) as f32;
         let own = place as f32 / places;
         let (Some(first), Some(last)) = (self.nodes.first(), self.nodes.last()) else { return own };
-        let after = self.nodes.partition_point(|(node, _)| node.place < place);
+        let after = self.nodes.partition_point(|(node, _)| node.position < place);
         let begin = match after.checked_sub(1).and_then(|place| self.nodes.get(place)) {
-            Some((node, turn)) => (node.place as f32 / places, *turn),
-            None => (last.0.place as f32 / places - 1.0, last.1 - 1.0),
+            Some((node, turn)) => (node.position as f32 / places, *turn),
+            None => (last.0.position as f32 / places - 1.0, last.1 - 1.0),
         };
         let end = match self.nodes.get(after) {
-            Some((node, turn)) => (node.place as f32 / places, *turn),
-            None => (first.0.place as f32 / places + 1.0, first.1 + 1.0),
+            Some((node, turn)) => (node.position as f32 / places, *turn),
+            None => (first.0.position as f32 / places + 1.0, first.1 + 1.0),
         };
         let part = (own - begin.0) / (end.0 - begin.0).max(1e-6);
         begin.1 + (end.1 - begin.1) * part
@@ -146,10 +146,10 @@ impl Ring<'_> {
     /// Draws each key as a diamond on the ring. One that the run is about has its name outside, another one says whose it is.
     fn keys(&self, list: &mut DisplayList, shape_area: &mut ShapeArea<'_>, spots: &[Spot]) {
         let mut keys: Vec<&RingKey> = self.shape.keys.iter().collect();
-        keys.sort_by_key(|key| (!key.sought, key.place, key.owner));
+        keys.sort_by_key(|key| (!key.is_sought, key.position, key.owner));
         // Between discs that stand close, a key is inside of the ring.
         let point = |key: &RingKey| {
-            let out = Point::at_turn(self.turn(key.place));
+            let out = Point::at_turn(self.turn(key.position));
             let on_it = self.centre + out * self.radius;
             let covered = spots.iter().find(|spot| spot.at.distance(on_it) < spot.radius + 5.0 * shape_area.scale);
             on_it - out * covered.map_or(0.0, |spot| spot.radius + 8.0 * shape_area.scale)
@@ -161,24 +161,25 @@ impl Ring<'_> {
             shape_area.labels.block(Rect::centred(*at, 0.8 * size, 0.8 * size));
         }
         for (number, key) in keys.iter().enumerate() {
-            if number > 0 && keys[number - 1].place == key.place {
+            if number > 0 && keys[number - 1].position == key.position {
                 continue;
             }
-            let owners = keys[number..].iter().take_while(|other| other.place == key.place).filter_map(|key| key.owner);
+            let owners =
+                keys[number..].iter().take_while(|other| other.position == key.position).filter_map(|key| key.owner);
             let owners: Vec<String> = owners.map(|owner| owner.to_string()).collect();
-            let text = match key.sought {
-                true => format!("key {}", key.place),
-                false => format!("{}: {}", key.place, owners.join(", ")),
+            let text = match key.is_sought {
+                true => format!("key {}", key.position),
+                false => format!("{}: {}", key.position, owners.join(", ")),
             };
             let font = shape_area.font().scaled(1.1);
             let half = 0.5 * shape_area.input.measure.width(&text, font) + 2.0;
-            let out = Point::at_turn(self.turn(key.place));
+            let out = Point::at_turn(self.turn(key.position));
             let beside = |gap: f32| points[number] + out * gap + pt(out.x * half, out.y * 0.5 * font.size);
             let gaps = [14.0, 20.0, 28.0, 36.0].map(|gap| gap * shape_area.scale);
             let outside = gaps.map(beside);
             let inside = gaps.map(|gap| points[number] - out * gap - pt(out.x * half, out.y * 0.5 * font.size));
-            let places = if key.sought { [outside, inside] } else { [inside, outside] };
-            shape_area.label(list, &text, key.sought, places.as_flattened());
+            let places = if key.is_sought { [outside, inside] } else { [inside, outside] };
+            shape_area.label(list, &text, key.is_sought, places.as_flattened());
         }
     }
 

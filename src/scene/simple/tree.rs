@@ -25,7 +25,7 @@ pub fn draw(list: &mut DisplayList, shape_area: &mut ShapeArea<'_>, shape: &Tree
     }
     if let Some(line) = outside {
         let font = shape_area.font();
-        let words = fit(shape_area.input.measure, shape.outside, font, shape_area.area.w);
+        let words = fit(shape_area.input.measure, shape.unlinked_label, font, shape_area.area.w);
         let at = pt(shape_area.area.x, line);
         shape_area.labels.block(Rect::new(at.x, at.y - font.size, shape_area.area.w, 1.2 * font.size));
         list.text(Text::new(words, at, font, Tone::Ink1));
@@ -88,7 +88,7 @@ fn laid_out(shape_area: &ShapeArea<'_>, shape: &TreeShape) -> (Vec<Spot>, Option
         shape_area.input.lanes().into_iter().filter(|process| !reached.contains(process)).collect();
     let depth = nodes.iter().map(|node| node.level + 1).max().unwrap_or(0);
     let (area, disc) = (shape_area.area, shape_area.radii.0);
-    let words = if others.is_empty() || shape.outside.is_empty() { 0.0 } else { 1.7 * shape_area.font().size };
+    let words = if others.is_empty() || shape.unlinked_label.is_empty() { 0.0 } else { 1.7 * shape_area.font().size };
     let lines = depth + usize::from(!others.is_empty());
     let crown = 12.0 * shape_area.scale;
     let room = area.h - 2.0 * disc - crown - words;

@@ -13,7 +13,7 @@ use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::text::{Font, FontWeight};
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::input::scene_input::SceneInput;
-use crate::sim::{Evidence, Held, ProcessStatus};
+use crate::sim::{Evidence, Holdings, ProcessStatus};
 
 /// Violation that the newest event has caused.
 pub struct NewViolation {
@@ -27,7 +27,7 @@ pub fn broken(input: &SceneInput<'_>) -> Option<NewViolation> {
     let first = input.world.violations().iter().find(|broken| broken.event == input.event)?;
     let acted = input.acting_process();
     let evidence = input.world.evidence(first.property, acted);
-    let whose = match evidence.between {
+    let whose = match evidence.conflict {
         Some((a, b)) => vec![a, b],
         None => first.violation.process.into_iter().collect(),
     };
@@ -36,7 +36,7 @@ pub fn broken(input: &SceneInput<'_>) -> Option<NewViolation> {
 
 /// Draws the red line between the processes that contradict each other. The discs of others stand on it.
 pub fn line(list: &mut DisplayList, layout: &Layout, broken: &NewViolation) {
-    let Some((a, b)) = broken.evidence.between else { return };
+    let Some((a, b)) = broken.evidence.conflict else { return };
     if let (Some(a), Some(b)) = (layout.lane(a), layout.lane(b)) {
         let width = if layout.is_room() { 7.0 } else { 5.0 };
         let ends = [a, b].map(|across| layout.point(layout.playhead(), across));
@@ -46,15 +46,15 @@ pub fn line(list: &mut DisplayList, layout: &Layout, broken: &NewViolation) {
 
 /// Draws what the property has read at each process, and the property in a few words.
 pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, now: &Now, layout: &Layout, broken: &NewViolation) {
-    let Evidence { heading, read, .. } = &broken.evidence;
+    let Evidence { heading, values_read: read, .. } = &broken.evidence;
     let between_lanes = words_between(layout, broken);
     for &(process, across) in layout.lanes() {
         let Some(host) = input.world.host(process) else { continue };
         let found = read.iter().find(|(id, _)| *id == process).map(|(_, held)| held.clone());
         let held = match found {
-            _ if host.status() == ProcessStatus::Crashed => Held::state("is down"),
+            _ if host.status() == ProcessStatus::Crashed => Holdings::state("is down"),
             Some(held) => held,
-            None if read.is_empty() => input.world.held_or_summed_up(process).unwrap_or_default(),
+            None if read.is_empty() => input.world.holdings_or_summary(process).unwrap_or_default(),
             None => continue,
         };
         let mut area = held_area(list, input, now, layout, (process, across));
@@ -64,7 +64,7 @@ pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, now: &Now, layout: &
         }
         let (start, first) = (list.items.len(), area.at);
         draw_held(list, &mut area, &held, None);
-        let has_light = held.count.as_ref().is_some_and(|count| !count.lit.is_empty());
+        let has_light = held.count.as_ref().is_some_and(|count| !count.highlighted.is_empty());
         if broken.whose.contains(&process) && !has_light && list.items.len() > start {
             let ground = if layout.is_down() {
                 let half = 0.5 * layout.pitch - 2.0;
@@ -113,7 +113,7 @@ fn words_between(layout: &Layout, broken: &NewViolation) -> Option<Point> {
 fn words(list: &mut DisplayList, input: &SceneInput<'_>, now: &Now, layout: &Layout, broken: &NewViolation, at: Point) {
     let font = Font::new(if layout.is_room() { 24.0 } else { 15.0 }).weight(FontWeight::Strong);
     let end = if layout.is_down() { list.width } else { list.width - now.acts } - 8.0;
-    let (words, sign) = (broken.evidence.words, 1.25 * font.size);
+    let (words, sign) = (broken.evidence.label, 1.25 * font.size);
     list.glyph(Glyph::new(GlyphKind::Violation, at + pt(0.5 * sign, 0.0), Tone::Hue(Hue::Red)).size(sign));
     let start = at + pt(1.45 * sign, font.baseline_offset());
     // Alone, the words of a property read as if it held.

@@ -241,8 +241,8 @@ pub fn word(input: &SceneInput<'_>, options: &Options, event: u32, row: &EventRo
 fn entered(input: &SceneInput<'_>, event: u32, row: &EventRow) -> Option<String> {
     let process = row.at_process().filter(|_| input.viewpoint().is_none() && event > input.recording.first())?;
     let held = |event: u32| {
-        let held = input.recording.world_at(event).held(process)?;
-        (!held.words.is_empty()).then(|| held.in_words())
+        let held = input.recording.world_at(event).holdings(process)?;
+        (!held.label.is_empty()).then(|| held.state_text())
     };
     let now = held(event).filter(|now| now.len() <= SHORT)?;
     (held(event - 1).as_ref() != Some(&now)).then_some(now)
@@ -272,7 +272,7 @@ pub(super) fn happened(input: &SceneInput<'_>, event: u32, row: &EventRow) -> St
         EventKind::Cut => "link cut",
         EventKind::Heal => "link healed",
         EventKind::Request => return request(input, event),
-        kind if kind.is_done() => return String::new(),
+        kind if kind.is_injected_fault() => return String::new(),
         _ => "",
     };
     if !what.is_empty() {

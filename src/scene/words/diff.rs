@@ -51,7 +51,7 @@ pub fn change(was: &Value, is: &Value) -> Option<ValueChange> {
 
 fn replaced(was: &Value, is: &Value) -> ValueChange {
     let short = |value: &Value| {
-        let text = value.words();
+        let text = value.to_phrase();
         match text.char_indices().nth(LETTERS) {
             Some((end, _)) => format!("{}…", &text[..end]),
             None => text,

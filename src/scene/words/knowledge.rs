@@ -11,7 +11,7 @@ pub const HEARSAY: f32 = 0.62;
 /// Last news that one process has of another, and its age by the clock of the first.
 pub fn last_heard_sentence(viewpoint: &Viewpoint, other: ProcessId) -> String {
     let process = viewpoint.process;
-    let Some(heard) = viewpoint.of(other) else { return format!("{process} has heard nothing of {other}.") };
+    let Some(heard) = viewpoint.last_heard(other) else { return format!("{process} has heard nothing of {other}.") };
     let count = if heard.events == 1 { "1 event".to_owned() } else { format!("{} events", heard.events) };
     match heard.ago {
         Some(0) => format!("{process} knows of {count} of {other}, just now."),
@@ -22,7 +22,7 @@ pub fn last_heard_sentence(viewpoint: &Viewpoint, other: ProcessId) -> String {
 
 /// "23 ms ago".
 pub fn age(viewpoint: &Viewpoint, other: ProcessId) -> String {
-    match viewpoint.of(other).map(|heard| heard.ago) {
+    match viewpoint.last_heard(other).map(|heard| heard.ago) {
         None => "nothing heard".to_owned(),
         Some(None) => "last heard".to_owned(),
         Some(Some(0)) => "heard just now".to_owned(),
@@ -32,7 +32,7 @@ pub fn age(viewpoint: &Viewpoint, other: ProcessId) -> String {
 
 /// A process as a sentence, as far as it is known.
 pub fn standing(viewpoint: &Viewpoint, world: &World, process: ProcessId) -> String {
-    if viewpoint.is_blank(process) {
+    if viewpoint.never_heard_of(process) {
         return last_heard_sentence(viewpoint, process);
     }
     let posture = format!("{process}: {}", sentence::posture(world, process));

@@ -32,7 +32,7 @@ pub fn told(recording: &Recording, event: u32) -> String {
             fitting([own, general(), plain(), Some(sentence::event(recording, event))])
         }
     };
-    if row.has(flags::USER) && row.kind.is_done() { by_you(&told, row) } else { told }
+    if row.has(flags::USER) && row.kind.is_injected_fault() { by_you(&told, row) } else { told }
 }
 
 /// The first of these that is short enough, else the beginning of the last one, up to a comma or a word.

@@ -203,7 +203,7 @@ impl Shown {
         let pinned = self.causality.pinned.filter(|pinned| *pinned < history.len());
         let mut view = CausalityView { event, pinned, cut: self.cut_view(), ..Default::default() };
         view.slide = self.causal_overlay().and_then(|drawn| Some(drawn.slide.as_ref()?.sentence.clone()));
-        let all = history.vector(&history.at(recording.last())).total();
+        let all = history.vector(&history.frontier_at(recording.last())).total();
         let Some(point) = history.point(event) else {
             let reached = all - history.vector(&recording.influence(event)).total();
             view.sentence = match event {
@@ -311,9 +311,9 @@ impl Shown {
     fn global_states(&self) -> StatesView {
         let recording = self.recording();
         let history = recording.causal_order();
-        let end = history.at(self.playback.event);
+        let end = history.frontier_at(self.playback.event);
         let since = |event: u32| {
-            let begin = history.at(event);
+            let begin = history.frontier_at(event);
             // Each event leads to another state, at least.
             let fits = end.size() - begin.size() < MAX_STATES;
             fits.then(|| history.lattice(&begin, &end, MAX_STATES as usize)).filter(|lattice| !lattice.exceeded)
@@ -332,13 +332,13 @@ impl Shown {
         let lattice = since(from).unwrap_or_default();
         let states = recording.states_of(&lattice);
         let path: Vec<usize> =
-            (from..=self.playback.event).filter_map(|event| lattice.find(&history.at(event))).collect();
+            (from..=self.playback.event).filter_map(|event| lattice.find(&history.frontier_at(event))).collect();
         let broken: Vec<usize> = (0..states.len()).filter(|place| !states[*place].violations().is_empty()).collect();
         let begin = match from {
             0 => "From the initial state".to_owned(),
             _ => format!("Since the start there are more than {MAX_STATES} global states. From step {from}"),
         };
-        let orders = match lattice.orders().last().copied().unwrap_or(1) {
+        let orders = match lattice.order_counts().last().copied().unwrap_or(1) {
             1 => "in one order".to_owned(),
             u64::MAX => "in very many orders that no process could tell apart".to_owned(),
             orders => format!("in {orders} orders that no process could tell apart"),
@@ -373,8 +373,8 @@ impl Shown {
         let world = self.world();
         let history = recording.causal_order();
         let one = |violated: &crate::sim::FirstViolation| {
-            let needed = recording.needed_for(violated.event, violated.property);
-            let inside = |point: ProcessEvent| history.nth(point) <= needed.of(point.process);
+            let needed = recording.minimal_violating_cut(violated.event, violated.property);
+            let inside = |point: ProcessEvent| history.number_in_lane(point) <= needed.of(point.process);
             let weighty = |event: u32| {
                 let Some(row) = recording.row(event) else { return false };
                 match history.point(event) {
@@ -400,7 +400,7 @@ impl Shown {
             chosen.push(violated.event);
             let listed = (1..=violated.event).filter(|event| chosen.contains(event)).collect::<Vec<u32>>();
             let listed = &listed[listed.len().saturating_sub(MOST_EXPLAINING_EVENTS)..];
-            let [part, whole] = [&needed, &history.at(violated.event)].map(|cut| history.vector(cut).total());
+            let [part, whole] = [&needed, &history.frontier_at(violated.event)].map(|cut| history.vector(cut).total());
             let name =
                 recording.algorithm().properties().get(usize::from(violated.property)).map_or("", |info| info.name);
             let (said, step) = (sentence::full(violated.violation.sentence.clone()), violated.event);
@@ -445,12 +445,12 @@ impl Session {
             CausalityMessage::CutHere => {
                 let point = self.recording().causal_order().point(event);
                 let process = point.map_or(ProcessId(0), |point| point.process);
-                let nth = self.recording().causal_order().at(event).of(process);
+                let nth = self.recording().causal_order().frontier_at(event).of(process);
                 self.cut_at(process, nth);
             }
             CausalityMessage::Widen | CausalityMessage::Narrow => {
                 let history = self.recording().causal_order();
-                let cut = self.causality.cut.clone().unwrap_or_else(|| history.at(self.playback.event));
+                let cut = self.causality.cut.clone().unwrap_or_else(|| history.frontier_at(self.playback.event));
                 let widen = message == CausalityMessage::Widen;
                 let cut = if widen {
                     history.smallest_consistent_above(&cut)

@@ -27,7 +27,7 @@ pub fn not_promised(world: &World, found: &Counterexample, property: u8) -> Vec<
     let Some(entry) = catalog::find(world.algorithm().card().id) else { return Vec::new() };
     let algorithm = entry.algorithm(&plan);
     let info = algorithm.properties().get(usize::from(property));
-    info.map_or(Vec::new(), |info| world.plan().not_promised(&*algorithm, info))
+    info.map_or(Vec::new(), |info| world.plan().reasons_not_promised(&*algorithm, info))
 }
 
 /// Most states of a search in the page.
@@ -389,7 +389,7 @@ impl CheckJob {
         let mut document = document::open(&self.task.document).ok()?.document;
         let rules = document.plan.rules_version();
         document.plan.variants.clear();
-        document.plan.set_rules(rules);
+        document.plan.set_rules_version(rules);
         document.origin = None;
         document.title = format!("{}, all rules kept", document.title);
         let replayed = document.replay().ok()?;

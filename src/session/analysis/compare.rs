@@ -156,7 +156,7 @@ impl Shown {
                         comparison.extend(recordings);
                         comparison
                     }
-                    _ => RunComparison::new(recordings, self.run.branches.shared(self.run.branch, other)),
+                    _ => RunComparison::new(recordings, self.run.branches.last_shared_event(self.run.branch, other)),
                 };
                 Rc::new(ComparisonCache::of(pair, lengths, comparison))
             }
@@ -176,7 +176,7 @@ impl Shown {
     fn linked_event(&self) -> u32 {
         let Some(compare) = self.comparison.compare else { return self.playback.event };
         let recordings = [self.recording(), &self.run.branches.get(compare.other).recording];
-        self.comparison_with(compare.other).comparison.linked(recordings, 0, self.playback.event, compare.align)
+        self.comparison_with(compare.other).comparison.aligned_event(recordings, 0, self.playback.event, compare.align)
     }
 
     /// Abandoned future, as the diagram shows it.
@@ -270,7 +270,7 @@ impl Shown {
         let (differences, more) = self.differences([recordings[0], recordings[1]], moments);
         let all = ProcessId::all(recordings[0].plan().processes);
         let twins = all.into_iter().map(|process| self.knowledge_view(process, comparison, moments[1])).collect();
-        let compared = base.saturating_add(crate::trace::MOST_COMPARED);
+        let compared = base.saturating_add(crate::trace::MAX_COMPARED_EVENTS);
         Some(CompareView {
             names: [self.run.branches.get(self.run.branch).name.clone(), other.name.clone()],
             other: shown.other,
@@ -320,7 +320,7 @@ impl Shown {
     fn knowledge_view(&self, process: ProcessId, comparison: &RunComparison, linked: u32) -> KnowledgeView {
         let other = self.comparison.compare.map_or(self.run.branch, |compare| compare.other);
         let recordings = [self.recording(), &self.run.branches.get(other).recording];
-        let alike = comparison.alike(process, [self.playback.event, linked]);
+        let alike = comparison.local_history_match(process, [self.playback.event, linked]);
         let event = |side: ComparedSide, event: u32| {
             full(format!("{}, step {event}: {}", RUNS[side], sentence::event(recordings[side], event)))
         };
@@ -336,7 +336,7 @@ impl Shown {
             [None, Some(two)] => format!("{process} has seen more in {}", event(1, two)),
         };
         let chosen = self.comparison.compare.is_some_and(|compare| compare.twin == Some(process));
-        KnowledgeView { process, twin: alike.is_twin(), sentence, chosen }
+        KnowledgeView { process, twin: alike.is_indistinguishable(), sentence, chosen }
     }
 
     /// Sentence about an event of the compared fork, or of the abandoned future.
@@ -430,7 +430,7 @@ impl Session {
                 let (other, align) = (*other, *align);
                 let here = {
                     let recordings = [self.recording(), &self.run.branches.get(other).recording];
-                    self.comparison_with(other).comparison.linked(recordings, 1, event, align)
+                    self.comparison_with(other).comparison.aligned_event(recordings, 1, event, align)
                 };
                 self.seek(here);
             }

@@ -118,7 +118,7 @@ impl Session {
     pub(in crate::session) fn cut_at(&mut self, process: ProcessId, nth: u32) {
         let history = self.recording().causal_order();
         let begun = self.causality.cut.is_none();
-        let mut cut = self.causality.cut.clone().unwrap_or_else(|| history.at(self.playback.event));
+        let mut cut = self.causality.cut.clone().unwrap_or_else(|| history.frontier_at(self.playback.event));
         let most = history.events_of(process).len() as u32;
         if let Some(count) = cut.0.get_mut(process.index()) {
             *count = nth.clamp(1, most.max(1));
@@ -135,7 +135,7 @@ impl Session {
         let process = self.handled();
         let nth = match &self.causality.cut {
             Some(cut) => cut.of(process),
-            None => self.recording().causal_order().at(self.playback.event).of(process),
+            None => self.recording().causal_order().frontier_at(self.playback.event).of(process),
         };
         self.cut_at(process, nth.saturating_add_signed(by));
     }

@@ -99,7 +99,8 @@ impl SweepJob {
         let algorithm = self.job.entry.algorithm(&self.job.plan);
         let counted = algorithm.properties().iter().zip(&self.tally.properties);
         let violated = counted.filter(|(_, counts)| counts[FinalStatus::Violated as usize] > 0);
-        let reasons = violated.map(|(info, _)| (info.name.to_owned(), self.job.plan.not_promised(&*algorithm, info)));
+        let reasons =
+            violated.map(|(info, _)| (info.name.to_owned(), self.job.plan.reasons_not_promised(&*algorithm, info)));
         reasons.flat_map(|(name, reasons)| reasons.into_iter().map(move |why| (name.clone(), why))).collect()
     }
 

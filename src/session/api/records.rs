@@ -99,7 +99,7 @@ pub fn events(shown: &Shown, from: u32, to: u32) -> Vec<EventRecord> {
     let mut records = Vec::new();
     for (n, row) in recording.rows(0, to) {
         let clock = |process| recording.clock(n, process).0;
-        let hybrid = scan.next(row, clock, |serial| recording.carries(serial)).map(|stamps| stamps.hybrid);
+        let hybrid = scan.next(row, clock, |serial| recording.sent_message_info(serial)).map(|stamps| stamps.hybrid);
         if n < from {
             continue;
         }
@@ -179,7 +179,7 @@ pub fn summary(shown: &Shown) -> SummaryRecord {
     // A property that only the end of the run violates has that status, but is not in the list of violations.
     let violation = |(info, status): (&crate::sim::PropertyInfo<&str>, PropertyStatus)| match status {
         PropertyStatus::Broken { event, .. } => {
-            let not_promised = recording.plan().not_promised(&**recording.algorithm(), info);
+            let not_promised = recording.plan().reasons_not_promised(&**recording.algorithm(), info);
             Some(ViolationRecord { property: info.name.to_owned(), event, not_promised })
         }
         _ => None,

@@ -95,7 +95,7 @@ impl Explore {
     /// The scenarios that do not keep this property.
     pub(in crate::session) fn unkept(&self, property: &str) -> Vec<(&'static CatalogEntry, &BuiltinScenario)> {
         let all = self.shipped().iter().flat_map(|(entry, all)| all.iter().map(|scenario| (*entry, scenario)));
-        all.filter(|(_, scenario)| scenario.expected.unkept() == Some(property)).collect()
+        all.filter(|(_, scenario)| scenario.expected.failed_property() == Some(property)).collect()
     }
 
     /// The scenarios of an algorithm, in the order in which to see them.

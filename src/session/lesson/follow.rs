@@ -134,7 +134,11 @@ impl Session {
             }
             Some(Exercise::Do(_, task)) => {
                 let Goal::Cut { is, .. } = &task.until else { return };
-                let cut = self.causality.cut.clone().unwrap_or_else(|| self.recording().causal_order().at(open.start));
+                let cut = self
+                    .causality
+                    .cut
+                    .clone()
+                    .unwrap_or_else(|| self.recording().causal_order().frontier_at(open.start));
                 if is.is_met_by(self.recording(), open.start, &cut.0) {
                     (open.phase, open.remark) = (Phase::Told, None);
                     self.workspace.learning.note(open, Work::Cut(cut.0));

@@ -114,7 +114,7 @@ impl Shown {
             };
         };
         let recording = self.recording();
-        let whole = recording.causal_order().at(open.start);
+        let whole = recording.causal_order().frontier_at(open.start);
         let cut = self.causality.cut.clone().unwrap_or_else(|| whole.clone());
         let tallied = tally.as_ref().map(|tally| (tally, tally.count(recording, &cut)));
         let history = recording.causal_order();
@@ -218,7 +218,7 @@ impl Session {
         let task = self.workspace.learning.lessons().get(&open.lesson)?.beats.get(open.beat)?.task.as_ref()?;
         let Goal::Cut { .. } = task.until else { return None };
         let history = self.recording().causal_order();
-        let cut = self.causality.cut.clone().unwrap_or_else(|| history.at(open.start));
+        let cut = self.causality.cut.clone().unwrap_or_else(|| history.frontier_at(open.start));
         let last = |process| last_in_cut(&history, &cut, process);
         Some((ProcessId::all(cut.0.len() as u16).map(last).collect(), history.is_consistent(&cut)))
     }

@@ -32,7 +32,7 @@ impl Shown {
     /// The cut of the question that is asked, if it asks for one. It begins where the run stands.
     pub(in crate::session) fn drawn_answer(&self, asked: &Asked) -> Option<DrawnCut> {
         let history = self.recording().causal_order();
-        let all = history.at(asked.stop);
+        let all = history.frontier_at(asked.stop);
         let cut = match &asked.given {
             // Under a lens there is no whole run to cut.
             _ if !asked.wants_cut() || self.lens.viewpoint().is_some() => return None,
@@ -55,7 +55,7 @@ impl Session {
         else {
             return self.refuse("No question asks for a cut now.".to_owned());
         };
-        let all = self.recording().causal_order().at(asked.stop);
+        let all = self.recording().causal_order().frontier_at(asked.stop);
         let mut cut = asked.cut.clone().unwrap_or_else(|| all.clone());
         if let Some(count) = cut.0.get_mut(process.index()) {
             *count = events.clamp(1, all.of(process).max(1));

@@ -114,7 +114,7 @@ impl Session {
     pub(in crate::session) fn say_end(&mut self) {
         let text = if self.recording().len() >= MAX_EVENTS {
             format!("The recording has reached its limit of {MAX_EVENTS} events.")
-        } else if self.recording().is_exhausted() {
+        } else if self.recording().is_out_of_fuel() {
             "The program has worked for so long that its run ends here. Look for lines that go on and on.".to_owned()
         } else if self.goes_on() {
             "This is the newest event so far. Step on, and the run goes on.".to_owned()

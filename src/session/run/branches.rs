@@ -132,7 +132,7 @@ impl Shown {
         let mut children: Vec<(u32, usize)> = chosen
             .iter()
             .filter(|branch| ancestor(**branch) == parent)
-            .map(|&branch| (self.run.branches.shared(parent, branch), branch))
+            .map(|&branch| (self.run.branches.last_shared_event(parent, branch), branch))
             .collect();
         while let Some(place) = (0..children.len()).max_by_key(|place| children[*place]) {
             let (from, branch) = children.swap_remove(place);
@@ -160,7 +160,7 @@ impl Session {
         }
         self.playback.playing = false;
         if branch != self.run.branch {
-            let divergence = self.run.branches.shared(self.run.branch, branch).saturating_add(1);
+            let divergence = self.run.branches.last_shared_event(self.run.branch, branch).saturating_add(1);
             self.playback.event = self.playback.event.min(divergence);
         }
         self.run.branch = branch;
@@ -290,7 +290,7 @@ impl Session {
             }
             UndoEntry::Named(branch, name, starred) => Some(self.exchange_name(branch, name, starred)),
             UndoEntry::Out(removed) => {
-                let (place, text) = (removed.place(), format!("“{}” is back.", removed.name()));
+                let (place, text) = (removed.index(), format!("“{}” is back.", removed.name()));
                 self.run.branches.restore(*removed);
                 self.shift_branches(|branch| Some(branch + usize::from(branch >= place)));
                 self.notify(text);

@@ -87,7 +87,7 @@ impl Session {
             }
             RunMessage::CurrentRules => {
                 let mut plan = (**self.recording().plan()).clone();
-                plan.set_rules(CURRENT_RULES);
+                plan.set_rules_version(CURRENT_RULES);
                 self.start_with(plan);
             }
             RunMessage::Open(text) => self.open(&text),

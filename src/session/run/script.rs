@@ -121,7 +121,7 @@ impl Shown {
                 script::when(algorithm, entry.when)
             ),
             trouble,
-            event: event.or_else(|| at.map(|at| recording.before(at))),
+            event: event.or_else(|| at.map(|at| recording.last_event_before(at))),
             at,
         }
     }

@@ -91,7 +91,7 @@ impl Shown {
         for (place, name) in world.algorithm().charted().iter().enumerate() {
             let value = |(process, values): (ProcessId, &Option<Vec<u32>>)| match values {
                 Some(values) => Some(format!("{process} {}", values[place])),
-                None if self.lens.viewpoint().is_some_and(|viewpoint| viewpoint.is_blank(process)) => None,
+                None if self.lens.viewpoint().is_some_and(|viewpoint| viewpoint.never_heard_of(process)) => None,
                 None => Some(format!("{process} down")),
             };
             let values = ProcessId::all(world.plan().processes).zip(&sample.measures).filter_map(value).collect();

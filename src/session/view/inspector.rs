@@ -112,7 +112,7 @@ impl Shown {
                             PropertyKind::Always => format!("Violated at step {event}: {}", violation.sentence),
                             PropertyKind::Eventually => format!("Never happened: {}", violation.sentence),
                         };
-                        let reasons = world.plan().not_promised(&**world.algorithm(), info);
+                        let reasons = world.plan().reasons_not_promised(&**world.algorithm(), info);
                         let text = reasons.iter().fold(text, |text, why| format!("{text}. Not promised here: {why}"));
                         (StatusTone::Broken, text, Some(event))
                     }
@@ -176,7 +176,7 @@ impl Shown {
         };
         view.standing = self.process_sentence(&world, process);
         view.verbs = self.process_verbs(process);
-        if self.lens.viewpoint().is_some_and(|viewpoint| viewpoint.is_blank(process)) {
+        if self.lens.viewpoint().is_some_and(|viewpoint| viewpoint.never_heard_of(process)) {
             return view;
         }
         let before = if happened == Some(process) { replayed.before } else { world.clone() };
@@ -312,7 +312,7 @@ impl Shown {
         };
         let field = |field: &(&'static str, Value)| VariableView {
             name: field.0,
-            value: field.1.words(),
+            value: field.1.to_phrase(),
             was: was(field),
             durable: false,
             layer: 0,
@@ -461,7 +461,7 @@ pub(in crate::session) fn shown(value: &Value) -> String {
             let last: Vec<String> = last.iter().map(ToString::to_string).collect();
             format!("[… {} earlier, {}]", earlier.len(), last.join(", "))
         }
-        _ => value.words(),
+        _ => value.to_phrase(),
     }
 }
 

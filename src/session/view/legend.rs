@@ -253,7 +253,7 @@ fn add_state_marks(marks: &mut Set<LegendMark>, input: &SceneInput<'_>) {
         marks.extend((host.status() == ProcessStatus::Paused).then_some(LegendMark::Paused));
         marks.extend((host.percent != 100).then_some(LegendMark::Slow));
         marks.extend(Host::is_byzantine(host).then_some(LegendMark::Byzantine));
-        let blank = input.viewpoint().is_some_and(|viewpoint| viewpoint.is_blank(process));
+        let blank = input.viewpoint().is_some_and(|viewpoint| viewpoint.never_heard_of(process));
         if let Some(state) = host.state.as_ref().filter(|_| !blank && input.count() <= DETAILED) {
             marks.extend((!host.timers.is_empty()).then_some(LegendMark::TimerLeft));
             let summary = world.algorithm().summary(&**state, input.count());

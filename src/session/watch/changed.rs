@@ -162,10 +162,10 @@ impl Shown {
         let both = [branch, self.run.branch];
         let ends = both.iter().filter_map(|branch| recording(*branch).row(self.end_of_branch(*branch)));
         let end = Time(ends.map(|row| row.at.0).max()?.saturating_add(1));
-        let [was, is] = both.map(|branch| recording(branch).world_at(recording(branch).before(end)));
+        let [was, is] = both.map(|branch| recording(branch).world_at(recording(branch).last_event_before(end)));
         ProcessId::all(is.plan().processes).find_map(|process| {
             let values = |world: &World| {
-                let values = world.held(process)?.values_in_words();
+                let values = world.holdings(process)?.state_or_cells_text();
                 Some(if values.is_empty() { "nothing".to_owned() } else { values })
             };
             let (was, is) = (values(&was)?, values(&is)?);
@@ -192,7 +192,7 @@ impl Shown {
 fn without_leader(recording: &Recording, shared: u32, was: &Ending, is: &Ending) -> Option<String> {
     let ([old], [new]) = (was.leaders.as_slice(), is.leaders.as_slice()) else { return None };
     let rows = || (shared + 1..=recording.last()).filter_map(|event| recording.row(event));
-    let crashed = rows().next().filter(|row| row.process == *old && row.kind.is_done());
+    let crashed = rows().next().filter(|row| row.process == *old && row.kind.is_injected_fault());
     let is_elected =
         |row: &&crate::sim::EventRow| row.process == *new && row.has(flags::ROLE) && row.role == RoleStyle::Leader;
     let elected = rows().find(is_elected)?;

@@ -109,7 +109,7 @@ fn weight(row: &EventRow, is_new_leader: bool) -> u8 {
         _ if row.has(flags::VIOLATION) => 9,
         _ if row.has(flags::CRASHED) => 8,
         EventKind::CrashArmed => 0,
-        kind if kind.is_done() => 7,
+        kind if kind.is_injected_fault() => 7,
         _ if mark == IndicationKind::Elected => 6,
         EventKind::Request => 5,
         _ if row.has(flags::ROLE) && row.role == RoleStyle::Leader && is_new_leader => 6,

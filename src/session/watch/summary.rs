@@ -78,14 +78,14 @@ impl Shown {
         let (card, algorithm) = (self.run.entry.card, self.recording().algorithm());
         let seen: Vec<(String, bool)> =
             self.view.seen.of(card.id).map(|thing| (thing.sentence.clone(), thing.was_wrong)).collect();
-        let next = catalog::find(algorithm.next()).and_then(|entry| {
+        let next = catalog::find(algorithm.next_algorithm()).and_then(|entry| {
             let first = (entry.scenarios)().first()?.id.to_owned();
             let next = Next { algorithm: Some(entry.card.id.to_owned()), scenario: first, index: 0 };
             Some((entry.card.name.to_owned(), QuestionMessage::Open(next).into()))
         });
         Some(SummaryView {
             name: card.name.to_owned(),
-            learnt: algorithm.learnt().to_owned(),
+            learnt: algorithm.takeaway().to_owned(),
             seen: seen[seen.len().saturating_sub(MOST_SENTENCES)..].to_vec(),
             next,
             laboratory: LabKind::behind(card.id),
@@ -127,7 +127,7 @@ impl Session {
         self.playback.playing = false;
         self.view.seen.summed_up = Some(self.shown_place());
         if !self.is_watched() {
-            let (name, learnt) = (self.run.entry.card.name, self.recording().algorithm().learnt().to_owned());
+            let (name, learnt) = (self.run.entry.card.name, self.recording().algorithm().takeaway().to_owned());
             self.notify(format!("That was {name}. {learnt}"));
         }
     }

@@ -97,8 +97,8 @@ impl Shown {
         let is_known = |process: &ProcessId| self.lens.process.is_none_or(|seen| seen == *process);
         let line = |process: ProcessId| {
             let Some(role) = world.role(process) else { return format!("{process} is down.") };
-            let held = world.held_or_summed_up(process).unwrap_or_default();
-            let parts = [process.to_string(), role.name.to_owned(), held.values_in_words(), held.count_in_words()];
+            let held = world.holdings_or_summary(process).unwrap_or_default();
+            let parts = [process.to_string(), role.name.to_owned(), held.state_or_cells_text(), held.count_text()];
             let timers = world.host(process).into_iter().flat_map(|host| host.timers.iter());
             let due = timers.map(|timer| timer.due).min();
             let waits = due.map(|due| format!("next timer in {}", short::rough(due.since(world.now()))));

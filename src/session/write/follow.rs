@@ -2,7 +2,7 @@
 
 use crate::document::Document;
 use crate::program::{Program, ProgramText};
-use crate::program_run::{first_plan, title};
+use crate::program_run::{default_plan, plan_title};
 use crate::session::shown::Shown;
 use crate::sim::{Action, Plan, ScriptEntry};
 use crate::trace::Decision;
@@ -42,11 +42,11 @@ impl Renaming<'_> {
 /// Document of the same run with another program.
 pub fn with_program(mut document: Document, old: &Program, new: &Program) -> Document {
     let names = Renaming { old, new };
-    let (before, first) = (first_plan(old), first_plan(new));
+    let (before, first) = (default_plan(old), default_plan(new));
     if document.plan.script == before.script {
         // Nobody has asked for anything else, so the new program is asked for what it offers.
-        if document.title == title(old, &before) {
-            document.title = title(new, &first);
+        if document.title == plan_title(old, &before) {
+            document.title = plan_title(new, &first);
         }
         document.plan.script.clone_from(&first.script);
     } else {

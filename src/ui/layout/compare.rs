@@ -43,7 +43,7 @@ pub fn side(session: &Shown, act: &Callback<SessionMessage>) -> Html {
                 }
             </div>
             <p>{ view.divergence.clone() }</p>
-            if view.cut { <p class="hint">{ format!("Only the first {} events after that are compared.", crate::trace::MOST_COMPARED) }</p> }
+            if view.cut { <p class="hint">{ format!("Only the first {} events after that are compared.", crate::trace::MAX_COMPARED_EVENTS) }</p> }
             { table(&view) }
             { twins(&view, act) }
             <button type="button" class="boxed" aria-expanded={view.explained.is_some().to_string()} onclick={emit(act, tell(CompareMessage::Explain))}>

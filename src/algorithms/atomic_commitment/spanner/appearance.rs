@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for Spanner {
-    const LEARNT: &'static str =
+    const TAKEAWAY: &'static str =
         "Who knows how wrong the clocks may be can wait that long: later writes get later times.";
     const NEXT: &'static str = "calvin";
     const CLOCK: Option<ClockKind> = Some(ClockKind::Physical);
@@ -19,16 +19,16 @@ impl Appearance for Spanner {
         Role { name, style }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
-    fn held(&self, own: &Own, _: &Self::Options) -> Option<Held> {
-        let held = Held::of(&self.summary(own.processes));
+    fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
+        let held = Holdings::from_summary(&self.summary(own.processes));
         let Self::Shard(shard) = self else { return Some(held) };
         let ahead = shard.lock.as_ref().and_then(|writing| writing.at.checked_sub(own.clock.0)).filter(|by| *by > 0);
         let (words, result) = ahead.map_or(("", String::new()), |by| ("ahead by", Time(by).to_string()));
-        Some(Held { words: words.to_owned(), result, ..held })
+        Some(Holdings { label: words.to_owned(), result, ..held })
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {

@@ -127,7 +127,7 @@ impl Algorithm for Spanner {
     fn unmet_assumption(settings: &PlanSettings<'_>) -> Option<&'static str> {
         let epsilon = settings.micros("epsilon");
         settings
-            .clock_error()
+            .max_clock_error()
             .is_none_or(|error| error > epsilon)
             .then_some("assumes that no clock is ever wrong by more than ε; here one is, or will be")
     }

@@ -43,15 +43,15 @@ pub fn all() -> &'static [Property<Spanner>] {
                 "If a transaction begins after another has ended, it has a greater timestamp, unless both only read.",
                 external_consistency,
             )
-            .in_short("who comes later has a later time"),
+            .with_label("who comes later has a later time"),
             Property::always(
                 "the past stays as it is",
                 "Once something was read at a time, nothing is written at that time or before.",
                 past_stays,
             )
-            .in_short("the past does not change"),
+            .with_label("the past does not change"),
             Property::eventually("every transaction ends", "Each client gets an answer.", every_transaction_ends)
-                .in_short("everybody gets an answer")
+                .with_label("everybody gets an answer")
                 .within(|view, delay| u64::from(view.count()) * (8 * delay + 4 * view.options().epsilon)),
         ]
     }

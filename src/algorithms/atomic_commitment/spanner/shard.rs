@@ -15,8 +15,8 @@ pub struct Shard {
     /// Reads that wait until nothing can be written any more at their time.
     pub(super) reads: Vec<(ProcessId, u32, u64)>,
     /// For observers: the latest time at which something was read, and a version that came later with an earlier time.
-    pub(super) served: Aside<u64>,
-    pub(super) missed: Aside<Option<u64>>,
+    pub(super) served: Unhashed<u64>,
+    pub(super) missed: Unhashed<Option<u64>>,
 }
 
 /// A transaction that writes here.
@@ -132,7 +132,7 @@ impl Shard {
 
     fn apply(&mut self, writing: &Writing, at: u64, ctx: &mut Ctx<'_>) {
         if at <= self.served.0 {
-            self.missed = Aside(Some(at));
+            self.missed = Unhashed(Some(at));
         }
         self.versions.add(at, writing.value);
         self.last = self.last.max(at);

@@ -4,19 +4,19 @@ use super::*;
 use crate::algorithms::words::names;
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, Spanner>) -> Option<String> {
-    let from = step.from().unwrap_or(step.me);
+pub fn tell(step: &StepView<'_, Spanner>) -> Option<String> {
+    let from = step.sender().unwrap_or(step.me);
     match step.after {
-        _ if step.ignored() == Some("that transaction is over") => {
+        _ if step.ignore_reason() == Some("that transaction is over") => {
             Some(format!("{from}’s message comes too late: that is over."))
         }
-        _ if step.ignored().is_some() => None,
+        _ if step.ignore_reason().is_some() => None,
         Spanner::Client(is) => client(step, from, is),
         Spanner::Shard(is) => shard(step, from, is),
     }
 }
 
-fn client(step: &ToldStep<'_, Spanner>, from: ProcessId, is: &Client) -> Option<String> {
+fn client(step: &StepView<'_, Spanner>, from: ProcessId, is: &Client) -> Option<String> {
     let me = step.me;
     Some(match &step.cause {
         StepCause::Request(Request::ReadBoth) => {
@@ -39,7 +39,7 @@ fn client(step: &ToldStep<'_, Spanner>, from: ProcessId, is: &Client) -> Option<
     })
 }
 
-fn shard(step: &ToldStep<'_, Spanner>, from: ProcessId, is: &Shard) -> Option<String> {
+fn shard(step: &StepView<'_, Spanner>, from: ProcessId, is: &Shard) -> Option<String> {
     let me = step.me;
     let variable = if me == X { "x" } else { "y" };
     let done = step.sent().find_map(|(to, message)| match message {
@@ -72,7 +72,7 @@ fn shard(step: &ToldStep<'_, Spanner>, from: ProcessId, is: &Shard) -> Option<St
                 let at = Time(*at);
                 format!("{me} will write nothing more with a timestamp up to {at}: {me} answers {from}.")
             }
-            false if step.did("promise") => {
+            false if step.ran_line("promise") => {
                 format!("One write is still under way, and may get an earlier timestamp: {me} lets {from} wait.")
             }
             false => format!("{me} does not promise anything and cannot be sure: {me} lets {from} wait."),
@@ -83,18 +83,18 @@ fn shard(step: &ToldStep<'_, Spanner>, from: ProcessId, is: &Shard) -> Option<St
                 Some((client, at)) => {
                     format!("{me} gives the write timestamp {at} and does not wait: {me} answers {client}.")
                 }
-                None if step.did("choose") && is_ready => {
+                None if step.ran_line("choose") && is_ready => {
                     let at = Time(chosen?);
                     format!("{from} is ready too: {me} gives the write timestamp {at} and waits until {at} is past.")
                 }
-                None if step.did("choose") => {
+                None if step.ran_line("choose") => {
                     let at = Time(chosen?);
                     format!("{me} gives the write timestamp {at} and waits until {at} is surely past.")
                 }
-                None if step.did("prepare") => {
+                None if step.ran_line("prepare") => {
                     format!("{me} locks {variable} and tells {from} the earliest timestamp that {variable} can take.")
                 }
-                None if step.did("lock") => {
+                None if step.ran_line("lock") => {
                     format!("The write needs {Y} too: {me} locks {variable} and asks {Y} to lock the other value.")
                 }
                 None => format!("Another write is under way at {me}: {from} must wait."),

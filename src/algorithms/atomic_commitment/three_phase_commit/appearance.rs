@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for ThreePhaseCommit {
-    const LEARNT: &'static str = "One more round ends the waiting, but only where no message ever comes too late.";
+    const TAKEAWAY: &'static str = "One more round ends the waiting, but only where no message ever comes too late.";
     const NEXT: &'static str = "paxos";
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Decide, IndicationKind::Abort];
 
@@ -22,21 +22,21 @@ impl Appearance for ThreePhaseCommit {
         Role { name, style }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
-    fn held(&self, own: &Own, _: &Self::Options) -> Option<Held> {
+    fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
         let held = match self.state {
-            Phase::Initial => Held::default(),
-            Phase::Wait if self.coordinates() => Held::default(),
-            Phase::Wait => Held::state("in doubt"),
-            Phase::Prepared => Held::state("all have said yes"),
-            Phase::Committed => Held::settled("commits"),
-            Phase::Aborted => Held::settled("aborts"),
-            Phase::Recovered => Held::state("has forgotten it"),
+            Phase::Initial => Holdings::default(),
+            Phase::Wait if self.coordinates() => Holdings::default(),
+            Phase::Wait => Holdings::state("in doubt"),
+            Phase::Prepared => Holdings::state("all have said yes"),
+            Phase::Committed => Holdings::settled("commits"),
+            Phase::Aborted => Holdings::settled("aborts"),
+            Phase::Recovered => Holdings::state("has forgotten it"),
         };
-        Some(held.counting(HeldCount::of(&self.summary(own.processes))))
+        Some(held.with_count(HeldCount::from_summary(&self.summary(own.processes))))
     }
 
     fn summary(&self, processes: u16) -> ProcessSummary {

@@ -30,23 +30,23 @@ pub fn all() -> &'static [Property<ThreePhaseCommit>] {
                 "agreement",
                 "All processes that decide decide alike, also counting those that crash afterwards.",
                 agreement,
-            ).in_short("all decide the same").reading(|view| first_of(&view.ghost().committed, &view.ghost().aborted)),
+            ).with_label("all decide the same").with_evidence(|view| first_of(&view.ghost().committed, &view.ghost().aborted)),
             Property::always(
                 "commit validity",
                 "The transaction commits only if every participant voted yes.",
                 commit_validity,
-            ).in_short("no commit without every yes"),
+            ).with_label("no commit without every yes"),
             Property::always(
                 "no commit beside doubt",
                 "Once somebody has committed, everybody who is up knows that all have voted yes. So nobody needs to wait \
                  for a process that has crashed.",
                 no_commit_beside_doubt,
-            ).in_short("first all must know of every yes").reading(doubt),
+            ).with_label("first all must know of every yes").with_evidence(doubt),
             Property::eventually(
                 "everyone decides",
                 "Whoever takes part and stays up decides, whoever else crashes.",
                 everyone_decides,
-            ).in_short("all decide, whoever crashes")
+            ).with_label("all decide, whoever crashes")
             .within(last_termination),
         ]
     }

@@ -4,73 +4,73 @@ use super::*;
 use crate::algorithms::words::{all_others_have, waited};
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, ThreePhaseCommit>) -> Option<String> {
+pub fn tell(step: &StepView<'_, ThreePhaseCommit>) -> Option<String> {
     let (me, is) = (step.me, step.after);
     let was = step.before.unwrap_or(is);
-    if let Some(reason) = step.ignored() {
-        return ignored(me, step.from()?, reason);
+    if let Some(reason) = step.ignore_reason() {
+        return ignored(me, step.sender()?, reason);
     }
-    let from = step.from().unwrap_or(me);
+    let from = step.sender().unwrap_or(me);
     let (all, time) = (all_others_have(step.processes), waited(step));
     let after_me = step.processes - 1 - me.0;
     let (have, commits, knows) = (is.answered.len(), is.state == Phase::Committed, was.state == Phase::Prepared);
     let outcome = if commits { "commit" } else { "abort" };
     let before = was.coordinator;
     Some(match &step.cause {
-        _ if step.did("vote") && step.did("commit") => {
+        _ if step.ran_line("vote") && step.ran_line("commit") => {
             format!("{all} voted yes: {me} commits at once, before the others know it.")
         }
-        _ if step.did("vote") && step.did("abort") => {
+        _ if step.ran_line("vote") && step.ran_line("abort") => {
             format!("{from} votes no, and one no is enough: {me} aborts and tells the others.")
         }
-        _ if step.did("ack") && step.did("commit") => {
+        _ if step.ran_line("ack") && step.ran_line("commit") => {
             format!("All whom {me} has asked know that all voted yes: {me} commits.")
         }
-        _ if step.did("ack") && step.did("abort") => {
+        _ if step.ran_line("ack") && step.ran_line("abort") => {
             format!("All whom {me} has asked now wait like {me}: {me} decides to abort.")
         }
-        _ if step.did("take-over") && is.is_decided() => match (after_me, commits) {
+        _ if step.ran_line("take-over") && is.is_decided() => match (after_me, commits) {
             (0, true) => format!("{me} is the last in line and knows that all voted yes: {me} commits."),
             (0, false) => format!("{me} is the last in line and does not know that all voted yes: {me} aborts."),
             (_, true) => format!("{me} takes over, knows that all voted yes, and commits at once without asking."),
             (_, false) => format!("{me} takes over, does not know that all voted yes, and aborts at once."),
         },
-        _ if step.did("begin") => format!("The client wants to commit: {me} asks all others for their votes."),
-        _ if step.did("vote-yes") => {
+        _ if step.ran_line("begin") => format!("The client wants to commit: {me} asks all others for their votes."),
+        _ if step.ran_line("vote-yes") => {
             format!("{me} can commit and votes yes: now {me} waits for word from {from}.")
         }
-        _ if step.did("vote-no") => format!("{me} cannot commit: {me} votes no and aborts at once."),
-        _ if step.did("pre-commit") => format!("{all} voted yes: {me} tells them so before anyone commits."),
-        _ if step.did("vote") => {
+        _ if step.ran_line("vote-no") => format!("{me} cannot commit: {me} votes no and aborts at once."),
+        _ if step.ran_line("pre-commit") => format!("{all} voted yes: {me} tells them so before anyone commits."),
+        _ if step.ran_line("vote") => {
             format!("{from} votes yes: {me} has {have} of {after_me} votes and needs them all.")
         }
-        _ if step.did("answers-due") => {
+        _ if step.ran_line("answers-due") => {
             format!("Some have not answered after {time}: {me} believes that they are down, and {outcome}s.")
         }
-        _ if step.did("ack") => format!("{from} confirms: {me} has {have} of {after_me} answers."),
-        _ if step.did("move") && is.state == Phase::Prepared => {
+        _ if step.ran_line("ack") => format!("{from} confirms: {me} has {have} of {after_me} answers."),
+        _ if step.ran_line("move") && is.state == Phase::Prepared => {
             format!("{from} says that all voted yes: {me} is ready to commit and says so.")
         }
-        _ if step.did("move") => format!("{from} has taken over and is in doubt: {me} now listens to {from}."),
-        _ if step.did("outcome") => format!("{from} has decided to {outcome}: {me} {outcome}s too."),
-        StepCause::Timer { .. } if step.did("take-over") => {
+        _ if step.ran_line("move") => format!("{from} has taken over and is in doubt: {me} now listens to {from}."),
+        _ if step.ran_line("outcome") => format!("{from} has decided to {outcome}: {me} {outcome}s too."),
+        StepCause::Timer { .. } if step.ran_line("take-over") => {
             format!("No word from {before} for {time}: {me} believes that {before} is down, and takes over.")
         }
-        _ if step.did("take-over") && knows => {
+        _ if step.ran_line("take-over") && knows => {
             format!("{from} asks {me} for help: {me} takes over and tells the others that all voted yes.")
         }
-        _ if step.did("take-over") => {
+        _ if step.ran_line("take-over") => {
             format!("{from} asks {me} for help: {me} takes over and is in doubt too.")
         }
-        _ if step.did("help") => {
+        _ if step.ran_line("help") => {
             let next = is.coordinator;
             format!("No word from {before} for {time}: {me} believes that {before} is down, and asks {next} for help.")
         }
-        _ if step.did("coordinator-due") => match commits {
+        _ if step.ran_line("coordinator-due") => match commits {
             true => format!("{me} knows that all voted yes and waits no longer: {me} commits alone."),
             false => format!("{me} does not know that all voted yes and waits no longer: {me} aborts alone."),
         },
-        _ if step.did("answer") => format!("{me} has decided already and tells {from}: {outcome}."),
+        _ if step.ran_line("answer") => format!("{me} has decided already and tells {from}: {outcome}."),
         StepCause::Request(Request::Refuse) => format!("Something goes wrong at {me}: {me} will vote no."),
         _ => return None,
     })

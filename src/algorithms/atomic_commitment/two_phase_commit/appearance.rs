@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for TwoPhaseCommit {
-    const LEARNT: &'static str =
+    const TAKEAWAY: &'static str =
         "Whoever has voted yes must wait for the decision, even while the coordinator is down.";
     const NEXT: &'static str = "three-phase-commit";
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Decide, IndicationKind::Abort];
@@ -15,7 +15,7 @@ impl Appearance for TwoPhaseCommit {
         }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
@@ -27,7 +27,7 @@ impl Appearance for TwoPhaseCommit {
         (number > 0).then_some(Badge { letter: 'T', number })
     }
 
-    fn held(&self, own: &Own, _: &Self::Options) -> Option<Held> {
+    fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
         Some(match self {
             Self::Coordinator(coordinator) => coordinator.held(own.processes),
             Self::Cohort(cohort) => cohort.held(),

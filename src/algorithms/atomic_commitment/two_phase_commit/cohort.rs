@@ -159,11 +159,11 @@ impl Cohort {
     }
 
     /// Phase of the latest transaction that it has heard of, for display.
-    pub(super) fn held(&self) -> Held {
+    pub(super) fn held(&self) -> Holdings {
         match self.log.phase(self.latest()) {
-            Phase::Init => Held::default(),
-            Phase::Prepared => Held::state("in doubt"),
-            Phase::Decided(outcome) => Held::settled(format!("{}s", outcome.name())),
+            Phase::Init => Holdings::default(),
+            Phase::Prepared => Holdings::state("in doubt"),
+            Phase::Decided(outcome) => Holdings::settled(format!("{}s", outcome.name())),
         }
     }
 

@@ -177,11 +177,11 @@ impl Coordinator {
         counts.then_some(0)
     }
 
-    pub(super) fn held(&self, processes: u16) -> Held {
+    pub(super) fn held(&self, processes: u16) -> Holdings {
         match self.log.outcome(self.log.latest) {
-            _ if self.is_voting() => Held::default().counting(HeldCount::of(&self.summary(processes))),
-            Some(outcome) => Held::settled(format!("{}s", outcome.name())),
-            None => Held::default(),
+            _ if self.is_voting() => Holdings::default().with_count(HeldCount::from_summary(&self.summary(processes))),
+            Some(outcome) => Holdings::settled(format!("{}s", outcome.name())),
+            None => Holdings::default(),
         }
     }
 

@@ -64,28 +64,28 @@ pub fn all() -> &'static [Property<TwoPhaseCommit>] {
                 "AC1: all processes that decide on a transaction decide alike, also counting those that crash \
                  afterwards.",
                 agreement,
-            ).in_short("all decide the same").reading(two_outcomes),
+            ).with_label("all decide the same").with_evidence(two_outcomes),
             Property::always(
                 "commit validity",
                 "AC3: a transaction commits only if every participant voted yes.",
                 commit_validity,
-            ).in_short("no commit without every yes").reading(missing_yes),
+            ).with_label("no commit without every yes").with_evidence(missing_yes),
             Property::always(
                 "stable decisions",
                 "AC2: a decision is never reversed, also not by a crash.",
                 stable_decisions,
-            ).in_short("nobody changes a decision"),
+            ).with_label("nobody changes a decision"),
             Property::eventually(
                 "everyone decides",
                 "AC5: whoever takes part in a transaction decides some day, once all failures are repaired.",
                 everyone_decides,
-            ).in_short("in the end all know the decision"),
+            ).with_label("in the end all know the decision"),
             Property::always(
                 "abort validity",
                 "AC4: if every participant votes yes and nothing fails, the transaction commits. A vote that comes after \
                  the timeout is a failure.",
                 abort_validity,
-            ).in_short("if all say yes, all commit"),
+            ).with_label("if all say yes, all commit"),
         ]
     }
 }

@@ -4,72 +4,74 @@ use super::*;
 use crate::algorithms::words::{all_others_have, names, waited};
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, TwoPhaseCommit>) -> Option<String> {
+pub fn tell(step: &StepView<'_, TwoPhaseCommit>) -> Option<String> {
     match step.after {
-        _ if step.ignored().is_some() => ignored(step),
+        _ if step.ignore_reason().is_some() => ignored(step),
         TwoPhaseCommit::Coordinator(is) => coordinator(step, is),
         TwoPhaseCommit::Cohort(is) => cohort(step, is),
     }
 }
 
-fn coordinator(step: &ToldStep<'_, TwoPhaseCommit>, is: &Coordinator) -> Option<String> {
+fn coordinator(step: &StepView<'_, TwoPhaseCommit>, is: &Coordinator) -> Option<String> {
     let (me, others) = (step.me, step.processes - 1);
-    let from = step.from().unwrap_or(me);
+    let from = step.sender().unwrap_or(me);
     let all = all_others_have(step.processes);
     // Participants whose answer would still count.
     let missing = |state: &TwoPhaseCommit, answer: &Message| -> Vec<ProcessId> {
         ProcessId::all(step.processes).skip(1).filter(|other| state.counts_for(*other, answer).is_some()).collect()
     };
     Some(match &step.cause {
-        _ if step.did("begin") => format!("The client wants to commit: {me} asks all others for their votes."),
-        _ if step.did("presume") => format!("{me} is back and finds no decision in its log: {me} decides to abort."),
-        _ if step.did("resend") => {
+        _ if step.ran_line("begin") => format!("The client wants to commit: {me} asks all others for their votes."),
+        _ if step.ran_line("presume") => {
+            format!("{me} is back and finds no decision in its log: {me} decides to abort.")
+        }
+        _ if step.ran_line("resend") => {
             let outcome = told(step)?.name();
             format!("{me} is back and finds “{outcome}” in its log: {me} tells all once more.")
         }
-        _ if step.did("commit") => format!("{all} voted yes: {me} decides to commit."),
-        _ if step.did("votes-due") => {
+        _ if step.ran_line("commit") => format!("{all} voted yes: {me} decides to commit."),
+        _ if step.ran_line("votes-due") => {
             let vote = Message::Vote { transaction: is.latest(), yes: true };
             let silent = names(missing(step.before?, &vote));
             format!("No vote from {silent} after {}: {me} decides to abort.", waited(step))
         }
-        StepCause::Message { message: Message::Vote { yes, .. }, .. } if step.did("abort") => match yes {
+        StepCause::Message { message: Message::Vote { yes, .. }, .. } if step.ran_line("abort") => match yes {
             false => format!("{from} votes no, and one no is enough: {me} decides to abort."),
             true => format!("{all} voted yes, but {me} ignores the votes here: {me} decides to abort."),
         },
-        StepCause::Message { message: vote @ Message::Vote { .. }, .. } if step.did("vote") => {
+        StepCause::Message { message: vote @ Message::Vote { .. }, .. } if step.ran_line("vote") => {
             if step.before?.counts_for(from, vote).is_none() {
                 return Some(format!("{from}’s yes comes a second time: it counts only once."));
             }
             let have = usize::from(others) - missing(step.after, vote).len();
             format!("{from} votes yes: {me} has {have} of {others} votes and needs them all.")
         }
-        _ if step.did("end") => {
+        _ if step.ran_line("end") => {
             format!("{from} is the last to confirm the decision: {me} notes that all is done.")
         }
-        StepCause::Message { message: ack @ Message::Ack(_), .. } if step.did("ack") => {
+        StepCause::Message { message: ack @ Message::Ack(_), .. } if step.ran_line("ack") => {
             match &missing(step.after, ack)[..] {
                 [] => format!("{from} confirms an earlier decision."),
                 missing => format!("{from} confirms the decision: {me} still waits for {}.", names(missing)),
             }
         }
-        _ if step.did("answer") => format!("{me} knows the decision and tells {from}: {}.", told(step)?.name()),
+        _ if step.ran_line("answer") => format!("{me} knows the decision and tells {from}: {}.", told(step)?.name()),
         _ => return None,
     })
 }
 
-fn cohort(step: &ToldStep<'_, TwoPhaseCommit>, is: &Cohort) -> Option<String> {
+fn cohort(step: &StepView<'_, TwoPhaseCommit>, is: &Cohort) -> Option<String> {
     let me = step.me;
-    let from = step.from().unwrap_or(me);
+    let from = step.sender().unwrap_or(me);
     let was = |transaction| match step.before {
         Some(TwoPhaseCommit::Cohort(was)) => was.phase(transaction),
         _ => Phase::Init,
     };
     Some(match step.cause {
-        _ if step.did("vote-yes") => {
+        _ if step.ran_line("vote-yes") => {
             format!("{me} can commit and votes yes: now {me} waits for {COORDINATOR}’s decision.")
         }
-        _ if step.did("vote-no") => format!("{me} cannot commit: {me} votes no and aborts at once."),
+        _ if step.ran_line("vote-no") => format!("{me} cannot commit: {me} votes no and aborts at once."),
         StepCause::Message { message: &Message::Decision { transaction, outcome }, .. } => {
             let (name, was) = (outcome.name(), was(transaction));
             match was {
@@ -82,19 +84,19 @@ fn cohort(step: &ToldStep<'_, TwoPhaseCommit>, is: &Cohort) -> Option<String> {
                 Phase::Init => format!("{from} knows the decision: {me} {name}s too."),
             }
         }
-        _ if step.did("recover") => {
+        _ if step.ran_line("recover") => {
             format!("{me} is back and finds its yes in the log: {me} asks all for the decision.")
         }
-        _ if step.did("inquire") && is.in_doubt().next().is_none() => {
+        _ if step.ran_line("inquire") && is.in_doubt().next().is_none() => {
             format!("No decision after {}: {me} gives up and aborts without asking anybody.", waited(step))
         }
-        _ if step.did("inquire") => {
+        _ if step.ran_line("inquire") => {
             format!("No decision after {}: {me} is in doubt and asks all others.", waited(step))
         }
-        _ if step.did("answer-init") => {
+        _ if step.ran_line("answer-init") => {
             format!("{me} has not voted, so nobody can have committed: {me} aborts and tells {from}.")
         }
-        _ if step.did("answer") => format!("{me} knows the decision and tells {from}: {}.", told(step)?.name()),
+        _ if step.ran_line("answer") => format!("{me} knows the decision and tells {from}: {}.", told(step)?.name()),
         StepCause::Request(Request::Refuse) => {
             format!("Something goes wrong at {me}: {me} will vote no next time.")
         }
@@ -103,20 +105,20 @@ fn cohort(step: &ToldStep<'_, TwoPhaseCommit>, is: &Cohort) -> Option<String> {
 }
 
 /// Decision that the process tells somebody in this step.
-fn told(step: &ToldStep<'_, TwoPhaseCommit>) -> Option<Outcome> {
+fn told(step: &StepView<'_, TwoPhaseCommit>) -> Option<Outcome> {
     step.sent().find_map(|(_, message)| match message {
         Message::Decision { outcome, .. } => Some(*outcome),
         _ => None,
     })
 }
 
-fn ignored(step: &ToldStep<'_, TwoPhaseCommit>) -> Option<String> {
+fn ignored(step: &StepView<'_, TwoPhaseCommit>) -> Option<String> {
     let me = step.me;
-    if step.ignored()? == "the votes of the last transaction are not in yet" {
+    if step.ignore_reason()? == "the votes of the last transaction are not in yet" {
         return Some(format!("{me} still collects votes: a new request must wait."));
     }
     let StepCause::Message { from, message } = step.cause else { return None };
-    Some(match (step.ignored()?, message) {
+    Some(match (step.ignore_reason()?, message) {
         ("in doubt itself", _) => format!("{me} is in doubt too: {me} cannot help {from}."),
         ("decided already", _) => format!("{from}’s vote comes too late: {me} has decided already."),
         ("ended already" | "acknowledged already", _) => {

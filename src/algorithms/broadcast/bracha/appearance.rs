@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for Bracha {
-    const LEARNT: &'static str =
+    const TAKEAWAY: &'static str =
         "If two of four say that they are ready, one of them is honest: so the others join in.";
     const NEXT: &'static str = "pbft";
 
@@ -16,11 +16,11 @@ impl Appearance for Bracha {
         Role { name, style }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
-    fn held(&self, own: &Own, options: &Options) -> Option<Held> {
+    fn holdings(&self, own: &LocalEnv, options: &Options) -> Option<Holdings> {
         let m = self.about()?;
         let members = |said: &Map<ProcessId, Content>| -> Vec<ProcessId> {
             said.iter().filter(|(_, other)| **other == m).map(|(&process, _)| process).collect()
@@ -33,8 +33,8 @@ impl Appearance for Bracha {
             }
         };
         Some(match self.delivered {
-            Some(m) => Held { settled: true, ..Held::result("delivers", m) },
-            None => Held::state(m.to_string()).counting(count),
+            Some(m) => Holdings { settled: true, ..Holdings::result("delivers", m) },
+            None => Holdings::state(m.to_string()).with_count(count),
         })
     }
 

@@ -118,7 +118,8 @@ impl Algorithm for Bracha {
 
     fn unmet_assumption(settings: &PlanSettings<'_>) -> Option<&'static str> {
         let tolerated = usize::from(most_liars(settings.processes()));
-        (settings.failing().len() > tolerated).then_some("assumes that fewer than a third of all processes fail or lie")
+        (settings.faulty_processes().len() > tolerated)
+            .then_some("assumes that fewer than a third of all processes fail or lie")
     }
 
     fn forge(forgery: u8, message: &Message, _: ProcessId, _: u16) -> Option<Message> {

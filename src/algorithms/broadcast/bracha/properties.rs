@@ -7,26 +7,28 @@ pub fn all() -> &'static [Property<Bracha>] {
     const {
         &[
             Property::always("agreement", "No two correct processes deliver different messages.", agreement)
-                .in_short("all deliver the same")
-                .reading(|view| Evidence::against(view, |a, b| b.delivered.is_some_and(|m| a.delivered != Some(m)))),
+                .with_label("all deliver the same")
+                .with_evidence(|view| {
+                    Evidence::find_conflict(view, |a, b| b.delivered.is_some_and(|m| a.delivered != Some(m)))
+                }),
             Property::always(
                 "integrity",
                 "If the sender is correct, nobody correct delivers anything but its message.",
                 integrity,
             )
-            .in_short("nothing is made up"),
+            .with_label("nothing is made up"),
             Property::eventually(
                 "validity",
                 "If the sender is correct, all correct processes deliver its message.",
                 validity,
             )
-            .in_short("what is sent is delivered"),
+            .with_label("what is sent is delivered"),
             Property::eventually(
                 "totality",
                 "If one correct process delivers a message, all of them do, even if the sender lies.",
                 totality,
             )
-            .in_short("all deliver it, or none"),
+            .with_label("all deliver it, or none"),
         ]
     }
 }

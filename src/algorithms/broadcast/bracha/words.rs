@@ -4,9 +4,9 @@
 use super::*;
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, Bracha>) -> Option<String> {
+pub fn tell(step: &StepView<'_, Bracha>) -> Option<String> {
     let (me, is) = (step.me, step.after);
-    if let Some(reason) = step.ignored() {
+    if let Some(reason) = step.ignore_reason() {
         return ignored(step, reason);
     }
     let (from, message) = match &step.cause {
@@ -18,10 +18,10 @@ pub fn tell(step: &ToldStep<'_, Bracha>) -> Option<String> {
     };
     let liars = most_liars(step.processes);
     Some(match message {
-        Message::Send(m) if step.did("deliver") => {
+        Message::Send(m) if step.ran_line("deliver") => {
             format!("{from} says {m}, as enough others do: {me} repeats it, and delivers {m}.")
         }
-        Message::Send(m) if step.did("ready") => {
+        Message::Send(m) if step.ran_line("ready") => {
             format!("{from} says {m}, as enough others do: {me} repeats it, and is ready for {m}.")
         }
         Message::Send(m) => {
@@ -30,13 +30,13 @@ pub fn tell(step: &ToldStep<'_, Bracha>) -> Option<String> {
         Message::Echo(m) => {
             let have = count(&is.echoes, m);
             match have {
-                _ if step.did("deliver") && !step.did("ready") => {
+                _ if step.ran_line("deliver") && !step.ran_line("ready") => {
                     format!("{have} of {} repeat {m}: here that is enough, and {me} delivers {m}.", step.processes)
                 }
-                _ if step.did("deliver") => {
+                _ if step.ran_line("deliver") => {
                     format!("{have} of {} repeat {m}, and enough are ready: {me} delivers {m}.", step.processes)
                 }
-                _ if step.did("ready") => {
+                _ if step.ran_line("ready") => {
                     format!("{have} of {} repeat {m}: {me} is ready to deliver {m}, and says so.", step.processes)
                 }
                 _ if is.ready.is_some() => {
@@ -49,13 +49,13 @@ pub fn tell(step: &ToldStep<'_, Bracha>) -> Option<String> {
         Message::Ready(m) => {
             let have = count(&is.readies, m);
             match have {
-                _ if step.did("join") && step.did("deliver") => {
+                _ if step.ran_line("join") && step.ran_line("deliver") => {
                     format!("More are ready for {m} than can lie: {me} joins them, and delivers {m}.")
                 }
-                _ if step.did("join") => {
+                _ if step.ran_line("join") => {
                     format!("{have} are ready for {m}, and no more than {liars} can lie: {me} is ready for {m} too.")
                 }
-                _ if step.did("deliver") => {
+                _ if step.ran_line("deliver") => {
                     format!("{have} of {} are ready for {m}: {me} delivers {m}.", step.processes)
                 }
                 _ if is.delivered.is_some() => format!("{from} is ready for {m}: {me} has delivered already."),
@@ -65,9 +65,9 @@ pub fn tell(step: &ToldStep<'_, Bracha>) -> Option<String> {
     })
 }
 
-fn ignored(step: &ToldStep<'_, Bracha>, reason: &str) -> Option<String> {
+fn ignored(step: &StepView<'_, Bracha>, reason: &str) -> Option<String> {
     let me = step.me;
-    Some(match (reason, step.from()) {
+    Some(match (reason, step.sender()) {
         (NOT_SENDER, _) => format!("Only {SENDER} broadcasts here: {me} repeats what {SENDER} says."),
         (SENT_ALREADY, _) => format!("{me} has sent its message already: there is only one."),
         (_, Some(from)) => format!("{from} says this a second time: only the first time counts."),

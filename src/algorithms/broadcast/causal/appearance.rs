@@ -3,21 +3,22 @@
 use super::*;
 
 impl Appearance for Causal {
-    const LEARNT: &'static str = "A message that waits for all that came before it is never read before its causes.";
+    const TAKEAWAY: &'static str = "A message that waits for all that came before it is never read before its causes.";
     const NEXT: &'static str = "total-order-sequencer";
 
     fn role(&self) -> Role {
         Role { name: "peer", style: RoleStyle::Plain }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
-    fn held(&self, _: &Own, _: &Self::Options) -> Option<Held> {
+    fn holdings(&self, _: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
         let delivered = self.delivered.iter().map(|key| HeldCell::new("", name(*key)));
-        let waiting = self.buffer.iter().map(|(j, message)| HeldCell::open("", name((*j, message.stamp[j.index()]))));
-        Some(Held::cells(delivered.chain(waiting)))
+        let waiting =
+            self.buffer.iter().map(|(j, message)| HeldCell::pending("", name((*j, message.stamp[j.index()]))));
+        Some(Holdings::cells(delivered.chain(waiting)))
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {

@@ -47,13 +47,13 @@ pub fn all() -> &'static [Property<Causal>] {
                 "The messages of one sender are delivered in the order of their sending.",
                 |view| out_of_order(view.ghost().fifo),
             )
-            .in_short("each sender’s messages in order"),
+            .with_label("each sender’s messages in order"),
             Property::<Causal>::always(
                 "causal order",
                 "Nobody delivers a message before one that may have caused it.",
                 |view| out_of_order(view.ghost().causal),
             )
-            .in_short("no answer before its question")
+            .with_label("no answer before its question")
             .unless(|view| {
                 let promised = view.options().causal;
                 (!promised).then(|| "FIFO order looks at each sender by itself".to_owned())
@@ -61,19 +61,19 @@ pub fn all() -> &'static [Property<Causal>] {
             Property::<Causal>::always("no duplication", "No message is delivered twice by a process.", |view| {
                 view.ghost().deliveries.duplication()
             })
-            .in_short("no message is delivered twice"),
+            .with_label("no message is delivered twice"),
             Property::<Causal>::always(
                 "no creation",
                 "What is delivered was broadcast by the process that it names.",
                 |view| view.ghost().deliveries.creation(),
             )
-            .in_short("no message is made up"),
+            .with_label("no message is made up"),
             Property::eventually(
                 "nothing waits for ever",
                 "Whatever is held back is delivered some day, if what it waits for reached any correct process.",
                 nothing_waits,
             )
-            .in_short("nothing waits without end")
+            .with_label("nothing waits without end")
             .within(|view, delay| view.options().reliable.detector.detection(delay) + 2 * delay),
         ]
     }

@@ -4,7 +4,7 @@ use super::*;
 use crate::algorithms::broadcast::words::messages;
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, Causal>) -> Option<String> {
+pub fn tell(step: &StepView<'_, Causal>) -> Option<String> {
     let (me, is, was) = (step.me, step.after, step.before?);
     match &step.cause {
         StepCause::Request(_) => {
@@ -26,7 +26,7 @@ pub fn tell(step: &ToldStep<'_, Causal>) -> Option<String> {
         StepCause::Message {
             from,
             message: Message(reliable::Message::Data(data) | reliable::Message::Relay(data)),
-        } => match step.ignored() {
+        } => match step.ignore_reason() {
             Some(_) => Some(format!("{me} has this message already: the copy from {from} changes nothing.")),
             None => arrived(step, was, data.key.0, &data.payload),
         },
@@ -34,7 +34,7 @@ pub fn tell(step: &ToldStep<'_, Causal>) -> Option<String> {
     }
 }
 
-fn arrived(step: &ToldStep<'_, Causal>, was: &Causal, origin: ProcessId, message: &Stamped) -> Option<String> {
+fn arrived(step: &StepView<'_, Causal>, was: &Causal, origin: ProcessId, message: &Stamped) -> Option<String> {
     let (me, is) = (step.me, step.after);
     let m = message.name(origin);
     let missing = |state: &Causal| state.missing(origin, message).map(name);

@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for Isis {
-    const LEARNT: &'static str =
+    const TAKEAWAY: &'static str =
         "All can agree on an order without a leader: each proposes a number, the highest counts.";
     const NEXT: &'static str = "zab";
     const CHARTED: &'static [&'static str] = &["clock"];
@@ -12,7 +12,7 @@ impl Appearance for Isis {
         Role { name: "member", style: RoleStyle::Plain }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 

@@ -13,23 +13,23 @@ pub fn all() -> &'static [Property<Isis>] {
                  one has, also if it crashes afterwards.",
                 |view| view.ghost().total_order(),
             )
-            .in_short("the same order for all"),
+            .with_label("the same order for all"),
             Property::<Isis>::always("no duplication", "No message is delivered twice by a process.", |view| {
                 view.ghost().deliveries().duplication()
             })
-            .in_short("no message is delivered twice"),
+            .with_label("no message is delivered twice"),
             Property::<Isis>::always(
                 "no creation",
                 "What is delivered was broadcast by the process that it names.",
                 |view| view.ghost().deliveries().creation(),
             )
-            .in_short("no message is made up"),
+            .with_label("no message is made up"),
             Property::eventually(
                 "everybody delivers",
                 "What is broadcast everybody delivers, as long as nobody crashes.",
                 everybody_delivers,
             )
-            .in_short("all deliver every message")
+            .with_label("all deliver every message")
             .within(|_, delay| 3 * delay),
         ]
     }

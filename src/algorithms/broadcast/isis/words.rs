@@ -4,7 +4,7 @@ use super::*;
 use crate::algorithms::broadcast::words::messages;
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, Isis>) -> Option<String> {
+pub fn tell(step: &StepView<'_, Isis>) -> Option<String> {
     let (me, is, was) = (step.me, step.after, step.before?);
     let (old, own) = (was.clock, is.clock);
     Some(match &step.cause {
@@ -20,7 +20,7 @@ pub fn tell(step: &ToldStep<'_, Isis>) -> Option<String> {
             }
         }
         StepCause::Message { from, message: Message::Propose { key, number } } => {
-            if step.ignored().is_some() {
+            if step.ignore_reason().is_some() {
                 return Some(format!("{from} proposes a number for a message that has one already: nothing changes."));
             }
             let m = name(*key);
@@ -28,7 +28,7 @@ pub fn tell(step: &ToldStep<'_, Isis>) -> Option<String> {
             let k = proposals.values().copied().chain([*number]).max()?;
             let agreed = format!("All have proposed for {m}, and {k} is the highest");
             match is.delivered.get(was.delivered.len()..)? {
-                _ if !step.did("agree") => {
+                _ if !step.ran_line("agree") => {
                     let have = proposals.len() + usize::from(!proposals.contains_key(from));
                     format!(
                         "{from} proposes {number} for {m}: {me} has {have} of {} numbers, and needs all.",
@@ -41,7 +41,7 @@ pub fn tell(step: &ToldStep<'_, Isis>) -> Option<String> {
             }
         }
         StepCause::Message { from, message: Message::Final { key, stamp } } => {
-            if step.ignored().is_some() {
+            if step.ignore_reason().is_some() {
                 return Some(format!(
                     "{from} tells {me} a number for a message that {me} does not have: nothing changes."
                 ));
@@ -59,7 +59,7 @@ fn first(state: &Isis) -> Option<String> {
 }
 
 /// A process hears which number is final.
-fn settled(step: &ToldStep<'_, Isis>, was: &Isis, key: BroadcastId, stamp: Stamp) -> Option<String> {
+fn settled(step: &StepView<'_, Isis>, was: &Isis, key: BroadcastId, stamp: Stamp) -> Option<String> {
     let (me, is, m, k) = (step.me, step.after, name(key), stamp.0);
     let waiting = is.queue.values().map(|queued| queued.stamp).min();
     let number = |key: &BroadcastId| was.queue.get(key).map(|queued| queued.stamp);

@@ -3,7 +3,7 @@
 use super::*;
 
 impl<P: Payload> Appearance for Reliable<P> {
-    const LEARNT: &'static str =
+    const TAKEAWAY: &'static str =
         "If everybody passes a message on, all get it, even when its sender crashes in between.";
     const NEXT: &'static str = "uniform-reliable-broadcast";
 
@@ -11,7 +11,7 @@ impl<P: Payload> Appearance for Reliable<P> {
         Role { name: "peer", style: RoleStyle::Plain }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 

@@ -55,26 +55,26 @@ pub fn all<P: super::Payload>() -> &'static [Property<Reliable<P>>] {
             Property::<Reliable<P>>::always("no duplication", "No message is delivered twice by a process.", |view| {
                 view.ghost().duplication()
             })
-            .in_short("no message is delivered twice"),
+            .with_label("no message is delivered twice"),
             Property::<Reliable<P>>::always(
                 "no creation",
                 "What is delivered was broadcast by the process that it names.",
                 |view| view.ghost().creation(),
             )
-            .in_short("no message is made up"),
+            .with_label("no message is made up"),
             Property::eventually(
                 "validity",
                 "What a correct process broadcasts all correct processes deliver.",
                 |view| missing(view, |correct, key, _| correct.contains(&key.0)),
             )
-            .in_short("who stays up reaches all")
+            .with_label("who stays up reaches all")
             .within(|_, delay| delay),
             Property::eventually(
                 "agreement",
                 "Lazy and eager: what one correct process delivers all correct processes deliver.",
                 |view| missing(view, |correct, _, by| by.iter().any(|process| correct.contains(process))),
             )
-            .in_short("what one has, all get")
+            .with_label("what one has, all get")
             .under(Synchrony::Asynchronous, crate::model::FailureModel::CrashStop)
             .within(repair),
         ]

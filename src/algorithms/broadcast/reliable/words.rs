@@ -4,7 +4,7 @@ use super::*;
 use crate::algorithms::words::names;
 
 /// Sentence for a step; none where general words do.
-pub fn tell<P: Payload>(step: &ToldStep<'_, Reliable<P>>) -> Option<String> {
+pub fn tell<P: Payload>(step: &StepView<'_, Reliable<P>>) -> Option<String> {
     let me = step.me;
     Some(match &step.cause {
         StepCause::Request(_) => {
@@ -14,41 +14,41 @@ pub fn tell<P: Payload>(step: &ToldStep<'_, Reliable<P>>) -> Option<String> {
         StepCause::Message { from, message: Message::Data(data) | Message::Relay(data) } => {
             arrived(step, *from, data.key)?
         }
-        StepCause::Message { from, .. } if step.ignored() == Some("no suspicion is taken back") => {
+        StepCause::Message { from, .. } if step.ignore_reason() == Some("no suspicion is taken back") => {
             format!("{from} gives a sign, but {me} never takes a suspicion back: nothing changes.")
         }
         StepCause::Message { from, message: Message::Detector(message) } => detected(step).or_else(|| {
-            step.ignored().is_none().then(|| match message {
+            step.ignore_reason().is_none().then(|| match message {
                 heartbeat::Message::Ping(_) => format!("{from} asks whether {me} is up, and {me} answers."),
                 _ => format!("{me} hears from {from}: {from} is up."),
             })
         })?,
-        StepCause::Timer { .. } => detected(step).or_else(|| match step.did("ping") {
+        StepCause::Timer { .. } => detected(step).or_else(|| match step.ran_line("ping") {
             true => Some(format!("{me} asks all others whether they are up.")),
-            false => step.did("beat").then(|| format!("{me} tells all others that {me} is up.")),
+            false => step.ran_line("beat").then(|| format!("{me} tells all others that {me} is up.")),
         })?,
         StepCause::Start | StepCause::Recovery => return None,
     })
 }
 
-fn arrived<P: Payload>(step: &ToldStep<'_, Reliable<P>>, from: ProcessId, key: BroadcastId) -> Option<String> {
+fn arrived<P: Payload>(step: &StepView<'_, Reliable<P>>, from: ProcessId, key: BroadcastId) -> Option<String> {
     let (me, origin, m) = (step.me, key.0, name(key));
     let again = step.before?.delivered.contains(&key);
     let relays = step.sent().next().is_some();
-    Some(match step.ignored() {
+    Some(match step.ignore_reason() {
         Some(_) if origin == me => format!("{m} comes back to {me}, which sent it first: nothing changes."),
         Some(_) => format!("{me} has delivered {m} already: the copy from {from} changes nothing."),
-        None if step.did("orphan") => match relays {
+        None if step.ran_line("orphan") => match relays {
             true => format!("{me} believes that {origin} is down: {me} delivers {m} and sends it to all others."),
             false => format!("{me} believes that {origin} is down: {me} delivers {m}, and still sends it to nobody."),
         },
-        None if step.did("keep") && again => {
+        None if step.ran_line("keep") && again => {
             format!("{me} does not remember {m}: {me} delivers {m} once more, and keeps a copy.")
         }
-        None if step.did("keep") => {
+        None if step.ran_line("keep") => {
             format!("{m} is new to {me}: {me} delivers {m} and keeps a copy, in case {origin} has crashed.")
         }
-        None if step.did("eager") => match relays {
+        None if step.ran_line("eager") => match relays {
             true if again => {
                 format!("{me} does not remember {m}: {me} delivers {m} once more, and sends it to all again.")
             }
@@ -61,7 +61,7 @@ fn arrived<P: Payload>(step: &ToldStep<'_, Reliable<P>>, from: ProcessId, key: B
 }
 
 /// What the failure detector has found out.
-fn detected<P: Payload>(step: &ToldStep<'_, Reliable<P>>) -> Option<String> {
+fn detected<P: Payload>(step: &StepView<'_, Reliable<P>>) -> Option<String> {
     let (me, is, was) = (step.me, step.after, step.before?);
     let gone: Vec<&ProcessId> = is.crashed.iter().filter(|p| !was.crashed.contains(*p)).collect();
     let back: Vec<&ProcessId> = was.crashed.iter().filter(|p| !is.crashed.contains(*p)).collect();
@@ -69,13 +69,13 @@ fn detected<P: Payload>(step: &ToldStep<'_, Reliable<P>>) -> Option<String> {
     Some(match (&gone[..], &back[..]) {
         ([], [p]) => format!("{p} is up after all: {me} no longer believes that {p} is down."),
         ([], _) => return None,
-        ([p], _) if step.did("repair") => match step.sent().next() {
+        ([p], _) if step.ran_line("repair") => match step.sent().next() {
             Some(_) => {
                 format!("{me} hears nothing from {p} and believes that {p} is down: {me} sends {p}’s messages to all.")
             }
             None => format!("{me} hears nothing from {p}, and still sends {p}’s messages to nobody."),
         },
-        (_, _) if step.did("repair") => {
+        (_, _) if step.ran_line("repair") => {
             let count = gone.len();
             format!("{me} hears nothing from {count} others, and sends on what it has of them, in case they crashed.")
         }

@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for TotalOrder {
-    const LEARNT: &'static str = "If one process numbers all messages, everybody can deliver them in the same order.";
+    const TAKEAWAY: &'static str = "If one process numbers all messages, everybody can deliver them in the same order.";
     const NEXT: &'static str = "isis-total-order";
 
     fn role(&self) -> Role {
@@ -13,7 +13,7 @@ impl Appearance for TotalOrder {
         }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 

@@ -4,12 +4,12 @@ use super::*;
 use crate::algorithms::broadcast::words::messages;
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, TotalOrder>) -> Option<String> {
+pub fn tell(step: &StepView<'_, TotalOrder>) -> Option<String> {
     let (me, is, was) = (step.me, step.after, step.before?);
     let new = is.delivered.get(was.delivered.len()..)?;
     let place = |key: &BroadcastId| was.order.iter().find(|(_, known)| *known == key).map(|(place, _)| *place);
     Some(match &step.cause {
-        StepCause::Request(_) if step.did("number") => numbered(step, was, (me, is.sent)),
+        StepCause::Request(_) if step.ran_line("number") => numbered(step, was, (me, is.sent)),
         StepCause::Request(_) => {
             let m = name((me, is.sent));
             match step.sent().next()? {
@@ -26,7 +26,7 @@ pub fn tell(step: &ToldStep<'_, TotalOrder>) -> Option<String> {
         StepCause::Message { message: Message::Data(data), .. } => {
             let m = name(data.key);
             match (new, place(&data.key)) {
-                _ if step.did("order") => {
+                _ if step.ran_line("order") => {
                     let k = is.last;
                     format!(
                         "{m} is the next to reach {me}: {me} gives {m} number {k}, and sends the number to all others."
@@ -55,10 +55,10 @@ pub fn tell(step: &ToldStep<'_, TotalOrder>) -> Option<String> {
 }
 
 /// The sequencer gives a message its number.
-fn numbered(step: &ToldStep<'_, TotalOrder>, was: &TotalOrder, key: BroadcastId) -> String {
+fn numbered(step: &StepView<'_, TotalOrder>, was: &TotalOrder, key: BroadcastId) -> String {
     let (me, m, k) = (step.me, name(key), step.after.last);
     let is_known = was.delivered.contains(&key) || was.order.values().any(|known| *known == key);
-    match step.did("deliver") {
+    match step.ran_line("deliver") {
         _ if is_known => format!("{m} reaches {me} a second time, and {me} does not notice: {m} gets number {k} too."),
         false => format!("{me} gives {m} number {k} and sends both to all, but lacks a smaller number: {m} waits."),
         true if key.0 == me => format!("{me} gives its own {m} number {k}, and sends both to all others."),
@@ -67,11 +67,13 @@ fn numbered(step: &ToldStep<'_, TotalOrder>, was: &TotalOrder, key: BroadcastId)
 }
 
 /// A process has both a message and its number.
-fn ordered(step: &ToldStep<'_, TotalOrder>, was: &TotalOrder, key: BroadcastId, k: u32) -> String {
+fn ordered(step: &StepView<'_, TotalOrder>, was: &TotalOrder, key: BroadcastId, k: u32) -> String {
     let (me, is, m) = (step.me, step.after, name(key));
     let next = was.next;
     match is.delivered.get(was.delivered.len()..).unwrap_or_default() {
-        [] if step.did("deliver") => format!("{m} has number {k} now, but {me} has delivered its own {m} long ago."),
+        [] if step.ran_line("deliver") => {
+            format!("{m} has number {k} now, but {me} has delivered its own {m} long ago.")
+        }
         [] if k < next => {
             format!("{m} has number {k}, but {me} has delivered another number {k}: {m} waits for ever.")
         }

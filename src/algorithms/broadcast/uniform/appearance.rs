@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for Uniform {
-    const LEARNT: &'static str =
+    const TAKEAWAY: &'static str =
         "Whoever delivers only what enough others have is never the only one to have delivered it.";
     const NEXT: &'static str = "causal-broadcast";
 
@@ -11,7 +11,7 @@ impl Appearance for Uniform {
         Role { name: "peer", style: RoleStyle::Plain }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 

@@ -10,30 +10,30 @@ pub fn all() -> &'static [Property<Uniform>] {
             Property::<Uniform>::always("no duplication", "No message is delivered twice by a process.", |view| {
                 view.ghost().duplication()
             })
-            .in_short("no message is delivered twice"),
+            .with_label("no message is delivered twice"),
             Property::<Uniform>::always(
                 "no creation",
                 "What is delivered was broadcast by the process that it names.",
                 |view| view.ghost().creation(),
             )
-            .in_short("no message is made up"),
+            .with_label("no message is made up"),
             Property::always(
                 "held by a correct process",
                 "What anybody has delivered some process that is up has, to pass it on.",
                 held,
             )
-            .in_short("what is delivered is never lost"),
+            .with_label("what is delivered is never lost"),
             Property::eventually("validity", "A correct process delivers what it broadcasts itself.", |view| {
                 missing(view, |key, _, process| key.0 == process)
             })
-            .in_short("who sends delivers it, too")
+            .with_label("who sends delivers it, too")
             .within(|view, delay| view.options().detector.detection(delay) + 2 * delay),
             Property::eventually(
                 "uniform agreement",
                 "What any process delivers, even one that crashes afterwards, all correct processes deliver.",
                 |view| missing(view, |_, by, _| !by.is_empty()),
             )
-            .in_short("what one delivers, all deliver")
+            .with_label("what one delivers, all deliver")
             .within(|view, delay| view.options().detector.detection(delay) + 2 * delay),
         ]
     }

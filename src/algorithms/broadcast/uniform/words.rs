@@ -4,7 +4,7 @@ use super::*;
 use crate::algorithms::words::names;
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, Uniform>) -> Option<String> {
+pub fn tell(step: &StepView<'_, Uniform>) -> Option<String> {
     let (me, is, was) = (step.me, step.after, step.before?);
     let (count, need) = (step.processes, step.processes / 2 + 1);
     Some(match &step.cause {
@@ -20,26 +20,26 @@ pub fn tell(step: &ToldStep<'_, Uniform>) -> Option<String> {
             }
         }
         StepCause::Message { from, message: Message::Data(reliable::Message::Data(data)) }
-            if step.ignored().is_none() =>
+            if step.ignore_reason().is_none() =>
         {
             arrived(step, was, *from, data.payload.key)
         }
         StepCause::Message { from, message: Message::Detector(message) } => detected(step, was).or_else(|| {
-            step.ignored().is_none().then(|| match message {
+            step.ignore_reason().is_none().then(|| match message {
                 heartbeat::Message::Ping(_) => format!("{from} asks whether {me} is up, and {me} answers."),
                 _ => format!("{me} hears from {from}: {from} is up."),
             })
         })?,
-        StepCause::Timer { .. } => detected(step, was).or_else(|| match step.did("ping") {
+        StepCause::Timer { .. } => detected(step, was).or_else(|| match step.ran_line("ping") {
             true => Some(format!("{me} asks all others whether they are up.")),
-            false => step.did("beat").then(|| format!("{me} tells all others that {me} is up.")),
+            false => step.ran_line("beat").then(|| format!("{me} tells all others that {me} is up.")),
         })?,
         _ => return None,
     })
 }
 
 /// Another process shows that it has a message.
-fn arrived(step: &ToldStep<'_, Uniform>, was: &Uniform, from: ProcessId, key: BroadcastId) -> String {
+fn arrived(step: &StepView<'_, Uniform>, was: &Uniform, from: ProcessId, key: BroadcastId) -> String {
     let (me, is, count, m) = (step.me, step.after, step.processes, name(key));
     let need = count / 2 + 1;
     let have = is.ack.get(&key).map_or(0, Set::len);
@@ -74,7 +74,7 @@ fn arrived(step: &ToldStep<'_, Uniform>, was: &Uniform, from: ProcessId, key: Br
 }
 
 /// What the failure detector has found out.
-fn detected(step: &ToldStep<'_, Uniform>, was: &Uniform) -> Option<String> {
+fn detected(step: &StepView<'_, Uniform>, was: &Uniform) -> Option<String> {
     let (me, is) = (step.me, step.after);
     let gone: Vec<&ProcessId> = is.crashed.iter().filter(|p| !was.crashed.contains(*p)).collect();
     let delivered = is.pending.keys().find(|key| is.delivered.contains(key) && !was.delivered.contains(key));

@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for RemoteCall {
-    const LEARNT: &'static str =
+    const TAKEAWAY: &'static str =
         "A lost answer looks like a lost call: a number on each call makes it safe to ask again.";
     const NEXT: &'static str = "two-generals";
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Deliver];
@@ -17,15 +17,15 @@ impl Appearance for RemoteCall {
         Role { name, style }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
-    fn held(&self, _: &Own, _: &Self::Options) -> Option<Held> {
+    fn holdings(&self, _: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
         Some(match (self.is_server, self.waiting.is_empty()) {
-            (true, _) => Held::result("charged", self.stable.total),
-            (false, false) => Held::state("waits"),
-            (false, true) => Held::default(),
+            (true, _) => Holdings::result("charged", self.stable.total),
+            (false, false) => Holdings::state("waits"),
+            (false, true) => Holdings::default(),
         })
     }
 

@@ -38,19 +38,19 @@ pub fn all() -> &'static [Property<RemoteCall>] {
     const {
         &[
             Property::always("executed at most once", "The server executes no call twice.", executed_at_most_once)
-                .in_short("no call is done twice"),
+                .with_label("no call is done twice"),
             Property::always(
                 "the answer is to this call",
                 "Whoever has an answer has had this very call executed.",
                 the_answer_is_to_this_call,
             )
-            .in_short("each call gets its own answer"),
+            .with_label("each call gets its own answer"),
             Property::eventually(
                 "every call is answered",
                 "A client that stays up has an answer some day, if the server comes back.",
                 every_call_is_answered,
             )
-            .in_short("every call is answered")
+            .with_label("every call is answered")
             .within(|view, delay| 2 * view.options().patience + 2 * delay),
         ]
     }

@@ -4,10 +4,10 @@ use super::*;
 use crate::algorithms::words::{listed, waited};
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, RemoteCall>) -> Option<String> {
+pub fn tell(step: &StepView<'_, RemoteCall>) -> Option<String> {
     let (me, is) = (step.me, step.after);
     let Stable { number: last, total, answered } = &is.stable;
-    Some(match (&step.cause, step.ignored()) {
+    Some(match (&step.cause, step.ignore_reason()) {
         (StepCause::Recovery, _) if !is.is_server => match last {
             0 => format!("{me} is back, and counts its calls from 1."),
             _ => format!("{me} is back, and waits for no result any more: its last call was call {last}."),
@@ -36,7 +36,7 @@ pub fn tell(step: &ToldStep<'_, RemoteCall>) -> Option<String> {
         (StepCause::Message { from, message: Message::Call { number, amount } }, None) => {
             let before = step.before?.stable.answered.get(from).map(|answered| answered.number);
             match before == Some(*number) {
-                _ if step.did("remembered") => {
+                _ if step.ran_line("remembered") => {
                     format!(
                         "{me} has done call {number} already: {me} charges nothing, and sends the same result again."
                     )

@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for BenOr {
-    const LEARNT: &'static str =
+    const TAKEAWAY: &'static str =
         "Coins bring a decision where, with a crash and no time limits, no fixed rule always does.";
     const NEXT: &'static str = "paxos";
     const CHARTED: &'static [&'static str] = &["round"];
@@ -18,7 +18,7 @@ impl Appearance for BenOr {
         Role { name, style }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 

@@ -127,7 +127,7 @@ impl Algorithm for BenOr {
     }
 
     fn unmet_assumption(settings: &PlanSettings<'_>) -> Option<&'static str> {
-        (settings.failing().len() > failures(settings)).then_some(
+        (settings.faulty_processes().len() > failures(settings)).then_some(
             "assumes that fewer than half of the processes crash, and no more than “failures” says; here more do",
         )
     }

@@ -37,18 +37,18 @@ pub fn all() -> &'static [Property<BenOr>] {
     const {
         &[
             Property::always("agreement", "No two processes decide different values.", agreement)
-                .in_short("all decide the same")
-                .reading(two_decisions),
+                .with_label("all decide the same")
+                .with_evidence(two_decisions),
             Property::always("validity", "If all begin with the same value, that one is decided.", validity)
-                .in_short("what all have, all decide"),
+                .with_label("what all have, all decide"),
             Property::always(
                 "one proposal a round",
                 "In one round all proposals are for the same value.",
                 one_proposal,
             )
-            .in_short("one proposed value in each round"),
+            .with_label("one proposed value in each round"),
             Property::eventually("everybody decides", "Whoever does not crash decides, with probability 1.", decides)
-                .in_short("everybody decides"),
+                .with_label("everybody decides"),
         ]
     }
 }

@@ -3,7 +3,7 @@
 use super::*;
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, BenOr>) -> Option<String> {
+pub fn tell(step: &StepView<'_, BenOr>) -> Option<String> {
     let (me, is, count) = (step.me, step.after, step.processes);
     let StepCause::Message { from, message } = &step.cause else {
         return matches!(step.cause, StepCause::Start).then(|| "Each server tells the others its value.".to_owned());
@@ -13,35 +13,35 @@ pub fn tell(step: &ToldStep<'_, BenOr>) -> Option<String> {
     let proposals = proposals(step, was, *from, message);
     let votes = proposals.values().flatten().count();
     let need = proposals.len();
-    Some(match step.ignored() {
+    Some(match step.ignore_reason() {
         Some("enough others have answered already") => {
             format!("{from}’s message comes late: {me} has heard enough others already.")
         }
         Some(_) => format!("{from}’s message comes late: {me} has decided and stopped."),
         // It has gone on by several rounds at once.
         None if is.round > was.round + 1 => return None,
-        None if step.did("halt") => {
+        None if step.ran_line("halt") => {
             format!("{me} decided a round ago and has helped the others since: {me} stops.")
         }
-        None if step.did("decide") && votes == 1 => {
+        None if step.ran_line("decide") && votes == 1 => {
             format!("{me} has heard one proposal for {value}, and decides {value} at once.")
         }
-        None if step.did("decide") => {
+        None if step.ran_line("decide") => {
             format!("{votes} of {need} propose {value}, which is enough: {me} decides {value}.")
         }
-        None if step.did("adopt") => {
+        None if step.ran_line("adopt") => {
             format!("{votes} of {need} propose {value}, too few to decide: {me} takes over {value}.")
         }
-        None if step.did("toss") && votes > 0 => {
+        None if step.ran_line("toss") && votes > 0 => {
             format!("{me} has heard a proposal, but tosses a coin anyway and gets {value}.")
         }
-        None if step.did("toss") => {
+        None if step.ran_line("toss") => {
             format!("{me} has heard no proposal of a value: {me} tosses a coin and gets {value}.")
         }
-        None if step.did("keep") => {
+        None if step.ran_line("keep") => {
             format!("{me} has heard no proposal of a value, and there are no coins here: {me} keeps {value}.")
         }
-        None if step.did("propose") => {
+        None if step.ran_line("propose") => {
             let reports = is.reports.get(&is.round)?;
             match is.proposals.get(&is.round)?.get(&me)? {
                 Some(value) if 2 * reports.values().filter(|other| *other == value).count() > usize::from(count) => {
@@ -70,7 +70,7 @@ pub fn tell(step: &ToldStep<'_, BenOr>) -> Option<String> {
 
 /// Proposals of this round that the process has heard, with the message that has come and its own.
 fn proposals(
-    step: &ToldStep<'_, BenOr>,
+    step: &StepView<'_, BenOr>,
     was: &BenOr,
     from: ProcessId,
     message: &Message,

@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for General {
-    const LEARNT: &'static str = "It takes four generals to bear one liar: among three, nobody can tell who lies.";
+    const TAKEAWAY: &'static str = "It takes four generals to bear one liar: among three, nobody can tell who lies.";
     const NEXT: &'static str = "pbft";
 
     fn role(&self) -> Role {
@@ -15,7 +15,7 @@ impl Appearance for General {
         }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
@@ -23,15 +23,15 @@ impl Appearance for General {
         (self.round > 0 && self.decision.is_none()).then_some(Badge { letter: 'r', number: u32::from(self.round) })
     }
 
-    fn held(&self, _: &Own, _: &Self::Options) -> Option<Held> {
+    fn holdings(&self, _: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
         let who: Vec<ProcessId> =
             self.votes().into_iter().filter(|(_, vote)| *vote == Order::Attack).map(|(who, _)| who).collect();
         let of = self.generals - 1;
         let heard = (self.me != COMMANDER).then(|| HeldCount::new("say attack", &who, (of / 2 + 1, of)));
         Some(match self.decision {
-            Some(Order::Attack) => Held::settled("attacks").counting(heard),
-            Some(Order::Retreat) => Held::settled("retreats").counting(heard),
-            None => Held::default().counting(heard),
+            Some(Order::Attack) => Holdings::settled("attacks").with_count(heard),
+            Some(Order::Retreat) => Holdings::settled("retreats").with_count(heard),
+            None => Holdings::default().with_count(heard),
         })
     }
 

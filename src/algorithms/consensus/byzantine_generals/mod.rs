@@ -127,7 +127,8 @@ impl Algorithm for General {
         if !settings.clocks_run_alike() {
             return Some("assumes that all begin a round at the same time; here the clocks do not run alike");
         }
-        (settings.failing().len() as i64 > traitors).then_some("assumes at most m traitors; here there are more")
+        (settings.faulty_processes().len() as i64 > traitors)
+            .then_some("assumes at most m traitors; here there are more")
     }
 
     /// With m = 1 a lieutenant has N − 1 votes. One that is silent makes a difference only where there can be a tie with it

@@ -7,21 +7,21 @@ pub(super) fn all() -> &'static [Property<General>] {
     const {
         &[
             Property::always("agreement", "IC1: all loyal lieutenants obey the same order.", agreement)
-                .in_short("all loyal generals do the same")
-                .reading(two_orders),
+                .with_label("all loyal generals do the same")
+                .with_evidence(two_orders),
             Property::always(
                 "validity",
                 "IC2: if the commander is loyal, every loyal lieutenant obeys the order he sends.",
                 validity,
             )
-            .in_short("loyal orders are obeyed")
-            .reading(disobedience),
+            .with_label("loyal orders are obeyed")
+            .with_evidence(disobedience),
             Property::eventually(
                 "every loyal general decides",
                 "Every loyal general decides after m + 1 rounds.",
                 every_loyal_general_decides,
             )
-            .in_short("every loyal general decides")
+            .with_label("every loyal general decides")
             .within(|view, _| (u64::from(view.options().rounds) + 1) * view.options().round),
         ]
     }

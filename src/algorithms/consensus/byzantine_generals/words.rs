@@ -4,12 +4,12 @@
 use super::*;
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, General>) -> Option<String> {
+pub fn tell(step: &StepView<'_, General>) -> Option<String> {
     let (me, is) = (step.me, step.after);
     Some(match &step.cause {
         StepCause::Message { from, message: Message { path, order } } => {
             let order = order.label();
-            match (step.ignored(), &path[..]) {
+            match (step.ignore_reason(), &path[..]) {
                 (Some("its round is over"), _) => {
                     format!("{from}’s message comes after its round: {me} has counted the silence as “retreat”.")
                 }
@@ -23,11 +23,11 @@ pub fn tell(step: &ToldStep<'_, General>) -> Option<String> {
                 (None, []) => return None,
             }
         }
-        StepCause::Timer { .. } if step.did("order") => {
+        StepCause::Timer { .. } if step.ran_line("order") => {
             let order = step.sent().next()?.1.order.label();
             format!("{me} is the commander, and the order is “{order}”: {me} sends word to all others.")
         }
-        StepCause::Timer { .. } if step.did("relay") => {
+        StepCause::Timer { .. } if step.ran_line("relay") => {
             match is.told.keys().any(|path| path.len() + 1 == usize::from(is.round)) {
                 true => {
                     format!("Some may lie, so all compare what they have heard: {me} sends its part to the others.")
@@ -35,14 +35,14 @@ pub fn tell(step: &ToldStep<'_, General>) -> Option<String> {
                 false => format!("{me} has heard nothing, which counts as “retreat”: {me} tells the others so."),
             }
         }
-        StepCause::Timer { .. } if step.did("decide") => decided(step)?,
+        StepCause::Timer { .. } if step.ran_line("decide") => decided(step)?,
         StepCause::Timer { .. } if me == COMMANDER => format!("The next round begins: {me} has nothing more to say."),
         StepCause::Timer { .. } => format!("The first round begins: {me} waits for the order of {COMMANDER}."),
         _ => return None,
     })
 }
 
-fn decided(step: &ToldStep<'_, General>) -> Option<String> {
+fn decided(step: &StepView<'_, General>) -> Option<String> {
     let (me, is) = (step.me, step.after);
     let (decision, rounds) = (is.decision?, usize::from(step.before?.round));
     let does = decision.label();

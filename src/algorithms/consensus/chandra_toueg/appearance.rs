@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for ChandraToueg {
-    const LEARNT: &'static str =
+    const TAKEAWAY: &'static str =
         "Wrong suspicions cost time, but never agreement, if a majority stands behind a value.";
     const NEXT: &'static str = "paxos";
 
@@ -17,7 +17,7 @@ impl Appearance for ChandraToueg {
         Role { name: self.phase.label(), style }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
@@ -25,7 +25,7 @@ impl Appearance for ChandraToueg {
         self.decided.is_none().then_some(Badge { letter: 'r', number: self.round })
     }
 
-    fn held(&self, own: &Own, _: &Options) -> Option<Held> {
+    fn holdings(&self, own: &LocalEnv, _: &Options) -> Option<Holdings> {
         let enough = (own.processes / 2 + 1, own.processes);
         let agreed: Vec<ProcessId> = self.replies.iter().filter(|(_, taken)| **taken).map(|(&who, _)| who).collect();
         let count = match self.phase {
@@ -34,8 +34,8 @@ impl Appearance for ChandraToueg {
             _ => None,
         };
         Some(match self.decided {
-            Some(v) => Held { settled: true, ..Held::result("decides", v) },
-            None => Held::result("holds", self.x).counting(count),
+            Some(v) => Holdings { settled: true, ..Holdings::result("decides", v) },
+            None => Holdings::result("holds", self.x).with_count(count),
         })
     }
 

@@ -28,16 +28,16 @@ pub fn all() -> &'static [Property<ChandraToueg>] {
                 "No two processes decide different values, even if one of them crashes afterwards.",
                 agreement,
             )
-            .in_short("all decide the same")
-            .reading(|view| Evidence::between(view.ghost().differing().map(|((a, _), (b, _))| (a, b)))),
+            .with_label("all decide the same")
+            .with_evidence(|view| Evidence::between(view.ghost().differing().map(|((a, _), (b, _))| (a, b)))),
             Property::always("validity", "What is decided was somebody's own value.", validity)
-                .in_short("nothing is made up"),
+                .with_label("nothing is made up"),
             Property::eventually(
                 "everybody decides",
                 "Every process that stays up decides, as long as a majority is up.",
                 everybody_decides,
             )
-            .in_short("everybody decides"),
+            .with_label("everybody decides"),
         ]
     }
 }

@@ -4,7 +4,7 @@ use super::*;
 use crate::algorithms::words::waited;
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, ChandraToueg>) -> Option<String> {
+pub fn tell(step: &StepView<'_, ChandraToueg>) -> Option<String> {
     let (me, is) = (step.me, step.after);
     let next = ProcessId(((is.round - 1) % u32::from(step.processes)) as u16);
     let Some(was) = step.before else {
@@ -13,16 +13,16 @@ pub fn tell(step: &ToldStep<'_, ChandraToueg>) -> Option<String> {
     let need = usize::from(step.processes / 2 + 1);
     let own = |value: u32| format!("{me} proposes {value}");
     Some(match &step.cause {
-        StepCause::Timer { .. } if step.did("suspect") && next == me => {
+        StepCause::Timer { .. } if step.ran_line("suspect") && next == me => {
             format!("No word from the coordinator for {}: now it is {me}’s turn.", waited(step))
         }
-        StepCause::Timer { .. } if step.did("suspect") => {
+        StepCause::Timer { .. } if step.ran_line("suspect") => {
             format!("No word from the coordinator for {}: {me} goes on to {next}.", waited(step))
         }
         StepCause::Timer { .. } => {
             format!("Nothing is decided after {}: {me} goes on to round {}.", waited(step), is.round)
         }
-        StepCause::Message { from, message } => match (message, step.ignored()) {
+        StepCause::Message { from, message } => match (message, step.ignore_reason()) {
             (_, Some("it has decided")) => format!("{me} has decided already: {from}’s message changes nothing."),
             (Message::Estimate { round, .. }, Some(_)) if *round < was.round => {
                 format!("{from}’s value comes too late: {me} has gone on to round {}.", was.round)
@@ -35,10 +35,10 @@ pub fn tell(step: &ToldStep<'_, ChandraToueg>) -> Option<String> {
             (Message::Decide { v }, _) => {
                 format!("{from} has decided {v}: {me} decides the same, and tells all others.")
             }
-            (Message::Estimate { .. }, _) if step.did("give up") => {
+            (Message::Estimate { .. }, _) if step.ran_line("give up") => {
                 format!("{me} can propose at last, but has a no already: {me} goes on to round {}.", is.round)
             }
-            (Message::Estimate { .. }, _) if step.did("propose") => {
+            (Message::Estimate { .. }, _) if step.ran_line("propose") => {
                 let newest = is.estimates.values().map(|estimate| estimate.ts).max().unwrap_or(0);
                 match newest {
                     0 => format!("{me} knows what {} of {} hold: {}.", is.estimates.len(), step.processes, own(is.x)),
@@ -50,7 +50,7 @@ pub fn tell(step: &ToldStep<'_, ChandraToueg>) -> Option<String> {
             }
             (Message::Estimate { x, .. }, _) => format!("{from} holds {x}: {me} waits for what a majority holds."),
             (Message::Propose { v, .. }, _) => format!("{from} proposes {v}: {me} takes it, and says yes."),
-            (Message::Reply { .. }, _) if step.did("decide") => {
+            (Message::Reply { .. }, _) if step.ran_line("decide") => {
                 let have = is.replies.len();
                 match have >= need {
                     true => format!("{have} of {} hold {}, a majority: {me} decides {}.", step.processes, is.x, is.x),
@@ -60,7 +60,7 @@ pub fn tell(step: &ToldStep<'_, ChandraToueg>) -> Option<String> {
                     ),
                 }
             }
-            (Message::Reply { .. }, _) if step.did("give up") => {
+            (Message::Reply { .. }, _) if step.ran_line("give up") => {
                 format!("Not all of a majority have said yes: {me} goes on to round {}.", is.round)
             }
             (Message::Reply { taken: true, .. }, _) => {

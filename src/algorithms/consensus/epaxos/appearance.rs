@@ -6,7 +6,7 @@ use super::*;
 use crate::algorithms::words::listed;
 
 impl Appearance for EPaxos {
-    const LEARNT: &'static str =
+    const TAKEAWAY: &'static str =
         "Only commands that conflict need an order, and any replica can find it with a majority.";
     const NEXT: &'static str = "raft";
 
@@ -18,17 +18,17 @@ impl Appearance for EPaxos {
         }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
-    fn held(&self, _: &Own, _: &Options) -> Option<Held> {
+    fn holdings(&self, _: &LocalEnv, _: &Options) -> Option<Holdings> {
         let cells = self.in_order().map(|(instance, proposal)| match self.has_executed(instance) {
             true => HeldCell::new(instance, proposal.command),
-            false if proposal.deps.is_empty() => HeldCell::open(instance, proposal.command),
-            false => HeldCell::open(instance, format!("after {}", dependencies(proposal))),
+            false if proposal.deps.is_empty() => HeldCell::pending(instance, proposal.command),
+            false => HeldCell::pending(instance, format!("after {}", dependencies(proposal))),
         });
-        Some(Held::cells(cells))
+        Some(Holdings::cells(cells))
     }
 
     fn summary(&self, processes: u16) -> ProcessSummary {

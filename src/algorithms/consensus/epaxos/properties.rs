@@ -118,39 +118,39 @@ pub fn all() -> &'static [Property<EPaxos>] {
                 "All replicas commit an instance with the same command, dependencies and sequence number.",
                 |view| violation(view.ghost().agreement.as_ref(), "cmds"),
             )
-            .in_short("all commit the same")
-            .reading(committed_dependencies),
+            .with_label("all commit the same")
+            .with_evidence(committed_dependencies),
             Property::<EPaxos>::always(
                 "validity",
                 "A committed command was proposed in that instance, or is a no-op.",
                 |view| violation(view.ghost().validity.as_ref(), "cmds"),
             )
-            .in_short("nothing is made up"),
+            .with_label("nothing is made up"),
             Property::<EPaxos>::always(
                 "visibility",
                 "Of two committed commands that conflict, at least one depends on the other.",
                 |view| violation(view.ghost().visibility.as_ref(), "cmds"),
             )
-            .in_short("no conflict is missed"),
+            .with_label("no conflict is missed"),
             Property::<EPaxos>::always(
                 "execution consistency",
                 "All replicas execute conflicting commands in the same order.",
                 |view| violation(view.ghost().consistency.as_ref(), "executed"),
             )
-            .in_short("one order for each key")
-            .reading(|view| evidence(view.ghost().consistency.as_ref())),
+            .with_label("one order for each key")
+            .with_evidence(|view| evidence(view.ghost().consistency.as_ref())),
             Property::<EPaxos>::always(
                 "execution linearizability",
                 "A command that was committed before a conflicting one was proposed is executed before it.",
                 |view| violation(view.ghost().linearizability.as_ref(), "executed"),
             )
-            .in_short("earlier writes come first"),
+            .with_label("earlier writes come first"),
             Property::eventually(
                 "commands are executed",
                 "A replica that stays up executes every instance that it has recorded, as long as a majority is up.",
                 commands_are_executed,
             )
-            .in_short("commands are executed"),
+            .with_label("commands are executed"),
         ]
     }
 }
@@ -182,9 +182,9 @@ fn commands_are_executed(view: &GlobalState<'_, EPaxos>) -> LivenessProgress {
 /// Evidence against agreement: the dependencies with which each replica has committed.
 fn committed_dependencies(view: &GlobalState<'_, EPaxos>) -> Evidence {
     let heading = "what each has committed".to_owned();
-    Evidence { heading, ..evidence(view.ghost().agreement.as_ref()) }.read(view, |_, replica| {
+    Evidence { heading, ..evidence(view.ghost().agreement.as_ref()) }.with_values(view, |_, replica| {
         let cell =
             |&instance| Some(HeldCell::new(instance, format!("after {}", dependencies(replica.committed(instance)?))));
-        Some(Held::cells(replica.records.keys().filter_map(cell)))
+        Some(Holdings::cells(replica.records.keys().filter_map(cell)))
     })
 }

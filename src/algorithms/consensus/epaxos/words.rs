@@ -4,7 +4,7 @@ use super::appearance::{dependencies, quorum};
 use super::*;
 use crate::algorithms::words::waited;
 
-type Told<'a> = ToldStep<'a, EPaxos>;
+type Told<'a> = StepView<'a, EPaxos>;
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &Told<'_>) -> Option<String> {
@@ -41,10 +41,10 @@ pub fn tell(step: &Told<'_>) -> Option<String> {
 
 fn arrival(step: &Told<'_>, from: ProcessId, message: &Message) -> Option<String> {
     let (me, instance) = (step.me, message.instance());
-    if let Some(reason) = step.ignored() {
+    if let Some(reason) = step.ignore_reason() {
         return Some(format!("{me} ignores {from}’s message about {instance}: {reason}."));
     }
-    if step.did("commit") {
+    if step.ran_line("commit") {
         let cause = match message {
             Message::PreAcceptOk { vote, .. } if vote.status == Status::PreAcceptedChanged => {
                 format!("{from} reports a conflict, yet {instance} is committed")
@@ -87,19 +87,19 @@ fn arrival(step: &Told<'_>, from: ProcessId, message: &Message) -> Option<String
             };
             format!("{me} joins {from}’s ballot: it has {status} that {instance} depends on {after}.")
         }
-        _ if step.did("slow path") && vote?.ballot.round > 0 => {
+        _ if step.ran_line("slow path") && vote?.ballot.round > 0 => {
             format!("Recovery has no fast path: {me} asks all to accept {instance} after {after}.")
         }
-        _ if step.did("slow path") => {
+        _ if step.ran_line("slow path") => {
             format!("The answers differ, so the slow path: {me} asks all to accept {instance} after {after}.")
         }
-        _ if step.did("found accepted") => {
+        _ if step.ran_line("found accepted") => {
             format!("The accepted vote with the highest ballot has {instance} after {after}: {me} proposes that.")
         }
-        _ if step.did("maybe fast") => {
+        _ if step.ran_line("maybe fast") => {
             format!("{} may have committed {instance} on the fast path: {me} proposes it unchanged.", instance.leader)
         }
-        _ if step.did("start over") => {
+        _ if step.ran_line("start over") => {
             format!(
                 "No earlier ballot can have committed {instance}: {me} starts over, with {}.",
                 vote?.proposal.command
@@ -129,5 +129,5 @@ fn execution(step: &Told<'_>, instance: Instance) -> String {
         2 | 3 => new.join(", then "),
         many => format!("{many} commands"),
     };
-    format!("{me} executes {}{order}", if step.did("cycle") { "a cycle: " } else { "" })
+    format!("{me} executes {}{order}", if step.ran_line("cycle") { "a cycle: " } else { "" })
 }

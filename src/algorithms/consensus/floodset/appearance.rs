@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for FloodSet {
-    const LEARNT: &'static str = "If at most f processes crash, all know the same values after f + 1 rounds.";
+    const TAKEAWAY: &'static str = "If at most f processes crash, all know the same values after f + 1 rounds.";
     const NEXT: &'static str = "ben-or";
 
     fn role(&self) -> Role {
@@ -15,7 +15,7 @@ impl Appearance for FloodSet {
         Role { name, style }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
@@ -23,10 +23,10 @@ impl Appearance for FloodSet {
         (self.round > 0).then_some(Badge { letter: 'R', number: self.round })
     }
 
-    fn held(&self, _: &Own, _: &Self::Options) -> Option<Held> {
+    fn holdings(&self, _: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
         let cells = self.values.iter().map(|value| HeldCell::new("", value)).collect();
         let (words, result) = self.decided.map_or(("", String::new()), |value| ("decides", value.to_string()));
-        Some(Held { cells, words: words.to_owned(), result, settled: self.decided.is_some(), count: None })
+        Some(Holdings { cells, label: words.to_owned(), result, settled: self.decided.is_some(), count: None })
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {

@@ -116,7 +116,7 @@ impl Algorithm for FloodSet {
         if !settings.clocks_run_alike() {
             return Some("assumes that all begin a round at the same time; here the clocks do not run alike");
         }
-        (settings.failing().len() as i64 > settings.number("failures"))
+        (settings.faulty_processes().len() as i64 > settings.number("failures"))
             .then_some("assumes that at most f processes crash; here more do")
     }
 

@@ -23,12 +23,12 @@ pub fn all() -> &'static [Property<FloodSet>] {
     const {
         &[
             Property::always("agreement", "No two processes decide different values.", agreement)
-                .in_short("all decide the same")
-                .reading(two_decisions),
+                .with_label("all decide the same")
+                .with_evidence(two_decisions),
             Property::always("validity", "What is decided is the value of some process.", validity)
-                .in_short("only a value that somebody had"),
+                .with_label("only a value that somebody had"),
             Property::eventually("everybody decides", "Whoever does not crash decides after f + 1 rounds.", decides)
-                .in_short("everybody decides")
+                .with_label("everybody decides")
                 .within(|view, _| (u64::from(view.options().failures) + 2) * view.options().round),
         ]
     }

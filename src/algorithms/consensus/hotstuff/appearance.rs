@@ -4,7 +4,8 @@ use super::block::Entry;
 use super::*;
 
 impl Appearance for HotStuff {
-    const LEARNT: &'static str = "Three certified blocks in consecutive views commit the first, even if a leader lies.";
+    const TAKEAWAY: &'static str =
+        "Three certified blocks in consecutive views commit the first, even if a leader lies.";
     const NEXT: &'static str = "raft";
 
     fn role(&self) -> Role {
@@ -17,7 +18,7 @@ impl Appearance for HotStuff {
         Role { name: self.part.label(), style }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
@@ -25,13 +26,13 @@ impl Appearance for HotStuff {
         (self.part != Part::Gone).then_some(Badge { letter: 'V', number: self.view })
     }
 
-    fn held(&self, own: &Own, _: &Options) -> Option<Held> {
+    fn holdings(&self, own: &LocalEnv, _: &Options) -> Option<Holdings> {
         if self.part == Part::Gone {
-            return Some(Held::state("has forgotten everything"));
+            return Some(Holdings::state("has forgotten everything"));
         }
         let enough = (quorum(own.processes), own.processes);
         let count = self.collected().map(|(label, members)| HeldCount::new(label, &members, enough));
-        Some(Held::cells(self.cells(self.tip())).counting(count))
+        Some(Holdings::cells(self.cells(self.tip())).with_count(count))
     }
 
     fn summary(&self, processes: u16) -> ProcessSummary {
@@ -61,9 +62,9 @@ impl HotStuff {
         let cell = |entry: &Entry| match entry {
             _ if self.committed.chain.contains(entry) => HeldCell::new(entry.view, content(entry)),
             _ if self.locked.chain.last() == Some(entry) => {
-                HeldCell::open(format!("lock {}", entry.view), content(entry))
+                HeldCell::pending(format!("lock {}", entry.view), content(entry))
             }
-            _ => HeldCell::open(entry.view, content(entry)),
+            _ => HeldCell::pending(entry.view, content(entry)),
         };
         block.chain.iter().map(cell).collect()
     }

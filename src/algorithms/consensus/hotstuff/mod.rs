@@ -240,7 +240,7 @@ impl Algorithm for HotStuff {
     }
 
     fn unmet_assumption(settings: &PlanSettings<'_>) -> Option<&'static str> {
-        (settings.failing().len() > usize::from(settings.processes() - quorum(settings.processes())))
+        (settings.faulty_processes().len() > usize::from(settings.processes() - quorum(settings.processes())))
             .then_some("assumes that at most f replicas of 3f + 1 fail; in the script there are more")
     }
 

@@ -24,18 +24,18 @@ pub fn all() -> &'static [Property<HotStuff>] {
     const {
         &[
             Property::always("agreement", "Of any two committed blocks, one extends the other.", agreement)
-                .in_short("all must commit the same chain")
-                .reading(two_chains)
+                .with_label("all must commit the same chain")
+                .with_evidence(two_chains)
                 .under(Synchrony::Asynchronous, FailureModel::Byzantine),
             Property::always("one certificate per view", "No two blocks of one view are certified.", one_certificate)
-                .in_short("one certified block per view")
+                .with_label("one certified block per view")
                 .under(Synchrony::Asynchronous, FailureModel::Byzantine),
             Property::eventually(
                 "every command is executed",
                 "A correct replica executes each command that it knows, once four views in a row go well.",
                 every_command_executed,
             )
-            .in_short("every command is executed"),
+            .with_label("every command is executed"),
         ]
     }
 }
@@ -61,8 +61,8 @@ fn agreement(all: &Global<'_>) -> Option<Violation> {
 
 fn two_chains(all: &Global<'_>) -> Evidence {
     let pair = conflict(all).map(|[(id, _), (other, _)]| (id, other)).filter(|(id, other)| id != other);
-    let read = all.live().map(|(id, replica)| (id, Held::cells(replica.cells(&replica.committed)))).collect();
-    Evidence { heading: "what each has committed".to_owned(), read, ..Evidence::between(pair) }
+    let read = all.live().map(|(id, replica)| (id, Holdings::cells(replica.cells(&replica.committed)))).collect();
+    Evidence { heading: "what each has committed".to_owned(), values_read: read, ..Evidence::between(pair) }
 }
 
 fn one_certificate(all: &Global<'_>) -> Option<Violation> {

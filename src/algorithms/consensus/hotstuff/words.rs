@@ -3,7 +3,7 @@
 use super::*;
 use crate::algorithms::words::waited;
 
-type Told<'a> = ToldStep<'a, HotStuff>;
+type Told<'a> = StepView<'a, HotStuff>;
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &Told<'_>) -> Option<String> {
@@ -14,10 +14,10 @@ pub fn tell(step: &Told<'_>) -> Option<String> {
     let Some(was) = step.before else {
         return Some("All begin with the same genesis block, and A leads view 1.".to_owned());
     };
-    if step.did("commit") {
+    if step.ran_line("commit") {
         return Some(commit(step));
     }
-    if step.did("propose") {
+    if step.ran_line("propose") {
         return Some(own_proposal(step));
     }
     Some(match &step.cause {
@@ -38,7 +38,7 @@ pub fn tell(step: &Told<'_>) -> Option<String> {
             Message::Request { x } => format!("{me} hears of x={x}, and keeps it until a block with it is committed."),
             Message::Propose { block } => proposal(step, was, *from, block),
             Message::Vote { block } => vote(step, *from, block),
-            Message::NewView { .. } if step.did("help") => {
+            Message::NewView { .. } if step.ran_line("help") => {
                 format!("{from} has not committed {} yet: {me} sends it the certificates.", is.committed.name())
             }
             Message::NewView { view, .. } if *view < is.view => {
@@ -58,7 +58,7 @@ pub fn tell(step: &Told<'_>) -> Option<String> {
 
 fn commit(step: &Told<'_>) -> String {
     let HotStuff { committed, proof, .. } = step.after;
-    if step.did("propose") && !step.did("certify") {
+    if step.ran_line("propose") && !step.ran_line("certify") {
         let (me, block) = (step.me, step.after.voted.in_words());
         return format!("{me} proposes {block}. With its highest certificate it commits {}.", committed.name());
     }
@@ -68,7 +68,7 @@ fn commit(step: &Told<'_>) -> String {
         2 => format!("Blocks {first}, {middle} and {last} are certified, three in a row"),
         _ => format!("Blocks {first}, {middle} and {last} are certified, with a gap"),
     };
-    match step.indicated().count() {
+    match step.indications().count() {
         1 => format!("{reason}: {} commits {}.", step.me, committed.in_words()),
         _ => format!("{reason}: {} commits all up to block {first}.", step.me),
     }
@@ -77,11 +77,11 @@ fn commit(step: &Told<'_>) -> String {
 fn own_proposal(step: &Told<'_>) -> String {
     let (me, is, need) = (step.me, step.after, quorum(step.processes));
     let (block, parent) = (is.voted.in_words(), is.voted.parent().name());
-    if step.did("certify") && step.did("lock") {
+    if step.ran_line("certify") && step.ran_line("lock") {
         format!("{need} votes certify {parent}: {me} locks {}, and proposes {block}.", is.locked.name())
-    } else if step.did("certify") {
+    } else if step.ran_line("certify") {
         format!("{need} votes certify {parent}: {me} proposes {block} on top of it.")
-    } else if step.did("new-view") {
+    } else if step.ran_line("new-view") {
         let view = is.voted.view();
         format!("Of {need} certificates, the highest is for {parent}: {me} should build block {view} on it.")
     } else {
@@ -91,19 +91,19 @@ fn own_proposal(step: &Told<'_>) -> String {
 
 fn proposal(step: &Told<'_>, was: &HotStuff, from: ProcessId, block: &Block) -> String {
     let (me, view, parent, lock) = (step.me, block.view(), block.parent(), was.locked.name());
-    if step.ignored().is_some() {
+    if step.ignore_reason().is_some() {
         format!("{from} does not lead view {view}: {me} ignores its block.")
     } else if view == was.voted.view() {
         format!("{me} has voted in view {view} already, and never votes twice in a view.")
     } else if view < was.view {
         format!("Block {view} comes too late for a vote: {me} is in view {} already.", was.view)
-    } else if step.did("refuse") {
+    } else if step.ran_line("refuse") {
         format!("Block {view} leaves out {lock}, on which {me} is locked: {me} does not vote.")
     } else if !block.extends(&was.locked) && parent.view() > was.locked.view() {
         format!("Block {view} has a certificate later than {me}’s lock on {lock}: {me} may vote for it.")
     } else if !block.extends(&was.locked) {
         format!("Block {view} leaves out {lock}, but {me} ignores its lock, and votes.")
-    } else if step.did("lock") {
+    } else if step.ran_line("lock") {
         let locked = step.after.locked.view();
         format!(
             "Blocks {locked} and {} are certified: {me} locks block {locked}, and votes for block {view}.",
@@ -116,11 +116,11 @@ fn proposal(step: &Told<'_>, was: &HotStuff, from: ProcessId, block: &Block) -> 
 
 fn vote(step: &Told<'_>, from: ProcessId, block: &Block) -> String {
     let (me, is, name, need) = (step.me, step.after, block.name(), quorum(step.processes));
-    if step.ignored().is_some() && is.highest.view() >= block.view() {
+    if step.ignore_reason().is_some() && is.highest.view() >= block.view() {
         format!("{me} has a certificate for {} already, and does not need {from}’s vote.", is.highest.name())
-    } else if step.ignored().is_some() {
+    } else if step.ignore_reason().is_some() {
         format!("{from}’s vote is not new, or meant for another leader: {me} does not count it.")
-    } else if !step.did("certify") {
+    } else if !step.ran_line("certify") {
         format!(
             "{from} votes for {}: {me} has {} of the {need} votes for a certificate.",
             block.in_words(),

@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for MultiPaxos {
-    const LEARNT: &'static str = "A leader asks for promises once: from then on, each command needs only one round.";
+    const TAKEAWAY: &'static str = "A leader asks for promises once: from then on, each command needs only one round.";
     const NEXT: &'static str = "raft";
     const HAS_LEADER: bool = true;
     const CHARTED: &'static [&'static str] = &["committed"];
@@ -18,7 +18,7 @@ impl Appearance for MultiPaxos {
         Role { name, style }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
@@ -26,8 +26,8 @@ impl Appearance for MultiPaxos {
         self.stable.promised.map(|ballot| Badge { letter: 'B', number: ballot.round })
     }
 
-    fn held(&self, own: &Own, _: &Self::Options) -> Option<Held> {
-        Some(Held::of(&self.summary(own.processes)))
+    fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
+        Some(Holdings::from_summary(&self.summary(own.processes)))
     }
 
     fn summary(&self, processes: u16) -> ProcessSummary {

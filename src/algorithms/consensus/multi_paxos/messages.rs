@@ -68,7 +68,7 @@ pub enum Indication {
     Returns(Answer),
     Written(Answer),
     Leads(Ballot),
-    Chosen { place: u32, command: Option<Command>, leads: Aside<bool> },
+    Chosen { place: u32, command: Option<Command>, leads: Unhashed<bool> },
 }
 
 impl_service_indication!(Indication {

@@ -187,7 +187,7 @@ impl MultiPaxos {
             let Some(slot) = self.stable.log.get(&(self.committed + 1)).copied() else { return };
             self.committed += 1;
             let leads = matches!(self.leading, Leading::Yes { .. });
-            ctx.indicate(Indication::Chosen { place: self.committed, command: slot.command, leads: Aside(leads) });
+            ctx.indicate(Indication::Chosen { place: self.committed, command: slot.command, leads: Unhashed(leads) });
             if let Some(command) = slot.command {
                 self.execute(command, ctx);
             }

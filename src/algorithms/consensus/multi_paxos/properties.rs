@@ -41,18 +41,18 @@ const fn safety(
 pub fn all() -> &'static [Property<MultiPaxos>] {
     const {
         &[
-            safety("agreement", "No two processes take different commands for chosen at the same place.", agreement).in_short("one command for each place"),
-            safety("executed once", "No process executes a command twice.", executed_once).in_short("no command is done twice"),
+            safety("agreement", "No two processes take different commands for chosen at the same place.", agreement).with_label("one command for each place"),
+            safety("executed once", "No process executes a command twice.", executed_once).with_label("no command is done twice"),
             safety(
                 "atomicity",
                 "Clients see one variable: each operation has a place in one order, after all that ended before it began.",
                 |view| view.ghost().clients.violation(),
-            ).in_short("as if there were only one copy"),
+            ).with_label("as if there were only one copy"),
             Property::eventually(
                 "every command is executed",
                 "Each client gets an answer, if a majority is up and one leader lasts.",
                 every_command_executed,
-            ).in_short("every client gets an answer")
+            ).with_label("every client gets an answer")
             .within(|view, delay| ATTEMPTS * (view.options().timeout + view.options().spread + 6 * delay)),
         ]
     }

@@ -5,10 +5,10 @@ use crate::algorithms::replication::words::named;
 use crate::algorithms::words::{waited, whose};
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, MultiPaxos>) -> Option<String> {
+pub fn tell(step: &StepView<'_, MultiPaxos>) -> Option<String> {
     let (me, is, count) = (step.me, step.after, step.processes);
     let was = step.before.unwrap_or(is);
-    let from = step.from().unwrap_or(me);
+    let from = step.sender().unwrap_or(me);
     let last = is.stable.log.keys().next_back().copied().unwrap_or(0);
     let promises = match &was.leading {
         Leading::Preparing { promises, .. } => promises.len() + usize::from(!promises.contains_key(&from)),
@@ -17,25 +17,25 @@ pub fn tell(step: &ToldStep<'_, MultiPaxos>) -> Option<String> {
     let has = format!("{me} has {promises} of {count} promises");
     Some(match &step.cause {
         StepCause::Recovery => format!("{me} is back with its promises and its list, which were on its disk."),
-        _ if step.did("lead") && step.did("fill") => {
+        _ if step.ran_line("lead") && step.ran_line("fill") => {
             let place = step.sent().find_map(|(_, message)| match message {
                 Message::Accept { place, command: None, .. } => Some(*place),
                 _ => None,
             })?;
             format!("{me} leads. Nobody who promised has anything for place {place}: it stays empty.")
         }
-        _ if step.did("prepare") && step.did("lead") => {
+        _ if step.ran_line("prepare") && step.ran_line("lead") => {
             format!("{me} wants to lead and asks nobody for a promise: {me} leads at once.")
         }
-        _ if step.did("lead") && step.did("complete") => {
+        _ if step.ran_line("lead") && step.ran_line("complete") => {
             format!("{has} and leads: {me} first finishes what others have begun.")
         }
-        _ if step.did("lead") => format!("{has}, a majority: {me} leads."),
-        _ if step.did("promised") => match &is.leading {
+        _ if step.ran_line("lead") => format!("{has}, a majority: {me} leads."),
+        _ if step.ran_line("promised") => match &is.leading {
             Leading::Preparing { promises, .. } => format!("{has}: {}.", whose(me, promises.keys())),
             _ => return None,
         },
-        StepCause::Request(request) if step.did("ask") => {
+        StepCause::Request(request) if step.ran_line("ask") => {
             let wants = format!("{me}’s client wants to {}", request.words());
             match is.leader {
                 Some(leader) if leader == me => format!("{wants}: {me} leads and gives this command place {last}."),
@@ -43,26 +43,28 @@ pub fn tell(step: &ToldStep<'_, MultiPaxos>) -> Option<String> {
                 None => format!("{wants}, but {me} knows no leader yet: the client waits."),
             }
         }
-        StepCause::Start if step.did("prepare") => {
+        StepCause::Start if step.ran_line("prepare") => {
             format!("Nobody leads yet: {me} wants to lead and asks all for a promise.")
         }
-        StepCause::Timer { early: true, .. } if step.did("prepare") => {
+        StepCause::Timer { early: true, .. } if step.ran_line("prepare") => {
             format!("{me} waits no longer: {me} wants to lead and asks all for a promise.")
         }
-        _ if step.did("prepare") => {
+        _ if step.ran_line("prepare") => {
             format!("No word from a leader for {}: {me} wants to lead and asks all for a promise.", waited(step))
         }
-        _ if step.did("promise") => {
+        _ if step.ran_line("promise") => {
             format!("{from} wants to lead: {me} promises to refuse all before {from} and sends its list.")
         }
-        _ if step.did("refuse") => match is.stable.promised?.proposer {
+        _ if step.ran_line("refuse") => match is.stable.promised?.proposer {
             leader if leader == me => format!("{me} itself wanted to lead later than {from}: {me} refuses {from}."),
             leader => format!("{me} has promised {leader} to refuse earlier leaders: {me} refuses {from}."),
         },
-        StepCause::Message { message: Message::Accepted { place, .. }, .. } if step.did("vote") => {
+        StepCause::Message { message: Message::Accepted { place, .. }, .. } if step.ran_line("vote") => {
             voted(step, from, *place)?
         }
-        StepCause::Message { message: Message::Commit { .. }, .. } if step.did("learn") => learnt(step, from, was)?,
+        StepCause::Message { message: Message::Commit { .. }, .. } if step.ran_line("learn") => {
+            learnt(step, from, was)?
+        }
         StepCause::Message { message: Message::Accept { place, committed, .. }, .. } => {
             match is.committed - was.committed {
                 0 => format!(
@@ -77,18 +79,18 @@ pub fn tell(step: &ToldStep<'_, MultiPaxos>) -> Option<String> {
                 ),
             }
         }
-        _ if step.did("propose") => {
+        _ if step.ran_line("propose") => {
             format!("{from}’s command reaches the leader: {me} gives it place {last} and asks all to accept.")
         }
-        _ if step.did("ask-again") => format!("Some have not accepted everything yet: {me} asks them again."),
-        _ if step.did("commit") => {
+        _ if step.ran_line("ask-again") => format!("Some have not accepted everything yet: {me} asks them again."),
+        _ if step.ran_line("commit") => {
             format!("The next sign is due: {me} tells all that {me} leads, and what is chosen.")
         }
-        _ if step.did("repeat") => format!("{from} has missed something: {me} sends what is chosen once more."),
-        _ if step.did("overtaken") && matches!(was.leading, Leading::Yes { .. }) => {
+        _ if step.ran_line("repeat") => format!("{from} has missed something: {me} sends what is chosen once more."),
+        _ if step.ran_line("overtaken") && matches!(was.leading, Leading::Yes { .. }) => {
             format!("{from} has promised a later leader: {me} stops leading.")
         }
-        _ if step.did("overtaken") => format!("{from} has promised a later leader: {me} gives up."),
+        _ if step.ran_line("overtaken") => format!("{from} has promised a later leader: {me} gives up."),
         StepCause::Timer { timer: Timer::ResendDue, .. } => match is.leader {
             Some(leader) if leader == me => {
                 format!("{me}’s client still waits: its command has a place, but is not chosen yet.")
@@ -101,19 +103,19 @@ pub fn tell(step: &ToldStep<'_, MultiPaxos>) -> Option<String> {
 }
 
 /// The leader hears that a process has accepted this place.
-fn voted(step: &ToldStep<'_, MultiPaxos>, from: ProcessId, place: u32) -> Option<String> {
+fn voted(step: &StepView<'_, MultiPaxos>, from: ProcessId, place: u32) -> Option<String> {
     let (me, is, count) = (step.me, step.after, step.processes);
     let Leading::Yes { votes, .. } = &step.before?.leading else { return None };
     let before = votes.get(&place)?;
     let have = before.len() + usize::from(!before.contains(&from));
     Some(match is.stable.log.get(&place)?.command {
-        _ if !step.did("chosen") => {
+        _ if !step.ran_line("chosen") => {
             format!("{from} has accepted place {place}: {me} knows of {have} of {count} who have.")
         }
         None => {
             format!("{have} of {count} have accepted that place {place} stays empty: {me} goes on to the next.")
         }
-        Some(command) if step.did("execute") => {
+        Some(command) if step.ran_line("execute") => {
             let command = named(&command);
             format!("{have} of {count} have accepted place {place}, a majority: {me} carries out {command}.")
         }
@@ -124,17 +126,17 @@ fn voted(step: &ToldStep<'_, MultiPaxos>, from: ProcessId, place: u32) -> Option
 }
 
 /// A process hears from its leader what is chosen.
-fn learnt(step: &ToldStep<'_, MultiPaxos>, from: ProcessId, was: &MultiPaxos) -> Option<String> {
+fn learnt(step: &StepView<'_, MultiPaxos>, from: ProcessId, was: &MultiPaxos) -> Option<String> {
     let (me, is) = (step.me, step.after);
     let place = is.committed;
     let command = is.stable.log.get(&place).and_then(|slot| slot.command);
     Some(match (place - was.committed, command) {
-        _ if step.did("ask-for") => {
+        _ if step.ran_line("ask-for") => {
             format!("{from} says that more places are chosen than {me} has: {me} asks {from} for them.")
         }
         (0, _) => format!("{from} leads: {me} starts to wait again."),
         (1, None) => format!("{from} says that place {place} stays empty: {me} goes on to the next."),
-        (1, Some(command)) if step.did("execute") => {
+        (1, Some(command)) if step.ran_line("execute") => {
             format!("{from} says that place {place} is chosen: {me} carries out {}.", named(&command))
         }
         (1, Some(_)) => format!("{from} says that place {place} is chosen: {me} has carried that out before."),
@@ -142,10 +144,10 @@ fn learnt(step: &ToldStep<'_, MultiPaxos>, from: ProcessId, was: &MultiPaxos) ->
     })
 }
 
-fn ignored(step: &ToldStep<'_, MultiPaxos>) -> Option<String> {
+fn ignored(step: &StepView<'_, MultiPaxos>) -> Option<String> {
     let me = step.me;
     let StepCause::Message { from, message } = step.cause else { return None };
-    Some(match (step.ignored()?, message) {
+    Some(match (step.ignore_reason()?, message) {
         ("no promise is missing, or it is for an earlier ballot", _) => {
             format!("{from}’s promise comes too late: {me} no longer needs it.")
         }

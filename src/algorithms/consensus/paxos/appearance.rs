@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for Paxos {
-    const LEARNT: &'static str = "Once enough have accepted a value, whoever asks later has to ask for the same one.";
+    const TAKEAWAY: &'static str = "Once enough have accepted a value, whoever asks later has to ask for the same one.";
     const NEXT: &'static str = "multi-paxos";
     const CHARTED: &'static [&'static str] = &["promised", "accepted"];
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Learn, IndicationKind::Decide];
@@ -20,7 +20,7 @@ impl Appearance for Paxos {
         Role { name, style }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         fast_words::tell(step).or_else(|| words::tell(step))
     }
 
@@ -28,7 +28,7 @@ impl Appearance for Paxos {
         self.stable.promised.map(|ballot| Badge { letter: 'B', number: ballot.round })
     }
 
-    fn held(&self, own: &Own, _: &Self::Options) -> Option<Held> {
+    fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
         let short = |ballot: Ballot| match ballot {
             FAST_BALLOT => "fast".to_owned(),
             _ => format!("{}{}", ballot.round, ballot.proposer),
@@ -42,8 +42,8 @@ impl Appearance for Paxos {
             _ => ("", String::new()),
         };
         let settled = self.chosen.is_some();
-        let count = HeldCount::of(&self.summary(own.processes));
-        Some(Held { cells: cells.into_iter().collect(), words: words.to_owned(), result, settled, count })
+        let count = HeldCount::from_summary(&self.summary(own.processes));
+        Some(Holdings { cells: cells.into_iter().collect(), label: words.to_owned(), result, settled, count })
     }
 
     fn summary(&self, processes: u16) -> ProcessSummary {

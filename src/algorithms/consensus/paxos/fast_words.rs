@@ -3,25 +3,27 @@
 use super::*;
 
 /// Sentence for a step that concerns the fast ballot; none for a step of classic Paxos.
-pub fn tell(step: &ToldStep<'_, Paxos>) -> Option<String> {
+pub fn tell(step: &StepView<'_, Paxos>) -> Option<String> {
     let (me, is, count) = (step.me, step.after, step.processes);
-    let (from, enough) = (step.from().unwrap_or(me), is.quorums.fast_votes?);
+    let (from, enough) = (step.sender().unwrap_or(me), is.quorums.fast_votes?);
     Some(match step.cause {
-        _ if step.did("fast-chosen") => {
+        _ if step.ran_line("fast-chosen") => {
             let value = is.chosen?;
             format!("{enough} of {count} have accepted {value}, a fast quorum, and {me} knows it: {value} is chosen.")
         }
-        _ if step.did("chosen") => return None,
-        _ if step.did("fast-pick") => picked(step, enough)?,
+        _ if step.ran_line("chosen") => return None,
+        _ if step.ran_line("fast-pick") => picked(step, enough)?,
         StepCause::Start if me == COORDINATOR => format!("{me} opens a fast ballot: each may accept any one value."),
-        StepCause::Request(Propose(own)) if step.did("fast-propose") => {
+        StepCause::Request(Propose(own)) if step.ran_line("fast-propose") => {
             format!("{me} wants {own}, and the ballot is fast: {me} needs no promises and sends {own} straight to all.")
         }
-        _ if step.did("fast-accept") => {
+        _ if step.ran_line("fast-accept") => {
             format!("{} is the first value to reach {me}: {me} accepts it and tells all.", is.fast.first?)
         }
-        _ if step.did("any") => format!("{from} has opened a fast ballot: {me} may accept the first value that comes."),
-        _ if step.did("proposal") => {
+        _ if step.ran_line("any") => {
+            format!("{from} has opened a fast ballot: {me} may accept the first value that comes.")
+        }
+        _ if step.ran_line("proposal") => {
             format!("{me} does not know that the fast ballot is open: {me} keeps {} for later.", is.fast.first?)
         }
         StepCause::Message { message: Message::Any(_) | Message::Proposal(_), .. } => match is.stable.accepted {
@@ -30,7 +32,7 @@ pub fn tell(step: &ToldStep<'_, Paxos>) -> Option<String> {
             }
             _ => format!("{me} has promised a higher ballot: {me} takes no more part in the fast one."),
         },
-        StepCause::Message { message: Message::Accepted(Vote { value, .. }), .. } if step.did("fast-vote") => {
+        StepCause::Message { message: Message::Accepted(Vote { value, .. }), .. } if step.ran_line("fast-vote") => {
             let have = is.fast.tally.get(value)?.len();
             format!(
                 "{from} has accepted {value}: {me} knows of {have} of {count} who have, and a fast ballot takes {enough}."
@@ -44,13 +46,13 @@ pub fn tell(step: &ToldStep<'_, Paxos>) -> Option<String> {
 }
 
 /// What the votes of the fast ballot leave to whoever begins a classic one.
-fn picked(step: &ToldStep<'_, Paxos>, fast_quorum: u16) -> Option<String> {
+fn picked(step: &StepView<'_, Paxos>, fast_quorum: u16) -> Option<String> {
     let (me, attempt) = (step.me, step.after.attempt.as_ref()?);
     let (value, heard) = (attempt.value?, attempt.promises.len());
     let unheard = usize::from(step.processes) - heard;
     let may_be_chosen = |value| attempt.fast_votes_for(value) + unheard >= usize::from(fast_quorum);
     let mut named = attempt.promises.values().flatten().map(|vote| vote.value);
-    let (cause, answers) = if step.did("collision") { ("The votes collide. ", "votes") } else { ("", "promises") };
+    let (cause, answers) = if step.ran_line("collision") { ("The votes collide. ", "votes") } else { ("", "promises") };
     let have = attempt.fast_votes_for(value);
     let names_classic_ballot = attempt.promises.values().flatten().any(|vote| vote.ballot != FAST_BALLOT);
     Some(match (may_be_chosen(value), named.find(|&other| other != value && may_be_chosen(other))) {

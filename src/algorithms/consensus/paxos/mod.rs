@@ -27,7 +27,7 @@ pub use messages::{Indication, Message, Propose, Timer};
 pub use properties::Ghost;
 pub use scenarios::scenarios;
 
-use crate::model::{Added, Aside};
+use crate::model::{Added, Unhashed};
 use crate::sim::prelude::*;
 use fast::{COORDINATOR, FAST_BALLOT, FastState};
 use quorums::Quorums;
@@ -64,7 +64,7 @@ pub struct Paxos {
     fast: Added<FastState>,
     /// Sizes of quorums for pictures and sentences, which cannot see the settings.
     #[variable(skip)]
-    quorums: Aside<Quorums>,
+    quorums: Unhashed<Quorums>,
 }
 
 /// Stable storage.
@@ -204,7 +204,7 @@ impl Algorithm for Paxos {
 
 impl Paxos {
     fn new(stable: Stable, ctx: &Context<'_, Self>) -> Paxos {
-        Paxos { stable, quorums: Aside(Quorums::awaited(ctx)), ..Paxos::default() }
+        Paxos { stable, quorums: Unhashed(Quorums::awaited(ctx)), ..Paxos::default() }
     }
 }
 

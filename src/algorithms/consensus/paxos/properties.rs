@@ -55,22 +55,22 @@ pub fn all() -> &'static [Property<Paxos>] {
                 "No two processes learn different values, also counting those that crash afterwards.",
                 agreement,
             )
-            .in_short("all learn of the same value")
-            .reading(two_values),
+            .with_label("all learn of the same value")
+            .with_evidence(two_values),
             safety("validity", "Only a value that was proposed is learned.", validity)
-                .in_short("only a wanted value is chosen"),
+                .with_label("only a wanted value is chosen"),
             safety(
                 "one value is chosen",
                 "Once a quorum has accepted a value in some ballot, no quorum ever accepts another in any ballot.",
                 one_value_is_chosen,
             )
-            .in_short("only one value may be chosen"),
+            .with_label("only one value may be chosen"),
             Property::eventually(
                 "every proposer decides",
                 "Whoever proposes learns a chosen value, if a quorum for each phase is up and proposers give way to one another.",
                 every_proposer_decides,
             )
-            .in_short("whoever asks learns the value")
+            .with_label("whoever asks learns the value")
             .within(|view, delay| ATTEMPTS * (view.options().timeout + view.options().backoff + 4 * delay)),
         ]
     }

@@ -4,13 +4,13 @@ use super::*;
 use crate::algorithms::words::{listed, whose};
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, Paxos>) -> Option<String> {
+pub fn tell(step: &StepView<'_, Paxos>) -> Option<String> {
     let (me, is, count) = (step.me, step.after, step.processes);
     let was = step.before.unwrap_or(is);
-    let from = step.from().unwrap_or(me);
+    let from = step.sender().unwrap_or(me);
     let is_flexible = is.quorums.intersect(count) && !is.quorums.are_majorities(count);
-    if let Some(reason) = step.ignored() {
-        return ignored(me, step.from(), reason);
+    if let Some(reason) = step.ignore_reason() {
+        return ignored(me, step.sender(), reason);
     }
     Some(match step.cause {
         StepCause::Recovery => match (is.stable.promised, is.stable.accepted) {
@@ -18,7 +18,7 @@ pub fn tell(step: &ToldStep<'_, Paxos>) -> Option<String> {
             (Some(_), None) => format!("{me} is back and still knows its promise."),
             (None, _) => format!("{me} is back and knows of no promise and of nothing accepted."),
         },
-        _ if step.did("chosen") => {
+        _ if step.ran_line("chosen") => {
             let value = is.chosen?;
             let Quorums { promises, votes: have, .. } = *is.quorums;
             match 2 * have > count {
@@ -42,18 +42,18 @@ pub fn tell(step: &ToldStep<'_, Paxos>) -> Option<String> {
                 }
             }
         }
-        StepCause::Request(Propose(own)) if step.did("pick") => {
+        StepCause::Request(Propose(own)) if step.ran_line("pick") => {
             let value = is.attempt.as_ref()?.value?;
             format!("{me} wants {own}, and needs no promise but its own: {me} at once asks all to accept {value}.")
         }
         StepCause::Request(Propose(own)) => {
             format!("{me} wants {own} to be chosen: {me} first asks all to promise to refuse lower ballots.")
         }
-        _ if step.did("retry") => {
+        _ if step.ran_line("retry") => {
             format!("{me} knows of no chosen value yet: {me} tries again with a higher ballot.")
         }
-        _ if step.did("pick") => picked(step, is.attempt.as_ref()?)?,
-        _ if step.did("count") => {
+        _ if step.ran_line("pick") => picked(step, is.attempt.as_ref()?)?,
+        _ if step.ran_line("count") => {
             let promises = &is.attempt.as_ref()?.promises;
             let (have, Quorums { promises: enough, votes, .. }) = (promises.len(), *is.quorums);
             // The votes are no reason for more promises than it takes to meet them.
@@ -64,7 +64,7 @@ pub fn tell(step: &ToldStep<'_, Paxos>) -> Option<String> {
             }
             format!("{me} has {have} of {count} promises: {}.", whose(me, promises.keys()))
         }
-        StepCause::Message { message, .. } if step.did("refuse") => {
+        StepCause::Message { message, .. } if step.ran_line("refuse") => {
             let to = is.stable.promised?.proposer;
             match message {
                 _ if to == me => format!("{me} has a higher ballot of its own: {me} refuses {from}."),
@@ -74,7 +74,7 @@ pub fn tell(step: &ToldStep<'_, Paxos>) -> Option<String> {
                 _ => format!("{me} has promised {to} to refuse lower ballots: {me} gives {from} no promise."),
             }
         }
-        _ if step.did("promise") => match (step.did("overtaken"), is.stable.accepted) {
+        _ if step.ran_line("promise") => match (step.ran_line("overtaken"), is.stable.accepted) {
             (true, Some(Vote { value, .. })) => {
                 format!("{from}’s ballot is higher: {me} gives up its own and tells {from} that {me} accepted {value}.")
             }
@@ -98,10 +98,10 @@ pub fn tell(step: &ToldStep<'_, Paxos>) -> Option<String> {
             let have = is.votes.get(ballot)?.len();
             format!("{from} has accepted {value}: {me} knows of {have} of {count} who have.")
         }
-        _ if step.did("overtaken") && is.own.is_none() => {
+        _ if step.ran_line("overtaken") && is.own.is_none() => {
             format!("{from} has promised a higher ballot: {me} gives up its own.")
         }
-        _ if step.did("overtaken") => {
+        _ if step.ran_line("overtaken") => {
             format!("{from} has promised a higher ballot: {me} gives up its own and will try again.")
         }
         _ => return None,
@@ -109,7 +109,7 @@ pub fn tell(step: &ToldStep<'_, Paxos>) -> Option<String> {
 }
 
 /// What the promises leave to a proposer that has enough of them.
-fn picked(step: &ToldStep<'_, Paxos>, attempt: &Attempt) -> Option<String> {
+fn picked(step: &StepView<'_, Paxos>, attempt: &Attempt) -> Option<String> {
     let (me, count) = (step.me, step.processes);
     let (value, have) = (attempt.value?, attempt.promises.len());
     let votes: Set<Vote> = attempt.promises.values().flatten().copied().collect();

@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for Pbft {
-    const LEARNT: &'static str =
+    const TAKEAWAY: &'static str =
         "Of four replicas one may lie, and the others still carry out the same requests in order.";
     const NEXT: &'static str = "hotstuff";
     const CHARTED: &'static [&'static str] = &["executed"];
@@ -21,7 +21,7 @@ impl Appearance for Pbft {
         Role { name, style }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
@@ -32,16 +32,16 @@ impl Appearance for Pbft {
         }
     }
 
-    fn held(&self, _: &Own, options: &Self::Options) -> Option<Held> {
+    fn holdings(&self, _: &LocalEnv, options: &Self::Options) -> Option<Holdings> {
         Some(match self {
             Self::Replica(replica) => replica.held(options),
             Self::Client(client) if client.is_busy() => {
                 let enough = (options.faulty() as u16 + 1, options.replicas);
                 let open_request = client.client.open.map_or(String::new(), |request| request.words());
-                Held::state(open_request).counting(HeldCount::new("answers", client.replies.keys(), enough))
+                Holdings::state(open_request).with_count(HeldCount::new("answers", client.replies.keys(), enough))
             }
-            Self::Client(_) => Held::default(),
-            Self::Gone => Held::state("has forgotten everything"),
+            Self::Client(_) => Holdings::default(),
+            Self::Gone => Holdings::state("has forgotten everything"),
         })
     }
 
@@ -84,16 +84,16 @@ impl Appearance for Pbft {
 
 impl Replica {
     /// Phase of the first request that is not executed yet, with those who say the same of it; else the last request.
-    fn held(&self, options: &Options) -> Held {
+    fn held(&self, options: &Options) -> Holdings {
         let done = self.last_executed();
         if self.is_changing {
             let by = self.changes.get(&self.view).into_iter().flat_map(Map::keys);
             let enough = (options.quorum() as u16, options.replicas);
-            return Held::state(format!("wants view {}", self.view)).counting(HeldCount::new("", by, enough));
+            return Holdings::state(format!("wants view {}", self.view)).with_count(HeldCount::new("", by, enough));
         }
         let Some((number, slot)) = self.slots.iter().find(|(number, _)| **number > done) else {
-            let last = self.executed.last().map(|request| Held::result("committed", messages::words(request)));
-            return last.map_or(Held::default(), |last| Held { settled: true, ..last });
+            let last = self.executed.last().map(|request| Holdings::result("committed", messages::words(request)));
+            return last.map_or(Holdings::default(), |last| Holdings { settled: true, ..last });
         };
         let (quorum, all) = (options.quorum() as u16, options.replicas);
         // The primary's own word is its PRE-PREPARE.
@@ -103,7 +103,7 @@ impl Replica {
         };
         let said = said.get(&(self.view, *number)).into_iter().flat_map(Map::iter);
         let same = said.filter(|(_, request)| **request == slot.request).map(|(who, _)| who);
-        Held::state(phase).counting(HeldCount::new("", same, enough))
+        Holdings::state(phase).with_count(HeldCount::new("", same, enough))
     }
 }
 

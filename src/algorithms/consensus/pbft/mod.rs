@@ -46,7 +46,7 @@ pub enum Pbft {
 pub struct Replica {
     view: u32,
     /// For observers: it is the primary of the view.
-    leads: Aside<bool>,
+    leads: Unhashed<bool>,
     /// Whether it has left the view before and waits for the primary of this one.
     is_changing: bool,
     /// The primary's: the last number that it has given out.
@@ -104,7 +104,7 @@ pub struct Options {
 }
 
 fn is_earlier(settings: &PlanSettings<'_>) -> bool {
-    settings.rules() <= 2
+    settings.rules_version() <= 2
 }
 
 impl Options {
@@ -152,7 +152,7 @@ impl Algorithm for Pbft {
 
     fn on_start(ctx: &mut Ctx<'_>) -> Self {
         if ctx.me().0 < ctx.options().replicas {
-            Pbft::Replica(Replica { leads: Aside(ctx.me() == ctx.options().primary(0)), ..Replica::default() })
+            Pbft::Replica(Replica { leads: Unhashed(ctx.me() == ctx.options().primary(0)), ..Replica::default() })
         } else {
             Pbft::Client(RequestingClient::default())
         }
@@ -203,7 +203,7 @@ impl Algorithm for Pbft {
         if replicas < 4 {
             return Some("assumes at least four replicas, to bear one that lies");
         }
-        let faulty = settings.failing().iter().filter(|process| process.0 < replicas).count();
+        let faulty = settings.faulty_processes().iter().filter(|process| process.0 < replicas).count();
         (faulty > usize::from(replicas - 1) / 3)
             .then_some("assumes that at most f replicas of 3f + 1 fail; in the script there are more")
     }

@@ -28,21 +28,21 @@ impl Ghost {
 pub fn all() -> &'static [Property<Pbft>] {
     const {
         &[
-            Property::always("agreement", "No two correct replicas execute different requests with the same number.", agreement).in_short("one request for each number").reading(two_requests)
+            Property::always("agreement", "No two correct replicas execute different requests with the same number.", agreement).with_label("one request for each number").with_evidence(two_requests)
                 .under(Synchrony::Asynchronous, FailureModel::Byzantine),
             Property::always(
                 "atomicity",
                 "Clients see one variable: each operation has a place in one order, after all that ended before it began.",
                 |view: &Global<'_>| view.ghost().clients.violation(),
-            ).in_short("as if there were only one copy")
+            ).with_label("as if there were only one copy")
             .under(Synchrony::Asynchronous, FailureModel::Byzantine),
-            Property::always("true answers", "No client believes an answer that no correct replica would give.", true_answers).in_short("no client believes a lie")
+            Property::always("true answers", "No client believes an answer that no correct replica would give.", true_answers).with_label("no client believes a lie")
                 .under(Synchrony::Asynchronous, FailureModel::Byzantine),
             Property::eventually(
                 "every request is executed",
                 "Each client gets an answer, if at most f replicas lie or crash, and delays are bounded.",
                 every_request_executed,
-            ).in_short("every client gets an answer")
+            ).with_label("every client gets an answer")
             .within(|view, delay| 40 * (view.options().timeout + 10 * delay)),
         ]
     }

@@ -115,7 +115,7 @@ impl Replica {
         self.prepares.retain(|(of, _), _| *of >= view);
         self.commits.retain(|(of, _), _| *of >= view);
         let is_primary = ctx.options().primary(view) == ctx.me();
-        self.leads = Aside(is_primary);
+        self.leads = Unhashed(is_primary);
         if is_primary {
             ctx.indicate(Indication::Leads(view));
         }

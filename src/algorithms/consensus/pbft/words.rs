@@ -5,8 +5,8 @@ use super::*;
 use crate::algorithms::words::waited;
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, Pbft>) -> Option<String> {
-    let from = step.from().unwrap_or(step.me);
+pub fn tell(step: &StepView<'_, Pbft>) -> Option<String> {
+    let from = step.sender().unwrap_or(step.me);
     match (step.after, step.before?) {
         (Pbft::Client(is), Pbft::Client(_)) => client(step, from, is),
         (Pbft::Replica(is), Pbft::Replica(was)) => replica(step, from, was, is),
@@ -14,10 +14,10 @@ pub fn tell(step: &ToldStep<'_, Pbft>) -> Option<String> {
     }
 }
 
-fn client(step: &ToldStep<'_, Pbft>, from: ProcessId, is: &RequestingClient) -> Option<String> {
+fn client(step: &StepView<'_, Pbft>, from: ProcessId, is: &RequestingClient) -> Option<String> {
     let me = step.me;
     Some(match &step.cause {
-        _ if step.ignored().is_some() => match step.from() {
+        _ if step.ignore_reason().is_some() => match step.sender() {
             Some(_) => format!("{from}’s answer comes late: {me} has its answer already."),
             None => return None,
         },
@@ -28,7 +28,7 @@ fn client(step: &ToldStep<'_, Pbft>, from: ProcessId, is: &RequestingClient) -> 
         StepCause::Message { message: Message::Reply { answer, .. }, .. } => {
             let value = answer.value;
             let equal = is.replies.values().filter(|other| *other == answer).count();
-            match step.did("believe") {
+            match step.ran_line("believe") {
                 true if equal == 1 => {
                     format!("{me} believes the first answer and compares it with no other: {value}.")
                 }
@@ -42,7 +42,7 @@ fn client(step: &ToldStep<'_, Pbft>, from: ProcessId, is: &RequestingClient) -> 
     })
 }
 
-fn replica(step: &ToldStep<'_, Pbft>, from: ProcessId, was: &Replica, is: &Replica) -> Option<String> {
+fn replica(step: &StepView<'_, Pbft>, from: ProcessId, was: &Replica, is: &Replica) -> Option<String> {
     let me = step.me;
     let request = |request: &Numbered| match request {
         Some(command) => format!("{}’s request", command.client),
@@ -54,40 +54,40 @@ fn replica(step: &ToldStep<'_, Pbft>, from: ProcessId, was: &Replica, is: &Repli
         StepCause::Timer { .. } => {
             format!("{me} could carry out nothing for {}: {me} wants another primary.", waited(step))
         }
-        _ if step.did("catch-up") && step.did("execute") => {
+        _ if step.ran_line("catch-up") && step.ran_line("execute") => {
             format!("Enough replicas say the same of number {executed}: {me} carries out {} too.", last?)
         }
-        _ if step.did("new-view") => {
+        _ if step.ran_line("new-view") => {
             format!("Enough replicas want {me} as primary: {me} begins with the requests that enough had heard.")
         }
-        _ if step.did("join-change") => {
+        _ if step.ran_line("join-change") => {
             format!("More want a new primary than can be liars: {me} wants a new one too.")
         }
-        _ if step.did("reject") => {
+        _ if step.ran_line("reject") => {
             format!("{from} does not begin with what the others have told: {me} wants another primary.")
         }
-        _ if step.did("count-changes") => {
+        _ if step.ran_line("count-changes") => {
             let StepCause::Message { message: Message::ViewChange(change), .. } = &step.cause else { return None };
             let have = is.changes.get(&change.view).map_or(1, Map::len);
             format!("{from} wants a new primary: {me} knows this of {}.", replicas(have))
         }
-        _ if step.did("enter") => {
+        _ if step.ran_line("enter") => {
             format!("{from} shows that enough replicas want {from} as primary: {me} follows {from}.")
         }
-        StepCause::Message { message: Message::Request(command), .. } if step.did("pre-prepare") => {
+        StepCause::Message { message: Message::Request(command), .. } if step.ran_line("pre-prepare") => {
             let (client, number) = (command.client, is.last_number);
             format!("{me} is the primary: {me} gives {client}’s request number {number} and tells the others.")
         }
-        _ if step.did("execute") => {
+        _ if step.ran_line("execute") => {
             format!("Enough say the same of number {executed}: {me} carries out {} and answers.", last?)
         }
-        _ if step.did("forward") => {
+        _ if step.ran_line("forward") => {
             format!("{me} is not the primary: {me} sends {from}’s request on and watches the time.")
         }
-        _ if step.did("reply-again") => {
+        _ if step.ran_line("reply-again") => {
             format!("{me} has carried out this request already: {me} answers {from} once more.")
         }
-        _ if step.did("stable") => {
+        _ if step.ran_line("stable") => {
             format!("Enough replicas have the same state after number {}: {me} forgets the old messages.", is.stable)
         }
         StepCause::Message { message, .. } => agreed(step, from, was, is, message)?,
@@ -97,7 +97,7 @@ fn replica(step: &ToldStep<'_, Pbft>, from: ProcessId, was: &Replica, is: &Repli
 
 /// What a replica does about the number of a request.
 fn agreed(
-    step: &ToldStep<'_, Pbft>,
+    step: &StepView<'_, Pbft>,
     from: ProcessId,
     was: &Replica,
     is: &Replica,
@@ -108,9 +108,9 @@ fn agreed(
         said.get(&key).map_or(0, |said| said.values().filter(|other| *other == request).count())
     };
     Some(match message {
-        _ if step.ignored().is_some() => return ignored(me, from, step.ignored()?),
+        _ if step.ignore_reason().is_some() => return ignored(me, from, step.ignore_reason()?),
         Message::PrePrepare { number, .. } | Message::Prepare { number, .. } | Message::Commit { number, .. }
-            if step.did("committed") =>
+            if step.ran_line("committed") =>
         {
             match is.executed.len() < *number as usize {
                 true => {
@@ -120,7 +120,7 @@ fn agreed(
             }
         }
         Message::PrePrepare { number, .. } | Message::Prepare { number, .. } | Message::Commit { number, .. }
-            if step.did("prepared") =>
+            if step.ran_line("prepared") =>
         {
             format!("Enough have heard the same request for number {number}: {me} says so to all.")
         }

@@ -4,7 +4,7 @@ use super::messages::written;
 use super::*;
 
 impl Appearance for Raft {
-    const LEARNT: &'static str =
+    const TAKEAWAY: &'static str =
         "A majority stores each write, and a majority elects: so no committed write is ever lost.";
     const NEXT: &'static str = "pbft";
     const HAS_LEADER: bool = true;
@@ -15,7 +15,7 @@ impl Appearance for Raft {
         self.part.role()
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
@@ -162,7 +162,7 @@ fn newest(log: &Log, compacted: u32) -> Value {
     const SHOWN: u32 = 100;
     let hidden = log.last_index().saturating_sub(SHOWN).max(compacted);
     let earlier = (hidden > compacted).then(|| Value::text(format!("{} earlier", hidden - compacted)));
-    Value::List(earlier.into_iter().chain(log.from(hidden + 1).map(|entry| written(&entry))).collect())
+    Value::List(earlier.into_iter().chain(log.entries_from(hidden + 1).map(|entry| written(&entry))).collect())
 }
 
 /// Number of the newest entries that the picture of a server shows.

@@ -308,9 +308,9 @@ impl crate::sim::prelude::Options for Options {
             fig8: settings.variant("fig8"),
             local_read: settings.variant("local-read"),
             pre_vote: is_on("pre-vote"),
-            check_quorum: is_on("check-quorum") || keeps_to_leader && settings.rules() > 2,
+            check_quorum: is_on("check-quorum") || keeps_to_leader && settings.rules_version() > 2,
             lease: is_on("lease"),
-            lease_in_rounds: settings.rules() <= 2,
+            lease_in_rounds: settings.rules_version() <= 2,
             disloyal: settings.variant("disloyal"),
             snapshot_after: u32::try_from(settings.number("snapshot-after")).unwrap_or(0),
             members: match u16::try_from(settings.number("members")) {

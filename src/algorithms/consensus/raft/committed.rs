@@ -43,7 +43,7 @@ impl Committed {
     /// Notes that entries up to `end` are committed, as this server has them.
     pub(super) fn note(&mut self, raft: &Raft, end: u32) {
         let first = self.last + 1;
-        if raft.log.prefix(self.last) == self.log.prefix(self.last) {
+        if raft.log.prefix_digest(self.last) == self.log.prefix_digest(self.last) {
             self.log = raft.log.clone();
         } else {
             // This server lacks what was committed before.

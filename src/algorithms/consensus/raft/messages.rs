@@ -217,9 +217,9 @@ pub enum Indication {
         entry: LogEntry,
         leading: bool,
         /// The client that wrote it still waits here: its leader has not lost its office since.
-        answers: Aside<bool>,
+        answers: Unhashed<bool>,
         /// A client's write that was repeated, and had taken effect before.
-        is_done: Aside<bool>,
+        is_done: Unhashed<bool>,
     },
     /// A client asks for `x`.
     Asked {
@@ -263,7 +263,7 @@ impl sim::Indication for Indication {
             Indication::Voted { term, candidate } => format!("votes for {candidate} in term {term}"),
             Indication::Elected { term } => format!("leads term {term}"),
             Indication::Written { index, entry } => format!("takes {} as entry {index}", Command::of(*entry).words()),
-            Indication::Applied { index, entry, leading, is_done: Aside(true), .. } => {
+            Indication::Applied { index, entry, leading, is_done: Unhashed(true), .. } => {
                 let verb = if *leading { "commits" } else { "applies" };
                 format!(
                     "{verb} entry {index}, {}, which changes nothing: it was done before",
@@ -284,7 +284,7 @@ impl sim::Indication for Indication {
 
     fn answer(&self) -> Option<ClientResponse> {
         match self {
-            Indication::Applied { answers: Aside(true), .. } => Some(ClientResponse::Ends(None)),
+            Indication::Applied { answers: Unhashed(true), .. } => Some(ClientResponse::Ends(None)),
             Indication::Told { value, .. } => Some(ClientResponse::Ends(Some((*value).into()))),
             _ => None,
         }

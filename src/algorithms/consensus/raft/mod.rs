@@ -76,7 +76,7 @@ pub struct Raft {
     /// For the checks: a write that took effect twice.
     twice: Added<Option<u32>>,
     /// For the checks: what the last handler has done.
-    news: Aside<News>,
+    news: Unhashed<News>,
 }
 
 /// What a handler has done that a property may be about.

@@ -23,7 +23,7 @@ pub struct Ghost {
     applied_in: Rc<Vec<(u32, u32)>>,
     /// Each leader's own log as it must still begin: its term, length and digest.
     led: Rc<Map<ProcessId, (u32, u32, u64)>>,
-    committed: Aside<Committed>,
+    committed: Unhashed<Committed>,
     reads: Added<Reads>,
 }
 
@@ -104,7 +104,7 @@ impl Ghost {
 
     fn remember(&mut self, leader: ProcessId, state: &Raft) {
         let length = state.log.last_index();
-        Rc::make_mut(&mut self.led).insert(leader, (state.current_term, length, state.log.prefix(length)));
+        Rc::make_mut(&mut self.led).insert(leader, (state.current_term, length, state.log.prefix_digest(length)));
     }
 }
 
@@ -140,53 +140,53 @@ pub(super) fn all() -> &'static [Property<Raft>] {
     const {
         &[
             safety("election safety", "At most one leader is elected in a term.", election_safety)
-                .in_short("only one may lead a term")
-                .reading(two_counts),
+                .with_label("only one may lead a term")
+                .with_evidence(two_counts),
             safety("leader append-only", "A leader never overwrites or deletes entries of its log.", append_only)
-                .in_short("a leader only adds to its log"),
+                .with_label("a leader only adds to its log"),
             safety(
                 "log matching",
                 "Two logs with the same term at an index are the same in all entries up to it.",
                 log_matching,
             )
-            .in_short("same place and term: same log")
-            .reading(|view| Evidence::against(view, |a, b| a.log.mismatch(&b.log).is_some())),
+            .with_label("same place and term: same log")
+            .with_evidence(|view| Evidence::find_conflict(view, |a, b| a.log.mismatch(&b.log).is_some())),
             safety(
                 "leader completeness",
                 "An entry committed in a term is in the log of every leader of a later term.",
                 leader_completeness,
             )
-            .in_short("leaders have what is committed"),
+            .with_label("leaders have what is committed"),
             safety(
                 "state machine safety",
                 "No two processes apply different entries at the same index.",
                 state_machine_safety,
             )
-            .in_short("all carry out the same entries"),
+            .with_label("all carry out the same entries"),
             safety("votes once a term", "A process votes for one candidate a term, crashes included.", votes_once)
-                .in_short("one vote in each term")
-                .reading(two_votes),
+                .with_label("one vote in each term")
+                .with_evidence(two_votes),
             Property::eventually(
                 "a leader exists",
                 "Some process leads the newest term, and a majority follows it.",
                 leader_exists,
             )
-            .in_short("in the end somebody leads")
+            .with_label("in the end somebody leads")
             .within(|view, delay| TIMEOUTS * (view.options().longest_timeout() + 2 * delay)),
             Property::eventually(
                 "applied everywhere",
                 "Every entry of the newest leader's log is applied at every process that is up.",
                 applied_everywhere,
             )
-            .in_short("in the end all have every entry"),
+            .with_label("in the end all have every entry"),
             safety(
                 "reads are current",
                 "A read returns nothing older than what was applied anywhere when the client asked.",
                 reads_are_current,
             )
-            .in_short("no read gives an old value"),
+            .with_label("no read gives an old value"),
             safety("executed once", "A write takes effect once, however often its client sends it.", executed_once)
-                .in_short("each write is done only once"),
+                .with_label("each write is done only once"),
         ]
     }
 }
@@ -210,7 +210,7 @@ fn append_only(view: &GlobalState<'_, Raft>) -> Option<Violation> {
         return None;
     }
     let &(term, length, prefix) = view.ghost().led.get(&id)?;
-    let changed = leader.current_term == term && leader.log.prefix(length) != prefix;
+    let changed = leader.current_term == term && leader.log.prefix_digest(length) != prefix;
     changed.then(|| violation(id, "log", format!("{id} changed its own log while it led term {term}")))
 }
 
@@ -231,7 +231,7 @@ fn leader_completeness(view: &GlobalState<'_, Raft>) -> Option<Violation> {
     view.live().filter(|(_, raft)| raft.part == ServerRole::Leader).find_map(|(id, leader)| {
         let lacks = |log: &Log, entries: u32, terms: &[(u32, u32)]| {
             let index = committed_before(leader.current_term, entries, terms);
-            let whole = leader.log.prefix(index) == log.prefix(index);
+            let whole = leader.log.prefix_digest(index) == log.prefix_digest(index);
             (!whole).then(|| (1..=index).find(|&index| leader.log.get(index) != log.get(index)).unwrap_or(index))
         };
         let lost = lacks(applied, applied.last_index(), applied_in)
@@ -340,14 +340,14 @@ fn two_counts(view: &GlobalState<'_, Raft>) -> Evidence {
     let twice: Vec<ProcessId> = of_first.into_iter().filter(|voter| of_second.contains(voter)).collect();
     let enough = (view.majority(), view.count());
     let heading = format!("who voted for each in term {term}");
-    Evidence { heading, ..Evidence::between(Some((first, second))) }.read(view, |id, raft| {
+    Evidence { heading, ..Evidence::between(Some((first, second))) }.with_values(view, |id, raft| {
         let knows = raft.voted_for.filter(|_| twice.contains(&id));
         match id == first || id == second {
             true => {
-                let count = HeldCount { lit: twice.clone(), ..HeldCount::new("votes", &raft.votes, enough) };
-                Some(Held::default().counting(count))
+                let count = HeldCount { highlighted: twice.clone(), ..HeldCount::new("votes", &raft.votes, enough) };
+                Some(Holdings::default().with_count(count))
             }
-            false => knows.map(|candidate| Held::state(format!("knows only of its vote for {candidate}"))),
+            false => knows.map(|candidate| Holdings::state(format!("knows only of its vote for {candidate}"))),
         }
     })
 }
@@ -355,9 +355,9 @@ fn two_counts(view: &GlobalState<'_, Raft>) -> Evidence {
 fn two_votes(view: &GlobalState<'_, Raft>) -> Evidence {
     let Some((voter, term, first, second)) = view.ghost().second_vote else { return Evidence::default() };
     let heading = format!("who voted for whom in term {term}");
-    Evidence { heading, ..Evidence::default() }.read(view, |id, raft| match (id == voter, raft.voted_for) {
-        (true, _) => Some(Held::settled(format!("for {first}, and for {second}"))),
-        (false, Some(candidate)) if raft.current_term == term => Some(Held::state(format!("for {candidate}"))),
+    Evidence { heading, ..Evidence::default() }.with_values(view, |id, raft| match (id == voter, raft.voted_for) {
+        (true, _) => Some(Holdings::settled(format!("for {first}, and for {second}"))),
+        (false, Some(candidate)) if raft.current_term == term => Some(Holdings::state(format!("for {candidate}"))),
         _ => None,
     })
 }

@@ -47,7 +47,7 @@ impl Raft {
             term: self.current_term,
             prev_log_index: next - 1,
             prev_log_term: self.log.term_at(next - 1),
-            entries: self.log.from(next).take(MAX_ENTRIES).collect(),
+            entries: self.log.entries_from(next).take(MAX_ENTRIES).collect(),
             leader_commit: self.commit_index,
             round: Added(self.reads.round),
         };
@@ -104,7 +104,7 @@ impl Raft {
     /// Takes over the leader's entries. What is there already stays: an old message must not erase newer entries.
     fn append(&mut self, prev_log_index: u32, entries: &[LogEntry], ctx: &mut Context<'_, Self>) {
         ctx.step("append");
-        let before = self.log.prefix(self.log.last_index());
+        let before = self.log.prefix_digest(self.log.last_index());
         if ctx.options().blind_truncate {
             self.log.truncate(prev_log_index);
         }
@@ -114,7 +114,7 @@ impl Raft {
                 self.log.push(entry);
             }
         }
-        if self.log.prefix(self.log.last_index()) != before {
+        if self.log.prefix_digest(self.log.last_index()) != before {
             self.find_members(ctx);
             self.store(ctx);
         }
@@ -174,9 +174,9 @@ impl Raft {
             *self.news = News::Progress.max(*self.news);
             let leading = self.part == ServerRole::Leader;
             let is_write = matches!(Command::of(entry), Command::Write(_));
-            let answers = Aside(leading && entry.term == self.current_term && is_write);
+            let answers = Unhashed(leading && entry.term == self.current_term && is_write);
             self.note_repetition(index, entry);
-            let is_done = Aside(matches!(Command::of(entry), Command::Repeat(x) if self.is_done(x, index)));
+            let is_done = Unhashed(matches!(Command::of(entry), Command::Repeat(x) if self.is_done(x, index)));
             ctx.indicate(Indication::Applied { index, entry, leading, answers, is_done });
         }
     }

@@ -4,9 +4,9 @@ use super::*;
 use crate::algorithms::words::{names, whose};
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, Raft>) -> Option<String> {
+pub fn tell(step: &StepView<'_, Raft>) -> Option<String> {
     let me = step.me;
-    if let Some(reason) = step.ignored() {
+    if let Some(reason) = step.ignore_reason() {
         return ignored(step, reason);
     }
     match step.cause {
@@ -17,49 +17,53 @@ pub fn tell(step: &ToldStep<'_, Raft>) -> Option<String> {
 }
 
 /// Sentence for a step that decides who leads: votes, leases and the check of the quorum.
-fn election(step: &ToldStep<'_, Raft>) -> Option<String> {
+fn election(step: &StepView<'_, Raft>) -> Option<String> {
     let (me, is, was) = (step.me, step.after, step.before.unwrap_or(step.after));
-    let (term, count, from) = (is.current_term, step.processes, step.from().unwrap_or(me));
+    let (term, count, from) = (is.current_term, step.processes, step.sender().unwrap_or(me));
     let led = was.part == ServerRole::Leader;
     let leader = was.leader.map_or("its leader".to_owned(), |leader| leader.to_string());
     let (have, of) = count_members(is, count, |server| is.votes.contains(&server));
     Some(match &step.cause {
-        _ if step.did("newer-term") && step.did("vote") && led => {
+        _ if step.ran_line("newer-term") && step.ran_line("vote") && led => {
             format!("{from} asks for votes in the newer term {term}: {me} stops leading, and votes for {from}.")
         }
-        _ if step.did("newer-term") && step.did("vote") => {
+        _ if step.ran_line("newer-term") && step.ran_line("vote") => {
             format!("{me} has not voted in term {term} yet: {me} votes for {from}.")
         }
-        _ if step.did("campaign") && step.did("count") => {
+        _ if step.ran_line("campaign") && step.ran_line("count") => {
             format!("{} of {count} would vote for {me}, a majority: {me} now asks for real votes.", was.votes.len() + 1)
         }
-        _ if step.did("canvass") => format!("{me}’s time ran out: {me} first asks the others who would vote for {me}."),
-        StepCause::Timer { early: true, .. } if step.did("campaign") => {
+        _ if step.ran_line("canvass") => {
+            format!("{me}’s time ran out: {me} first asks the others who would vote for {me}.")
+        }
+        StepCause::Timer { early: true, .. } if step.ran_line("campaign") => {
             format!("{me} waits no longer: {me} asks all for their votes in the new term {term}.")
         }
-        StepCause::Timer { waited, .. } if step.did("campaign") => {
+        StepCause::Timer { waited, .. } if step.ran_line("campaign") => {
             let waited = waited / MILLISECOND;
             match term {
                 1 => format!("{me}’s time ran out first, after {waited} ms: {me} asks all for their votes."),
                 _ => format!("{me}’s time ran out after {waited} ms: {me} asks all for votes in the new term {term}."),
             }
         }
-        _ if step.did("newer-term") && led => {
+        _ if step.ran_line("newer-term") && led => {
             format!("{from} knows of the newer term {term}: {me} stops leading term {}.", was.current_term)
         }
-        _ if step.did("vote") && was.voted_for == Some(from) => {
+        _ if step.ran_line("vote") && was.voted_for == Some(from) => {
             format!("{from} asks again: {me} repeats its vote for {from}.")
         }
-        _ if step.did("vote") => format!("{me} remembers no vote of its own in term {term}: {me} votes for {from}."),
-        _ if step.did("refuse") => refused(step, from),
-        _ if step.did("would-vote") => format!("{me} has no leader: {me} would vote for {from}."),
-        _ if step.did("lead") => format!("{me} has {have} of {of} votes, a majority: {me} leads term {term}."),
-        _ if step.did("count") && was.votes.contains(&from) => {
+        _ if step.ran_line("vote") => {
+            format!("{me} remembers no vote of its own in term {term}: {me} votes for {from}.")
+        }
+        _ if step.ran_line("refuse") => refused(step, from),
+        _ if step.ran_line("would-vote") => format!("{me} has no leader: {me} would vote for {from}."),
+        _ if step.ran_line("lead") => format!("{me} has {have} of {of} votes, a majority: {me} leads term {term}."),
+        _ if step.ran_line("count") && was.votes.contains(&from) => {
             format!("{from}’s vote comes a second time: it counts only once.")
         }
-        _ if step.did("count") && led => format!("{from}’s vote comes late: {me} leads already."),
-        _ if step.did("count") => format!("{me} has {have} of {of} votes: {}.", whose(me, is.votes.iter())),
-        _ if step.did("ask-again") => {
+        _ if step.ran_line("count") && led => format!("{from}’s vote comes late: {me} leads already."),
+        _ if step.ran_line("count") => format!("{me} has {have} of {of} votes: {}.", whose(me, is.votes.iter())),
+        _ if step.ran_line("ask-again") => {
             let silent: Vec<ProcessId> = step.sent().map(|(to, _)| to).collect();
             match &silent[..] {
                 [] => format!("All have answered {me}, and not enough said yes: {me} goes on waiting."),
@@ -67,33 +71,33 @@ fn election(step: &ToldStep<'_, Raft>) -> Option<String> {
                 _ => format!("{} have not answered yet: {me} asks once more.", names(silent)),
             }
         }
-        _ if step.did("silent") => {
+        _ if step.ran_line("silent") => {
             format!("No word from {leader} for a while: {me} would vote for somebody else now.")
         }
-        _ if step.did("outside") => format!("{me} is not among those who decide now: {me} asks for no votes."),
-        StepCause::Message { .. } if step.did("loyal") => {
+        _ if step.ran_line("outside") => format!("{me} is not among those who decide now: {me} asks for no votes."),
+        StepCause::Message { .. } if step.ran_line("loyal") => {
             format!("{me} has promised {leader} to vote for nobody else for a while: {me} ignores {from}.")
         }
-        _ if step.did("loyal") => format!("{me} still keeps its promise to {leader}: {me} asks for no votes yet."),
-        _ if step.did("lease-over") => format!("No word from {leader} for long enough: {me} may vote again."),
-        _ if step.did("check-quorum") && is.part != ServerRole::Leader => {
+        _ if step.ran_line("loyal") => format!("{me} still keeps its promise to {leader}: {me} asks for no votes yet."),
+        _ if step.ran_line("lease-over") => format!("No word from {leader} for long enough: {me} may vote again."),
+        _ if step.ran_line("check-quorum") && is.part != ServerRole::Leader => {
             format!("No majority has answered {me} for too long: {me} stops leading.")
         }
-        _ if step.did("check-quorum") => format!("Enough servers have answered {me}: {me} goes on leading."),
+        _ if step.ran_line("check-quorum") => format!("Enough servers have answered {me}: {me} goes on leading."),
         _ => return None,
     })
 }
 
 /// Sentence for a step that serves a client or replicates the log, or only learns of a newer term.
-fn replication(step: &ToldStep<'_, Raft>) -> Option<String> {
+fn replication(step: &StepView<'_, Raft>) -> Option<String> {
     let (me, is, was) = (step.me, step.after, step.before.unwrap_or(step.after));
-    let (term, count, from) = (is.current_term, step.processes, step.from().unwrap_or(me));
+    let (term, count, from) = (is.current_term, step.processes, step.sender().unwrap_or(me));
     Some(match &step.cause {
-        _ if step.did("commit") => {
+        _ if step.ran_line("commit") => {
             let value = value(is, is.commit_index);
             let (stored, of) = stored(is, is.commit_index, count);
             match is.commit_index - was.commit_index {
-                _ if step.did("leave") => {
+                _ if step.ran_line("leave") => {
                     format!("The change is committed, and {me} is not among those who decide: {me} stops leading.")
                 }
                 _ if was.members.groups().count() == 2 => {
@@ -103,21 +107,23 @@ fn replication(step: &ToldStep<'_, Raft>) -> Option<String> {
                 _ => format!("{stored} of {of} servers have stored {value}: {me} commits {value} and all before."),
             }
         }
-        _ if step.did("matched") => matched(step, from),
-        _ if step.did("read") && step.did("tell") => format!("The client reads x: {me} asks nobody and answers."),
-        _ if step.did("read") => "The client reads x: first the leader asks whether it still leads.".to_owned(),
-        _ if step.did("write") => {
+        _ if step.ran_line("matched") => matched(step, from),
+        _ if step.ran_line("read") && step.ran_line("tell") => {
+            format!("The client reads x: {me} asks nobody and answers.")
+        }
+        _ if step.ran_line("read") => "The client reads x: first the leader asks whether it still leads.".to_owned(),
+        _ if step.ran_line("write") => {
             let value = value(is, is.log.last_index());
             format!("The client writes {value}: {me} puts it into its log and sends it to all.")
         }
-        _ if step.did("members") => {
+        _ if step.ran_line("members") => {
             let size = is.members.new.size();
             match is.members.groups().count() {
                 2 => format!("From now on {size} servers shall decide: {me} asks the old and the new group to agree."),
                 _ => format!("From now on {size} servers decide: {me} sends this change to all."),
             }
         }
-        _ if step.did("replicate") => {
+        _ if step.ran_line("replicate") => {
             let heartbeat = step
                 .sent()
                 .all(|(_, message)| matches!(message, Message::AppendEntries { entries, .. } if entries.is_empty()));
@@ -126,30 +132,32 @@ fn replication(step: &ToldStep<'_, Raft>) -> Option<String> {
                 false => format!("Some have not confirmed all entries: {me} sends these entries again."),
             }
         }
-        _ if step.did("stale") => format!("{from} still leads the old term: {me} is in term {term} and says no."),
-        _ if step.did("check") => format!("{me} lacks the entry before these in {from}’s log: {me} says no."),
-        _ if step.did("install") => {
+        _ if step.ran_line("stale") => format!("{from} still leads the old term: {me} is in term {term} and says no."),
+        _ if step.ran_line("check") => format!("{me} lacks the entry before these in {from}’s log: {me} says no."),
+        _ if step.ran_line("install") => {
             format!("{me} lacks entries that {from} has deleted: {me} takes {from}’s snapshot instead.")
         }
-        _ if step.did("apply") => {
+        _ if step.ran_line("apply") => {
             let (index, value) = (is.commit_index, value(is, is.commit_index));
             format!("{from} says that entry {index} is committed: {me} applies {value}.")
         }
-        _ if step.did("append") => appended(step, from),
-        _ if step.did("follow") && was.leader != Some(from) => {
+        _ if step.ran_line("append") => appended(step, from),
+        _ if step.ran_line("follow") && was.leader != Some(from) => {
             format!("{from} leads term {term}: {me} follows {from} and waits again.")
         }
-        _ if step.did("follow") => format!("{from}’s heartbeat comes in time: {me} starts to wait again."),
-        _ if step.did("back-off") => {
+        _ if step.ran_line("follow") => format!("{from}’s heartbeat comes in time: {me} starts to wait again."),
+        _ if step.ran_line("back-off") => {
             format!("{from}’s log does not fit yet: {me} goes one entry back and sends again.")
         }
-        _ if step.did("newer-term") => format!("{from} knows of the newer term {term}: {me} goes on in term {term}."),
+        _ if step.ran_line("newer-term") => {
+            format!("{from} knows of the newer term {term}: {me} goes on in term {term}.")
+        }
         _ => return None,
     })
 }
 
 /// Why a server does not give its vote.
-fn refused(step: &ToldStep<'_, Raft>, from: ProcessId) -> String {
+fn refused(step: &StepView<'_, Raft>, from: ProcessId) -> String {
     let (me, is) = (step.me, step.after);
     let (term, asked) = (is.current_term, step.before.unwrap_or(is));
     let old = matches!(step.cause, StepCause::Message { message: Message::RequestVote { term: asked, .. }, .. } if *asked < term);
@@ -166,7 +174,7 @@ fn refused(step: &ToldStep<'_, Raft>, from: ProcessId) -> String {
     }
 }
 
-fn matched(step: &ToldStep<'_, Raft>, from: ProcessId) -> String {
+fn matched(step: &StepView<'_, Raft>, from: ProcessId) -> String {
     let (me, is, count) = (step.me, step.after, step.processes);
     let known = |server: &Raft| server.match_index.get(from.index()).copied().unwrap_or(0);
     let (before, now) = (step.before.map_or(0, known), known(is));
@@ -184,7 +192,7 @@ fn matched(step: &ToldStep<'_, Raft>, from: ProcessId) -> String {
     }
 }
 
-fn appended(step: &ToldStep<'_, Raft>, from: ProcessId) -> String {
+fn appended(step: &StepView<'_, Raft>, from: ProcessId) -> String {
     let (me, is, was) = (step.me, step.after, step.before.unwrap_or(step.after));
     let last = is.log.last_index();
     let replaced = (1..=was.log.last_index().min(last)).find(|index| was.log.get(*index) != is.log.get(*index));
@@ -197,12 +205,12 @@ fn appended(step: &ToldStep<'_, Raft>, from: ProcessId) -> String {
     }
 }
 
-fn ignored(step: &ToldStep<'_, Raft>, reason: &str) -> Option<String> {
+fn ignored(step: &StepView<'_, Raft>, reason: &str) -> Option<String> {
     let (me, is) = (step.me, step.after);
     if matches!(step.cause, StepCause::Request(_)) {
         return Some(format!("{me} does not lead: {me} refuses the client’s request."));
     }
-    let from = step.from()?;
+    let from = step.sender()?;
     Some(match reason {
         "a refusal is not counted" if is.part == ServerRole::Leader => {
             format!("{from} votes no, but {me} leads already.")

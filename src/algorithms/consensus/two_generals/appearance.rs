@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for TwoGenerals {
-    const LEARNT: &'static str = "If every message may be lost, no number of them makes both sides certain.";
+    const TAKEAWAY: &'static str = "If every message may be lost, no number of them makes both sides certain.";
     const NEXT: &'static str = "two-phase-commit";
 
     fn role(&self) -> Role {
@@ -16,18 +16,18 @@ impl Appearance for TwoGenerals {
         Role { name, style }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
     /// The ladder of knowledge: each message that arrives is one more “knows that”.
-    fn held(&self, _: &Own, _: &Self::Options) -> Option<Held> {
+    fn holdings(&self, _: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
         let cells = self.got.iter().map(|number| HeldCell::new("", number)).collect();
         let words = self.decision.map_or("", |decision| match decision {
             Decision::Attack => "attacks",
             Decision::Hold => "does not attack",
         });
-        Some(Held { cells, words: words.to_owned(), settled: true, ..Held::default() })
+        Some(Holdings { cells, label: words.to_owned(), settled: true, ..Holdings::default() })
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {

@@ -10,14 +10,14 @@ pub fn all() -> &'static [Property<TwoGenerals>] {
                 "agreement",
                 "Both attack or both hold. On a link that may lose messages no protocol that ever attacks can promise it.",
                 agreement,
-            ).in_short("both attack, or neither").reading(|_| Evidence::between(Some((ProcessId(0), ProcessId(1))))),
-            Property::always("validity", "Nobody attacks unless A has proposed it.", validity).in_short("no attack without a plan"),
+            ).with_label("both attack, or neither").with_evidence(|_| Evidence::between(Some((ProcessId(0), ProcessId(1))))),
+            Property::always("validity", "Nobody attacks unless A has proposed it.", validity).with_label("no attack without a plan"),
             Property::always(
                 "non-triviality",
                 "If A has proposed an attack and every message arrives before the deadline, both attack.",
                 non_triviality,
-            ).in_short("if all arrives, both attack"),
-            Property::eventually("both decide", "Both generals decide at their deadlines.", both_decide).in_short("both decide"),
+            ).with_label("if all arrives, both attack"),
+            Property::eventually("both decide", "Both generals decide at their deadlines.", both_decide).with_label("both decide"),
         ]
     }
 }

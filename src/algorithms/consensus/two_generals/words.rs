@@ -3,13 +3,13 @@
 use super::*;
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, TwoGenerals>) -> Option<String> {
+pub fn tell(step: &StepView<'_, TwoGenerals>) -> Option<String> {
     let (me, is) = (step.me, step.after);
-    match step.ignored() {
+    match step.ignore_reason() {
         Some("it has this message already") => {
             return Some(format!("The same message comes again: {me} has it already."));
         }
-        Some("it has decided already") if step.from().is_some() => {
+        Some("it has decided already") if step.sender().is_some() => {
             return Some(format!("The message comes too late: {me} has decided already."));
         }
         Some(_) => return None,
@@ -29,14 +29,14 @@ pub fn tell(step: &ToldStep<'_, TwoGenerals>) -> Option<String> {
         (StepCause::Message { .. }, None) => {
             format!("The last message has arrived: {me} has all that {me} will ever get.")
         }
-        _ if step.did("resend") => {
+        _ if step.ran_line("resend") => {
             format!("No answer yet, so the messenger may be caught: {me} sends another one.")
         }
-        _ if step.did("attack") => match is.plan {
+        _ if step.ran_line("attack") => match is.plan {
             Some(_) => format!("Now {me} must decide. {me} has all the messages that it needs here: {me} attacks."),
             None => format!("Now {me} must decide. {me} has no plan, but attacks anyway."),
         },
-        _ if step.did("hold") => match is.plan {
+        _ if step.ran_line("hold") => match is.plan {
             None if is.proposer => format!("Now {me} must decide. {me} has no plan: {me} does not attack."),
             None => format!("Now {me} must decide. No message has come: {me} does not attack."),
             // It has a plan, and has sent nothing.

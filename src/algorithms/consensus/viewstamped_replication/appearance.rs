@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for ViewstampedReplication {
-    const LEARNT: &'static str = "The memory of a majority can replace a disk, if whoever has forgotten asks first.";
+    const TAKEAWAY: &'static str = "The memory of a majority can replace a disk, if whoever has forgotten asks first.";
     const NEXT: &'static str = "epaxos";
     const HAS_LEADER: bool = true;
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Deliver];
@@ -22,7 +22,7 @@ impl Appearance for ViewstampedReplication {
         Role { name, style }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
@@ -31,14 +31,14 @@ impl Appearance for ViewstampedReplication {
         (replica.status != Status::Recovering).then_some(Badge { letter: 'V', number: replica.view })
     }
 
-    fn held(&self, own: &Own, _: &Options) -> Option<Held> {
+    fn holdings(&self, own: &LocalEnv, _: &Options) -> Option<Holdings> {
         let summary = self.summary(own.processes);
         Some(match self {
             Self::Replica(Replica { status: Status::Normal, view, log, .. }) if summary.pips.is_empty() => {
                 let empty = if log.is_empty() { "none, " } else { "" };
-                Held { words: format!("{empty}in view {view}"), ..Held::of(&summary) }
+                Holdings { label: format!("{empty}in view {view}"), ..Holdings::from_summary(&summary) }
             }
-            _ => Held::of(&summary),
+            _ => Holdings::from_summary(&summary),
         })
     }
 

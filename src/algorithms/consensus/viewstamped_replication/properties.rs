@@ -40,20 +40,20 @@ pub fn all() -> &'static [Property<ViewstampedReplication>] {
     const {
         &[
             Property::always("commits survive", "The primary of a view has every operation that is committed in an earlier view, at the same place.", commits_survive)
-                .in_short("what is committed stays"),
+                .with_label("what is committed stays"),
             Property::always("agreement", "No two replicas execute different operations at one op-number.", agreement)
-                .in_short("all execute the same"),
+                .with_label("all execute the same"),
             Property::always("executed at most once", "A request is committed once, however often it is sent.", at_most_once)
-                .in_short("nothing is done twice"),
+                .with_label("nothing is done twice"),
             Property::<ViewstampedReplication>::always(
                 "atomicity",
                 "Clients see one variable: each operation has a place in one order, after all that ended before it began.",
                 |all| all.ghost().order.violation(),
-            ).in_short("as if there were only one copy"),
+            ).with_label("as if there were only one copy"),
             Property::eventually("every operation ends", "Each client gets an answer, as long as a majority of the replicas is up and not recovering.", every_operation_ends)
-                .in_short("everybody gets an answer"),
+                .with_label("everybody gets an answer"),
             Property::eventually("replicas catch up", "Each replica that stays up executes all that is committed, as long as a majority is up and not recovering.", replicas_catch_up)
-                .in_short("nobody stays behind"),
+                .with_label("nobody stays behind"),
         ]
     }
 }

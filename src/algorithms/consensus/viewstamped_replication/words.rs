@@ -3,7 +3,7 @@
 use super::*;
 use crate::algorithms::{replication::words::named, words::waited};
 
-type Told<'a> = ToldStep<'a, ViewstampedReplication>;
+type Told<'a> = StepView<'a, ViewstampedReplication>;
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &Told<'_>) -> Option<String> {
@@ -38,7 +38,7 @@ pub fn tell(step: &Told<'_>) -> Option<String> {
             }
             Timer::RetryDue => format!("{me} still lacks answers that it needs to recover: it asks again."),
         },
-        StepCause::Message { from, message } => match step.ignored() {
+        StepCause::Message { from, message } => match step.ignore_reason() {
             Some(reason) => ignored(is, from, message, reason),
             None => handled(step, was, is, from, message)?,
         },
@@ -48,7 +48,7 @@ pub fn tell(step: &Told<'_>) -> Option<String> {
 
 fn at_client(step: &Told<'_>) -> Option<String> {
     let me = step.me;
-    Some(match (&step.cause, step.indicated().next()) {
+    Some(match (&step.cause, step.indications().next()) {
         (StepCause::Request(what), _) => format!(
             "{me} wants to {}: it asks {}, the primary as far as it knows.",
             what.words(),
@@ -89,13 +89,15 @@ fn handled(step: &Told<'_>, was: &Replica, is: &Replica, from: ProcessId, messag
     let (me, of, need, primary) = (is.me, is.group.0, is.group.majority(), is.primary());
     let (view, heard) = (message.view().unwrap_or(is.view), is.heard.len());
     Some(match message {
-        _ if step.did("hear") && !step.did("recover") && !is.heard.contains(&from) => match step.did("leave view") {
-            true => format!(
-                "{me} calls for view {view} too, but does not count {from}, which may have crashed and forgotten its call."
-            ),
-            false => format!("{from} may have said this before a crash, and forgotten it: {me} does not count it."),
-        },
-        _ if step.did("get state") => match (was.is_normal_in(view), is.is_normal_in(view)) {
+        _ if step.ran_line("hear") && !step.ran_line("recover") && !is.heard.contains(&from) => {
+            match step.ran_line("leave view") {
+                true => format!(
+                    "{me} calls for view {view} too, but does not count {from}, which may have crashed and forgotten its call."
+                ),
+                false => format!("{from} may have said this before a crash, and forgotten it: {me} does not count it."),
+            }
+        }
+        _ if step.ran_line("get state") => match (was.is_normal_in(view), is.is_normal_in(view)) {
             (true, _) => {
                 format!("{from}’s message shows that {me} has missed an operation: {me} asks for what it lacks.")
             }
@@ -106,7 +108,7 @@ fn handled(step: &Told<'_>, was: &Replica, is: &Replica, from: ProcessId, messag
                 "{me} has missed the start of view {view}: it asks for {from}’s log, and keeps its own until then."
             ),
         },
-        Message::Request(command) if step.did("prepare") => format!(
+        Message::Request(command) if step.ran_line("prepare") => format!(
             "{me} is the primary: it makes {} operation {}, and sends it to the backups.",
             named(command),
             is.log.len()
@@ -120,7 +122,7 @@ fn handled(step: &Told<'_>, was: &Replica, is: &Replica, from: ProcessId, messag
         Message::Prepare { command, .. } => {
             format!("{} is next in order: {me} adds it to its log, and tells {from}.", named(command))
         }
-        Message::PrepareOk { .. } if step.did("commit") => {
+        Message::PrepareOk { .. } if step.ran_line("commit") => {
             format!("{need} of {of} have operation {}, a majority: {me} commits it, and answers the client.", is.commit)
         }
         Message::PrepareOk { op, .. } => {
@@ -130,7 +132,7 @@ fn handled(step: &Told<'_>, was: &Replica, is: &Replica, from: ProcessId, messag
             format!("{from} says that operation {commit} is committed: {me} executes it too.")
         }
         Message::Commit { .. } => format!("{me} hears that {from} is up, and so stays in view {view}."),
-        Message::StartViewChange { .. } => match (step.did("send log"), primary == me) {
+        Message::StartViewChange { .. } => match (step.ran_line("send log"), primary == me) {
             (true, true) => {
                 format!("{heard} of {of} want view {view}, in which it is {me}’s turn: {me} waits for their logs.")
             }
@@ -139,7 +141,7 @@ fn handled(step: &Told<'_>, was: &Replica, is: &Replica, from: ProcessId, messag
             ),
             (false, _) => format!("{from} wants view {view}, and so does {me}: it waits until {need} of {of} do."),
         },
-        Message::DoViewChange { state, .. } if step.did("start view") => {
+        Message::DoViewChange { state, .. } if step.ran_line("start view") => {
             let own = was.state();
             let states = was.states.iter().chain([(&from, state), (&me, &own)]);
             let (whose, latest) = states.max_by_key(|(_, state)| (state.last_normal, state.log.len()))?;
@@ -164,7 +166,7 @@ fn handled(step: &Told<'_>, was: &Replica, is: &Replica, from: ProcessId, messag
             format!("{me} is the primary: it tells {from} its view, and sends its log.")
         }
         Message::Recovery { .. } => format!("{me} is a backup: it tells {from} only that it is in view {view}."),
-        Message::RecoveryResponse { .. } if step.did("recover") => format!(
+        Message::RecoveryResponse { .. } if step.ran_line("recover") => format!(
             "The majority’s latest view is {}: {me} takes the log of its primary {primary}, and is a backup.",
             is.view
         ),

@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for Zab {
-    const LEARNT: &'static str =
+    const TAKEAWAY: &'static str =
         "A new leader first takes over every change that may have been done, and then adds its own.";
     const NEXT: &'static str = "viewstamped-replication";
     const HAS_LEADER: bool = true;
@@ -22,7 +22,7 @@ impl Appearance for Zab {
         Role { name, style }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
@@ -30,8 +30,8 @@ impl Appearance for Zab {
         (self.stable.current > 0).then_some(Badge { letter: 'E', number: self.stable.current })
     }
 
-    fn held(&self, own: &Own, _: &Self::Options) -> Option<Held> {
-        Some(Held::of(&self.summary(own.processes)))
+    fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
+        Some(Holdings::from_summary(&self.summary(own.processes)))
     }
 
     fn summary(&self, processes: u16) -> ProcessSummary {

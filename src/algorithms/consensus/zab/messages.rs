@@ -63,7 +63,7 @@ pub enum Indication {
     Returns(Answer),
     Written(Answer),
     Leads(u32),
-    Delivered { place: u32, transaction: Transaction, leads: Aside<bool> },
+    Delivered { place: u32, transaction: Transaction, leads: Unhashed<bool> },
 }
 
 impl_service_indication!(Indication {

@@ -99,7 +99,7 @@ pub struct Options {
 }
 
 fn is_corrected(settings: &PlanSettings<'_>) -> bool {
-    settings.rules() > 2
+    settings.rules_version() > 2
 }
 
 type Ctx<'a> = Context<'a, Zab>;
@@ -227,7 +227,7 @@ impl Zab {
             ctx.step("deliver");
             let transaction = self.stable.history[self.delivered as usize];
             self.delivered += 1;
-            let leads = Aside(matches!(self.phase, Phase::Leading { .. }));
+            let leads = Unhashed(matches!(self.phase, Phase::Leading { .. }));
             ctx.indicate(Indication::Delivered { place: self.delivered, transaction, leads });
             if transaction.command.client != ctx.me() {
                 continue;

@@ -41,22 +41,22 @@ const fn safety(
 pub fn all() -> &'static [Property<Zab>] {
     const {
         &[
-            safety("uniform total order", "All processes deliver the same changes in the same order.", total_order).in_short("the same order for all"),
+            safety("uniform total order", "All processes deliver the same changes in the same order.", total_order).with_label("the same order for all"),
             safety(
                 "primary order",
                 "The changes of a leader are delivered in its order and without a gap, and those of later leaders after them.",
                 primary_order,
-            ).in_short("each change follows the last one"),
+            ).with_label("each change follows the last one"),
             safety(
                 "atomicity",
                 "Clients see one variable: each operation has a place in one order, after all that ended before it began.",
                 |view| view.ghost().clients.violation(),
-            ).in_short("as if there were only one copy"),
+            ).with_label("as if there were only one copy"),
             Property::eventually(
                 "every change is delivered",
                 "Each client gets an answer, if a majority is up and one leader lasts.",
                 every_change_delivered,
-            ).in_short("every client gets an answer")
+            ).with_label("every client gets an answer")
             .within(|view, delay| ATTEMPTS * (view.options().timeout + view.options().spread + 8 * delay)),
         ]
     }

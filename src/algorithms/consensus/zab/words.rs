@@ -5,10 +5,10 @@ use crate::algorithms::replication::words::named;
 use crate::algorithms::words::waited;
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, Zab>) -> Option<String> {
+pub fn tell(step: &StepView<'_, Zab>) -> Option<String> {
     let (me, is) = (step.me, step.after);
     let was = step.before.unwrap_or(is);
-    let from = step.from().unwrap_or(me);
+    let from = step.sender().unwrap_or(me);
     let leader = match is.phase {
         Phase::Following { leader, .. } => Some(leader),
         _ => None,
@@ -17,25 +17,27 @@ pub fn tell(step: &ToldStep<'_, Zab>) -> Option<String> {
         StepCause::Recovery => {
             format!("{me} is back with its history, which was on its disk: {me} waits for a leader.")
         }
-        StepCause::Request(request) if step.did("ask") => {
+        StepCause::Request(request) if step.ran_line("ask") => {
             let wants = format!("{me}’s client wants to {}", request.words());
             match leader {
-                _ if step.did("propose") => format!("{wants}: {me} leads, stores this change and sends it to all."),
+                _ if step.ran_line("propose") => {
+                    format!("{wants}: {me} leads, stores this change and sends it to all.")
+                }
                 Some(leader) => format!("{wants}: {me} sends this to the leader, {leader}."),
                 None => format!("{wants}, but {me} knows no leader yet: the client waits."),
             }
         }
-        StepCause::Start if step.did("invite") => {
+        StepCause::Start if step.ran_line("invite") => {
             format!("Nobody leads yet: {me} wants to lead and asks who will follow.")
         }
-        StepCause::Timer { early: true, .. } if step.did("invite") => {
+        StepCause::Timer { early: true, .. } if step.ran_line("invite") => {
             format!("{me} waits no longer: {me} wants to lead and asks who will follow.")
         }
-        StepCause::Timer { .. } if step.did("invite") => {
+        StepCause::Timer { .. } if step.ran_line("invite") => {
             let time = waited(step);
             format!("No word from a leader for {time}: {me} wants to lead and asks who will follow.")
         }
-        StepCause::Timer { timer: Timer::HeartbeatDue, .. } if step.did("ping") => {
+        StepCause::Timer { timer: Timer::HeartbeatDue, .. } if step.ran_line("ping") => {
             format!("The next sign is due: {me} tells all that {me} leads.")
         }
         StepCause::Timer { timer: Timer::ResendDue, .. } => match (leader, &is.phase) {
@@ -45,10 +47,10 @@ pub fn tell(step: &ToldStep<'_, Zab>) -> Option<String> {
             }
             _ => format!("{me}’s client still waits, because {me} knows no leader yet."),
         },
-        StepCause::Timer { .. } if step.did("give-up") => {
+        StepCause::Timer { .. } if step.ran_line("give-up") => {
             format!("Too few have answered {me} for a majority: {me} stops leading, and waits for a leader.")
         }
-        StepCause::Timer { .. } if step.did("has-majority") => {
+        StepCause::Timer { .. } if step.ran_line("has-majority") => {
             format!("Enough have answered {me} for a majority: {me} goes on leading.")
         }
         StepCause::Message { message, .. } => leading(step, from, was, message)
@@ -59,7 +61,7 @@ pub fn tell(step: &ToldStep<'_, Zab>) -> Option<String> {
 }
 
 /// What a process does that leads, or wants to.
-fn leading(step: &ToldStep<'_, Zab>, from: ProcessId, was: &Zab, message: &Message) -> Option<String> {
+fn leading(step: &StepView<'_, Zab>, from: ProcessId, was: &Zab, message: &Message) -> Option<String> {
     let (me, is, count) = (step.me, step.after, step.processes);
     let epoch = is.stable.accepted.0.max(is.stable.current);
     // How many have stored the history up to this place, with the leader itself.
@@ -68,31 +70,31 @@ fn leading(step: &ToldStep<'_, Zab>, from: ProcessId, was: &Zab, message: &Messa
         _ => 0,
     };
     Some(match message {
-        Message::AckLeader { .. } | Message::Ack { .. } if step.did("establish") => {
+        Message::AckLeader { .. } | Message::Ack { .. } if step.ran_line("establish") => {
             let have = stored(was.length());
             format!("{have} of {count} have the same history, a majority: {me} leads epoch {epoch}.")
         }
-        Message::AckLeader { .. } | Message::Ack { .. } if step.did("deliver") => {
+        Message::AckLeader { .. } | Message::Ack { .. } if step.ran_line("deliver") => {
             let place = is.delivered;
             let command = named(&is.stable.history.get(place as usize - 1)?.command);
             format!("{} of {count} have stored the change, a majority: {me} carries out {command}.", stored(place))
         }
-        Message::AckLeader { .. } if step.did("ack") => {
+        Message::AckLeader { .. } if step.ran_line("ack") => {
             format!("{from} has taken over {me}’s history and follows {me}.")
         }
-        Message::Ack { length, .. } if step.did("ack") && knows(was, from, *length) => {
+        Message::Ack { length, .. } if step.ran_line("ack") && knows(was, from, *length) => {
             format!("{from} has answered: {from} still follows {me}.")
         }
-        Message::Ack { length, .. } if step.did("ack") => match *length <= was.delivered {
+        Message::Ack { length, .. } if step.ran_line("ack") => match *length <= was.delivered {
             true => format!("{from} has stored the change too: {me} has carried it out already."),
             false => format!("{from} has stored the change: that makes {} of {count}.", stored(*length)),
         },
-        Message::AckEpoch { current, history, .. } if step.did("count-histories") => {
+        Message::AckEpoch { current, history, .. } if step.ran_line("count-histories") => {
             let Phase::Discovering { histories, .. } = &was.phase else { return None };
             let have = histories.len() + usize::from(!histories.contains_key(&from));
             let others = histories.values().map(|(current, history)| (*current, history.len()));
             let newest = others.chain([(*current, history.len())]).max()?;
-            match step.did("synchronise") {
+            match step.ran_line("synchronise") {
                 true if is.length() as usize == newest.1 => {
                     format!(
                         "{me} has {have} of {count} histories, a majority: {me} takes the newest and sends it to all."
@@ -104,8 +106,8 @@ fn leading(step: &ToldStep<'_, Zab>, from: ProcessId, was: &Zab, message: &Messa
                 false => format!("{from} has sent its history: {me} has {have} of {count}."),
             }
         }
-        _ if step.did("synchronise") => format!("{from} comes late: {me} sends {from} its history too."),
-        _ if step.did("count-epochs") => {
+        _ if step.ran_line("synchronise") => format!("{from} comes late: {me} sends {from} its history too."),
+        _ if step.ran_line("count-epochs") => {
             let Phase::Discovering { epochs, epoch: new, .. } = &is.phase else { return None };
             match new {
                 Some(new) => {
@@ -114,9 +116,9 @@ fn leading(step: &ToldStep<'_, Zab>, from: ProcessId, was: &Zab, message: &Messa
                 None => format!("{from} will follow {me}: that makes {} of {count}.", epochs.len()),
             }
         }
-        _ if step.did("late-follower") => format!("{from} comes late: {me} tells {from} too which epoch begins."),
-        _ if step.did("step-down") => format!("{from} knows a newer epoch: {me} stops leading."),
-        Message::Request(command) if step.did("propose") => {
+        _ if step.ran_line("late-follower") => format!("{from} comes late: {me} tells {from} too which epoch begins."),
+        _ if step.ran_line("step-down") => format!("{from} knows a newer epoch: {me} stops leading."),
+        Message::Request(command) if step.ran_line("propose") => {
             format!("{}’s request reaches the leader: {me} stores this change and sends it to all.", command.client)
         }
         _ => return None,
@@ -130,40 +132,42 @@ fn knows(leader: &Zab, follower: ProcessId, length: u32) -> bool {
 }
 
 /// What a process does that follows a leader.
-fn following(step: &ToldStep<'_, Zab>, from: ProcessId, was: &Zab, message: &Message) -> Option<String> {
+fn following(step: &StepView<'_, Zab>, from: ProcessId, was: &Zab, message: &Message) -> Option<String> {
     let (me, is) = (step.me, step.after);
     Some(match message {
-        _ if step.did("join") => format!("{me} has no leader: {me} follows {from} and says which epoch was the last."),
-        _ if step.did("agree") => format!("{me} agrees to the new epoch and sends {from} its history."),
-        _ if step.did("take-over") => format!("{from} has the newest history of a majority: {me} takes it over."),
-        Message::Propose { place, .. } if step.did("store") => match *place == was.length() + 1 {
+        _ if step.ran_line("join") => {
+            format!("{me} has no leader: {me} follows {from} and says which epoch was the last.")
+        }
+        _ if step.ran_line("agree") => format!("{me} agrees to the new epoch and sends {from} its history."),
+        _ if step.ran_line("take-over") => format!("{from} has the newest history of a majority: {me} takes it over."),
+        Message::Propose { place, .. } if step.ran_line("store") => match *place == was.length() + 1 {
             true => format!("The change comes right after {me}’s last one: {me} stores it and tells {from}."),
             false => format!("{me} has missed a change, but stores this one in its place anyway."),
         },
-        _ if step.did("deliver") => match is.delivered - was.delivered {
+        _ if step.ran_line("deliver") => match is.delivered - was.delivered {
             1 => {
                 let command = named(&is.stable.history.get(was.delivered as usize)?.command);
                 format!("{from} says that a majority has this change: {me} carries out {command}.")
             }
             _ => format!("{from} says that a majority has these changes: {me} carries them out."),
         },
-        _ if step.did("heard") => format!("{from} leads, and nothing is missing: {me} starts to wait again."),
-        _ if step.did("newer-epoch") => {
+        _ if step.ran_line("heard") => format!("{from} leads, and nothing is missing: {me} starts to wait again."),
+        _ if step.ran_line("newer-epoch") => {
             format!("{from} still leads an old epoch: {me} tells {from} that there is a newer one.")
         }
-        _ if step.did("rejoin") => {
+        _ if step.ran_line("rejoin") => {
             format!("{from} leads, and {me} lacks something: {me} asks {from} for its history.")
         }
-        Message::Commit { .. } if step.ignored().is_none() => {
+        Message::Commit { .. } if step.ignore_reason().is_none() => {
             format!("{from} leads, and a majority has the same history: {me} starts to wait again.")
         }
         _ => return None,
     })
 }
 
-fn ignored(step: &ToldStep<'_, Zab>) -> Option<String> {
-    let (me, from) = (step.me, step.from()?);
-    Some(match step.ignored()? {
+fn ignored(step: &StepView<'_, Zab>) -> Option<String> {
+    let (me, from) = (step.me, step.sender()?);
+    Some(match step.ignore_reason()? {
         "it has a leader, or wants to lead itself" => {
             format!("{from} wants to lead, but {me} has a leader or wants to lead itself.")
         }

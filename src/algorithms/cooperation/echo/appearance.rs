@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for Echo {
-    const LEARNT: &'static str =
+    const TAKEAWAY: &'static str =
         "If each answers only when its neighbours have, the last answer says that all have heard.";
     const NEXT: &'static str = "dijkstra-scholten";
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Decide];
@@ -18,7 +18,7 @@ impl Appearance for Echo {
         Role { name, style }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
@@ -44,7 +44,7 @@ impl Appearance for Echo {
             roots: vec![root],
             links: links.collect(),
             labels: ProcessId::all(view.count()).filter_map(label).collect(),
-            outside: "",
+            unlinked_label: "",
         }))
     }
 

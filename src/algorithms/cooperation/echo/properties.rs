@@ -29,15 +29,15 @@ pub fn all() -> &'static [Property<Echo>] {
                 "When a process decides, everybody whom its wave can reach has heard of it.",
                 all_have_heard,
             )
-            .in_short("it ends only when all have heard"),
+            .with_label("it ends only when all have heard"),
             Property::always(
                 "the parents form a tree",
                 "From each process the parents lead to the one who started the wave.",
                 tree,
             )
-            .in_short("all ways back lead to the start"),
+            .with_label("all ways back lead to the start"),
             Property::eventually("the wave returns", "Whoever starts a wave decides, if nobody crashes.", wave_returns)
-                .in_short("whoever begins learns the end")
+                .with_label("whoever begins learns the end")
                 .within(|view, delay| 2 * u64::from(view.count()) * delay),
         ]
     }

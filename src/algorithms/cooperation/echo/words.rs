@@ -4,13 +4,13 @@ use super::*;
 use crate::algorithms::words::neighbours;
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, Echo>) -> Option<String> {
+pub fn tell(step: &StepView<'_, Echo>) -> Option<String> {
     let (me, is) = (step.me, step.after);
     let told: Vec<ProcessId> = step.sent().map(|(to, _)| to).collect();
     let others = neighbours(&told);
     let each = if told.len() == 1 { others.clone() } else { "each".to_owned() };
     let (from, i) = match &step.cause {
-        StepCause::Request(Request::Start) if step.ignored().is_none() => {
+        StepCause::Request(Request::Start) if step.ignore_reason().is_none() => {
             return Some(format!("{me} starts a wave: {me} tells {others}, and waits to hear from {each}."));
         }
         StepCause::Message { from, message: Message::Wave { initiator } | Message::Echo { initiator, .. } } => {
@@ -18,27 +18,27 @@ pub fn tell(step: &ToldStep<'_, Echo>) -> Option<String> {
         }
         _ => return None,
     };
-    if step.ignored().is_some() {
+    if step.ignore_reason().is_some() {
         return Some(format!("{me} has decided already: what comes from {from} changes nothing."));
     }
     let wave = is.waves.get(&i)?;
     let (missing, total, several) = (neighbours(&wave.missing), wave.total, is.waves.len() > 1);
     Some(match wave.parent {
-        None if step.did("decide") && !wave.missing.is_empty() => {
+        None if step.ran_line("decide") && !wave.missing.is_empty() => {
             format!("{from} has answered, and that is enough here: {me} decides without {missing}.")
         }
-        None if step.did("decide") => {
+        None if step.ran_line("decide") => {
             format!("{me} has heard from all its neighbours: all {total} processes know, and {me}’s wave is over.")
         }
-        Some(parent) if step.did("echo") && step.did("join") => {
+        Some(parent) if step.ran_line("echo") && step.ran_line("join") => {
             format!("{me} hears of {i}’s wave, and has no other neighbour: {me} answers {parent} at once.")
         }
-        Some(parent) if step.did("echo") => match total {
+        Some(parent) if step.ran_line("echo") => match total {
             _ if several => format!("In {i}’s wave {me} has heard from all its neighbours: {me} answers {parent}."),
             1 => format!("{me} has heard from all its neighbours: {me} answers {parent}, which told {me} first."),
             _ => format!("{me} has heard from all its neighbours: {me} answers {parent}, for {total} processes."),
         },
-        _ if step.did("join") => match wave.missing.contains(&from) {
+        _ if step.ran_line("join") => match wave.missing.contains(&from) {
             true if told.is_empty() => {
                 format!("{me} hears of {i}’s wave from {from}, and waits to hear from {from} once more.")
             }

@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for WorkQueue {
-    const LEARNT: &'static str =
+    const TAKEAWAY: &'static str =
         "A task that is given out for a limited time outlives its worker, but may be done twice.";
     const NEXT: &'static str = "primary-backup";
     const CHARTED: &'static [&'static str] = &["open tasks"];
@@ -22,7 +22,7 @@ impl Appearance for WorkQueue {
         Role { name, style }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 

@@ -136,7 +136,7 @@ pub struct Options {
 }
 
 fn pays_before_storing(settings: &PlanSettings<'_>) -> bool {
-    settings.rules() < 3
+    settings.rules_version() < 3
 }
 
 impl Algorithm for WorkQueue {

@@ -55,25 +55,25 @@ pub fn all() -> &'static [Property<WorkQueue>] {
                 "The supervisor notes one result for each task, and replaces it only after its lease has run out.",
                 one_result,
             )
-            .in_short("one result for each task"),
+            .with_label("one result for each task"),
             Property::always(
                 "no stale output",
                 "The output of an earlier lease never replaces that of a later one.",
                 no_stale_output,
             )
-            .in_short("no old result replaces a new one"),
+            .with_label("no old result replaces a new one"),
             Property::always(
                 "one payment",
                 "What cannot be undone takes place at most once for each task.",
                 one_payment,
             )
-            .in_short("each task is paid only once"),
+            .with_label("each task is paid only once"),
             Property::eventually(
                 "every task is done",
                 "Each task is done some day, if the supervisor, the storage and one worker are up.",
                 every_task_is_done,
             )
-            .in_short("every task is done")
+            .with_label("every task is done")
             .within(after_all_leases),
         ]
     }

@@ -4,17 +4,17 @@ use super::*;
 use crate::algorithms::words::{listed, waited};
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, WorkQueue>) -> Option<String> {
-    let from = step.from().unwrap_or(step.me);
+pub fn tell(step: &StepView<'_, WorkQueue>) -> Option<String> {
+    let from = step.sender().unwrap_or(step.me);
     match step.after {
-        _ if step.ignored().is_some() => ignored(step),
+        _ if step.ignore_reason().is_some() => ignored(step),
         WorkQueue::Supervisor(_) => supervisor(step, from),
         WorkQueue::Storage(_) => storage(step, from),
         WorkQueue::Worker(is) => worker(step, is),
     }
 }
 
-fn supervisor(step: &ToldStep<'_, WorkQueue>, from: ProcessId) -> Option<String> {
+fn supervisor(step: &StepView<'_, WorkQueue>, from: ProcessId) -> Option<String> {
     let me = step.me;
     // Task that is lent in this step, and to whom.
     let lent = step.sent().find_map(|(to, message)| match message {
@@ -42,11 +42,11 @@ fn supervisor(step: &ToldStep<'_, WorkQueue>, from: ProcessId) -> Option<String>
                 _ => format!("{silence}: {me} puts task {task} back into the queue."),
             }
         }
-        (_, Some((task, _))) if step.did("again") => {
+        (_, Some((task, _))) if step.ran_line("again") => {
             format!("{from} asks again and seems not to have task {task}: {me} sends it once more.")
         }
         (_, Some((task, to))) => format!("{from} is free: {me} lends task {task} to {to}."),
-        _ if step.did("pull") => format!("{from} is free, but the queue is empty: {from} must wait."),
+        _ if step.ran_line("pull") => format!("{from} is free, but the queue is empty: {from} must wait."),
         (StepCause::Message { message: Message::Extend(Lease { task, .. }), .. }, _) => {
             format!("{from} still has task {task}: {me} gives {from} more time.")
         }
@@ -54,7 +54,7 @@ fn supervisor(step: &ToldStep<'_, WorkQueue>, from: ProcessId) -> Option<String>
             Some(TaskState::Done(by, known)) if (by, known) == (from, *token) => {
                 format!("{from} says once more that task {task} is done: {me} answers again.")
             }
-            Some(TaskState::Done(..)) if step.did("done") => {
+            Some(TaskState::Done(..)) if step.ran_line("done") => {
                 format!("Task {task} was done already, but {me} now notes {from}’s result in its place.")
             }
             Some(TaskState::Done(..)) => {
@@ -66,7 +66,7 @@ fn supervisor(step: &ToldStep<'_, WorkQueue>, from: ProcessId) -> Option<String>
     })
 }
 
-fn storage(step: &ToldStep<'_, WorkQueue>, from: ProcessId) -> Option<String> {
+fn storage(step: &StepView<'_, WorkQueue>, from: ProcessId) -> Option<String> {
     let me = step.me;
     let Some(WorkQueue::Storage(was)) = step.before else {
         return matches!(step.cause, StepCause::Recovery)
@@ -74,11 +74,11 @@ fn storage(step: &ToldStep<'_, WorkQueue>, from: ProcessId) -> Option<String> {
     };
     let StepCause::Message { message: Message::Put(Lease { task, token }), .. } = &step.cause else { return None };
     Some(match was.outputs.get(task).map(|output| output.token) {
-        _ if step.did("refuse") => {
+        _ if step.ran_line("refuse") => {
             format!("Task {task} has a newer result already: {me} refuses the old one of {from}.")
         }
         None => format!("The first result of task {task} has come: {me} pays for it and stores it."),
-        Some(_) if step.did("pay") => {
+        Some(_) if step.ran_line("pay") => {
             format!("{me} does not look whether task {task} is paid: {me} pays a second time.")
         }
         Some(known) if known > *token => {
@@ -89,14 +89,14 @@ fn storage(step: &ToldStep<'_, WorkQueue>, from: ProcessId) -> Option<String> {
     })
 }
 
-fn worker(step: &ToldStep<'_, WorkQueue>, is: &Worker) -> Option<String> {
+fn worker(step: &StepView<'_, WorkQueue>, is: &Worker) -> Option<String> {
     let me = step.me;
     let task = is.lease().map(|lease| lease.task);
     Some(match &step.cause {
         StepCause::Start => format!("The workers are free: each asks {SUPERVISOR} for a task."),
         StepCause::Recovery => format!("{me} is back and free: {me} asks {SUPERVISOR} for a task."),
-        _ if step.did("work") => format!("{me} has got task {} and begins to work.", task?),
-        _ if step.did("extend") => {
+        _ if step.ran_line("work") => format!("{me} has got task {} and begins to work.", task?),
+        _ if step.ran_line("extend") => {
             let tasks = step.sent().filter_map(|(_, message)| match message {
                 Message::Extend(lease) => Some(lease.task.to_string()),
                 _ => None,
@@ -106,28 +106,28 @@ fn worker(step: &ToldStep<'_, WorkQueue>, is: &Worker) -> Option<String> {
                 tasks => format!("The time for tasks {} is short: {me} asks {SUPERVISOR} for more.", listed(tasks)),
             }
         }
-        _ if step.did("put") => format!("{me} has finished task {}: {me} sends the result to {STORAGE}.", task?),
-        StepCause::Message { .. } if step.did("report") => {
+        _ if step.ran_line("put") => format!("{me} has finished task {}: {me} sends the result to {STORAGE}.", task?),
+        StepCause::Message { .. } if step.ran_line("report") => {
             format!("The result is stored: {me} tells {SUPERVISOR} that task {} is done.", task?)
         }
-        _ if step.did("report") => {
+        _ if step.ran_line("report") => {
             format!("{me} has finished task {}, keeps the result and tells {SUPERVISOR}.", task?)
         }
-        StepCause::Message { message: Message::Reply { lease, .. }, .. } if step.did("give-up") => {
+        StepCause::Message { message: Message::Reply { lease, .. }, .. } if step.ran_line("give-up") => {
             format!("{STORAGE} refuses the old result: {me} drops task {} and asks for another one.", lease.task)
         }
-        _ if step.did("idle") => format!("{me} is free again: {me} asks {SUPERVISOR} for the next task."),
-        _ if step.did("resend") && is.state == WorkerState::Idle => {
+        _ if step.ran_line("idle") => format!("{me} is free again: {me} asks {SUPERVISOR} for the next task."),
+        _ if step.ran_line("resend") && is.state == WorkerState::Idle => {
             format!("No task yet: {me} asks {SUPERVISOR} again.")
         }
-        _ if step.did("resend") => format!("No answer yet: {me} sends its message again."),
+        _ if step.ran_line("resend") => format!("No answer yet: {me} sends its message again."),
         _ => return None,
     })
 }
 
-fn ignored(step: &ToldStep<'_, WorkQueue>) -> Option<String> {
-    let (me, from) = (step.me, step.from()?);
-    Some(match step.ignored()? {
+fn ignored(step: &StepView<'_, WorkQueue>) -> Option<String> {
+    let (me, from) = (step.me, step.sender()?);
+    Some(match step.ignore_reason()? {
         "it waits for a task already" => format!("{from} asks again: {me} knows already that {from} is free."),
         "that lease is over" => {
             format!("{from} asks for more time too late: the task is no longer lent to {from}.")

@@ -3,14 +3,14 @@
 use super::*;
 
 impl Appearance for Merkle {
-    const LEARNT: &'static str = "Hashes compared from the top down lead to the few entries that differ.";
+    const TAKEAWAY: &'static str = "Hashes compared from the top down lead to the few entries that differ.";
     const NEXT: &'static str = "crdt-counters";
 
     fn role(&self) -> Role {
         Role { name: "replica", style: RoleStyle::Plain }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 

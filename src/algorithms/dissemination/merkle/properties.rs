@@ -30,19 +30,19 @@ pub fn all() -> &'static [Property<Merkle>] {
                 "Two replicas whose trees have the same root have the same entries.",
                 same_root,
             )
-            .in_short("the same hash, the same entries"),
+            .with_label("the same hash, the same entries"),
             Property::always(
                 "nothing newer is lost",
                 "No replica replaces an entry by an older version.",
                 nothing_lost,
             )
-            .in_short("nobody goes back to an old entry"),
+            .with_label("nobody goes back to an old entry"),
             Property::eventually(
                 "the copies agree",
                 "Once nobody writes any more, all replicas become the same.",
                 agree,
             )
-            .in_short("in the end all copies are equal")
+            .with_label("in the end all copies are equal")
             .within(everybody_met),
         ]
     }

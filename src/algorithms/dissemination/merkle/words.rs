@@ -3,7 +3,7 @@
 use super::*;
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, Merkle>) -> Option<String> {
+pub fn tell(step: &StepView<'_, Merkle>) -> Option<String> {
     let (me, is, was) = (step.me, step.after, step.before?);
     // Takes over an older entry: versions do not count here.
     let takes_any = is.store.iter().any(|(key, version)| was.store.get(key).is_some_and(|known| known > version));
@@ -20,7 +20,7 @@ pub fn tell(step: &ToldStep<'_, Merkle>) -> Option<String> {
         StepCause::Message { from, message: Message::Leaf { range, .. } } => {
             let keys = keys(first_leaf(&is.hashes) + range);
             let sends = step.sent().any(|(_, message)| matches!(message, Message::Newer(newer) if !newer.is_empty()));
-            match (step.did("merge"), sends) {
+            match (step.ran_line("merge"), sends) {
                 (true, _) if takes_any => {
                     format!("{me} takes over what {from} has for {keys}, and does not ask which is newer.")
                 }
@@ -49,10 +49,10 @@ pub fn tell(step: &ToldStep<'_, Merkle>) -> Option<String> {
 }
 
 /// A process compares hashes of another one with its own.
-fn compared(step: &ToldStep<'_, Merkle>, from: ProcessId, nodes: &[(u32, u64)]) -> String {
+fn compared(step: &StepView<'_, Merkle>, from: ProcessId, nodes: &[(u32, u64)]) -> String {
     let (me, hashes) = (step.me, &step.after.hashes);
     let differ = nodes.iter().filter(|(node, hash)| hashes.at(*node) != *hash).map(|(node, _)| *node);
-    match (&differ.collect::<Vec<u32>>()[..], step.did("differ")) {
+    match (&differ.collect::<Vec<u32>>()[..], step.ran_line("differ")) {
         ([], _) if nodes.iter().any(|(node, _)| *node == tree::ROOT) => {
             format!("{me} has the same hash as {from}: {me} believes that all entries are the same.")
         }

@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for Plumtree {
-    const LEARNT: &'static str =
+    const TAKEAWAY: &'static str =
         "A tree brings each message to everybody with few copies, and short notices repair it.";
     const NEXT: &'static str = "swim";
 
@@ -11,7 +11,7 @@ impl Appearance for Plumtree {
         Role { name: "member", style: RoleStyle::Plain }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 

@@ -9,19 +9,19 @@ pub fn all() -> &'static [Property<Plumtree>] {
             Property::<Plumtree>::always("no duplication", "No message is delivered twice by a process.", |view| {
                 view.ghost().duplication()
             })
-            .in_short("no message is delivered twice"),
+            .with_label("no message is delivered twice"),
             Property::<Plumtree>::always(
                 "no creation",
                 "What is delivered was broadcast by the process that it names.",
                 |view| view.ghost().creation(),
             )
-            .in_short("no message is made up"),
+            .with_label("no message is made up"),
             Property::eventually(
                 "everybody delivers",
                 "What one process has that stays up, all get to whom links lead over others that stay up.",
                 everybody_delivers,
             )
-            .in_short("what one has, all get")
+            .with_label("what one has, all get")
             .within(|view, delay| u64::from(view.count()) * (2 * view.options().patience + 3 * delay)),
         ]
     }

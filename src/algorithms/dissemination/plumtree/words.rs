@@ -4,7 +4,7 @@ use super::*;
 use crate::algorithms::words::{neighbours, waited};
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, Plumtree>) -> Option<String> {
+pub fn tell(step: &StepView<'_, Plumtree>) -> Option<String> {
     let (me, is) = (step.me, step.after);
     let told = |whole: bool| -> Vec<ProcessId> {
         let sent = step.sent().filter(|(_, message)| match message {
@@ -29,7 +29,7 @@ pub fn tell(step: &ToldStep<'_, Plumtree>) -> Option<String> {
         StepCause::Message { from, message: Message::Gossip { data, .. } } => {
             let m = name(data.key);
             match (asked, sent.is_empty(), announced.is_empty()) {
-                _ if step.did("prune") => {
+                _ if step.ran_line("prune") => {
                     format!("{me} has {m} already: {me} asks {from} to send no whole messages from now on.")
                 }
                 (Some(q), ..) => {
@@ -55,7 +55,7 @@ pub fn tell(step: &ToldStep<'_, Plumtree>) -> Option<String> {
         StepCause::Message { from, message: Message::IHave { key, .. } } => {
             let m = name(*key);
             match step.before?.missing.contains_key(key) {
-                _ if step.ignored().is_some() => {
+                _ if step.ignore_reason().is_some() => {
                     format!("{from} tells {me} that there is {m}, but {me} has {m} already: nothing to do.")
                 }
                 true => format!("{from} tells {me} too that there is {m}: {me} could ask {from} as well."),

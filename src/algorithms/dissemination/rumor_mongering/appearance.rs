@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for RumorMongering {
-    const LEARNT: &'static str = "News told to random others spreads fast, but a few may never hear it.";
+    const TAKEAWAY: &'static str = "News told to random others spreads fast, but a few may never hear it.";
     const NEXT: &'static str = "plumtree";
 
     fn role(&self) -> Role {
@@ -14,22 +14,22 @@ impl Appearance for RumorMongering {
         }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
-    fn among_many(&self) -> Role {
+    fn group_role(&self) -> Role {
         match self.known.is_empty() {
             true => Role { name: "without it", style: RoleStyle::Plain },
             false => Role { name: "with the rumour", style: RoleStyle::Informed },
         }
     }
 
-    fn held(&self, _: &Own, _: &Self::Options) -> Option<Held> {
+    fn holdings(&self, _: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
         Some(match self.known.values().next() {
-            None => Held::default(),
-            Some(spread) if spread.hot => Held::state("tells others"),
-            Some(_) => Held::settled("is silent"),
+            None => Holdings::default(),
+            Some(spread) if spread.hot => Holdings::state("tells others"),
+            Some(_) => Holdings::settled("is silent"),
         })
     }
 

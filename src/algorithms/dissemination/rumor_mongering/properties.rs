@@ -56,23 +56,23 @@ pub(super) fn properties() -> &'static [Property<RumorMongering>] {
     const {
         &[
             Property::always("no duplication", "No process delivers a rumour that it has already.", no_duplication)
-                .in_short("a known rumour is not news again"),
+                .with_label("a known rumour is not news again"),
             Property::always("no creation", "A delivered rumour was really learned by some process.", no_creation)
-                .in_short("no rumour is made up"),
+                .with_label("no rumour is made up"),
             Property::always("knowledge only grows", "What a process knows it knows for ever.", knowledge_only_grows)
-                .in_short("nobody forgets a rumour"),
+                .with_label("nobody forgets a rumour"),
             Property::always(
                 "no resurrection",
                 "A process that deleted a rumour, or heard of its deletion, never delivers it again.",
                 no_resurrection,
             )
-            .in_short("what is deleted stays deleted"),
+            .with_label("what is deleted stays deleted"),
             Property::eventually(
                 "everyone knows",
                 "Every process that is up comes to know every rumour, but for a residue that chance alone may leave.",
                 everyone_knows,
             )
-            .in_short("everybody hears the news"),
+            .with_label("everybody hears the news"),
         ]
     }
 }

@@ -23,7 +23,7 @@ fn rumor(count: u16, seed: u64, mode: i64) -> Plan {
 }
 
 fn quiet() -> Network {
-    Network { fifo: false, ..Network::of(DelayDistribution::Constant { micros: 10 * MILLISECOND }) }
+    Network { fifo: false, ..Network::reliable(DelayDistribution::Constant { micros: 10 * MILLISECOND }) }
 }
 
 fn lossy(thousandths: u16) -> Network {

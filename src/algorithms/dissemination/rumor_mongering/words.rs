@@ -4,7 +4,7 @@ use super::*;
 use crate::algorithms::words::{listed, names};
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, RumorMongering>) -> Option<String> {
+pub fn tell(step: &StepView<'_, RumorMongering>) -> Option<String> {
     let me = step.me;
     Some(match &step.cause {
         StepCause::Timer { .. } => round(step)?,
@@ -29,9 +29,9 @@ fn what(items: &[Item]) -> String {
 }
 
 /// Rumours that the process stops spreading in this step.
-fn dropped(step: &ToldStep<'_, RumorMongering>) -> Vec<Item> {
+fn dropped(step: &StepView<'_, RumorMongering>) -> Vec<Item> {
     let known = &step.after.known;
-    let dropped = step.indicated().filter_map(|indication| match indication {
+    let dropped = step.indications().filter_map(|indication| match indication {
         Indication::LoseInterest(rumor) => Some(known.get(rumor)?.item(*rumor)),
         _ => None,
     });
@@ -39,9 +39,9 @@ fn dropped(step: &ToldStep<'_, RumorMongering>) -> Vec<Item> {
 }
 
 /// A round begins: the process judges the last one, tells others and asks them.
-fn round(step: &ToldStep<'_, RumorMongering>) -> Option<String> {
+fn round(step: &StepView<'_, RumorMongering>) -> Option<String> {
     let (me, was) = (step.me, step.before?);
-    let (told, asks) = (step.did("push"), step.did("pull"));
+    let (told, asks) = (step.ran_line("push"), step.ran_line("pull"));
     let receivers: Set<ProcessId> = step.sent().map(|(to, _)| to).collect();
     let partner = match step.after.partners.is_empty() {
         true => format!("{}, chosen at random", names(&receivers)),
@@ -54,13 +54,13 @@ fn round(step: &ToldStep<'_, RumorMongering>) -> Option<String> {
     let (dropped, to) = (dropped(step), names(&receivers));
     let judged = |rumor: &u32| was.known.get(rumor).map(|spread| *spread.round);
     Some(match news {
-        Some(news) if !dropped.is_empty() && !step.did("remove") => {
+        Some(news) if !dropped.is_empty() && !step.ran_line("remove") => {
             format!("{me} tells {to} of {news}, and stops at once, whatever comes of it.")
         }
-        Some(_) if step.did("remove") && step.did("blind") => {
+        Some(_) if step.ran_line("remove") && step.ran_line("blind") => {
             format!("{me} tells {to} of {}, for the last time: {me} stops telling others.", what(&dropped))
         }
-        _ if step.did("remove") => {
+        _ if step.ran_line("remove") => {
             let needed = dropped.iter().any(|item| judged(&item.rumor).is_some_and(|round| round.needed));
             let dropped = what(&dropped);
             match needed {
@@ -71,7 +71,7 @@ fn round(step: &ToldStep<'_, RumorMongering>) -> Option<String> {
         Some(news) if told && asks => {
             format!("The next round begins: {me} tells {partner}, of {news}, and asks for news.")
         }
-        Some(news) if step.did("blind") => {
+        Some(news) if step.ran_line("blind") => {
             format!("The next round begins: {me} tells {partner}, of {news}. Nobody answers here.")
         }
         Some(news) => format!("The next round begins: {me} tells {partner}, of {news}."),
@@ -80,7 +80,7 @@ fn round(step: &ToldStep<'_, RumorMongering>) -> Option<String> {
     })
 }
 
-fn received(step: &ToldStep<'_, RumorMongering>, from: ProcessId, message: &Message) -> Option<String> {
+fn received(step: &StepView<'_, RumorMongering>, from: ProcessId, message: &Message) -> Option<String> {
     let (me, was) = (step.me, step.before?);
     let (Message::Push(items)
     | Message::Fresh(items)
@@ -88,7 +88,7 @@ fn received(step: &ToldStep<'_, RumorMongering>, from: ProcessId, message: &Mess
     | Message::PullRequest(items)
     | Message::PullResponse(items)) = message;
     let told = what(items);
-    match step.ignored() {
+    match step.ignore_reason() {
         Some("heard it before") => {
             return Some(format!("{me} knows of {told} already, but does not tell {from} so: nothing changes."));
         }
@@ -107,7 +107,7 @@ fn received(step: &ToldStep<'_, RumorMongering>, from: ProcessId, message: &Mess
     let new: Vec<Item> = items.iter().copied().filter(|item| was.is_news(*item)).collect();
     let deleted_rumor = new.iter().find(|item| item.dead).map(|item| item.rumor);
     Some(match message {
-        Message::PullRequest(_) if step.did("wake") => {
+        Message::PullRequest(_) if step.ran_line("wake") => {
             format!("{from} asks {me} for news, but knows more than {me} itself: {me} goes on asking others.")
         }
         Message::PullRequest(_) => {
@@ -126,7 +126,7 @@ fn received(step: &ToldStep<'_, RumorMongering>, from: ProcessId, message: &Mess
         Message::Fresh(_) => {
             format!("{from} did not know of {told} yet, but {me} has stopped telling others: nothing changes.")
         }
-        Message::Stale(_) if step.did("remove") => {
+        Message::Stale(_) if step.ran_line("remove") => {
             format!("{from} knew of {} already: {me} stops telling others.", what(&dropped(step)))
         }
         Message::Stale(_) => {
@@ -142,7 +142,7 @@ fn received(step: &ToldStep<'_, RumorMongering>, from: ProcessId, message: &Mess
             Some(rumor) => {
                 format!("{me} hears that r{rumor} is deleted: {me} will take no old copy, and spreads the news.")
             }
-            None if step.did("again") => {
+            None if step.ran_line("again") => {
                 format!("{me} has only just heard of {told}: {me} still tells {from} that it was news.")
             }
             None => format!("{me} knew of {told} already: {me} tells {from} so."),

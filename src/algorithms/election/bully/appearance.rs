@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for Bully {
-    const LEARNT: &'static str = "The highest process that is up will lead, as long as every reply comes in time.";
+    const TAKEAWAY: &'static str = "The highest process that is up will lead, as long as every reply comes in time.";
     const NEXT: &'static str = "chang-roberts";
     const HAS_LEADER: bool = true;
 
@@ -17,7 +17,7 @@ impl Appearance for Bully {
         Role { name, style }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 

@@ -12,21 +12,21 @@ pub fn all() -> &'static [Property<Bully>] {
                  predecessor, until its announcement arrives.",
                 one_leader,
             )
-            .in_short("only one may lead")
-            .reading(|view| Evidence::against(view, |a, b| a.leads() && b.leads())),
+            .with_label("only one may lead")
+            .with_evidence(|view| Evidence::find_conflict(view, |a, b| a.leads() && b.leads())),
             Property::always(
                 "no higher process is passed over",
                 "Nobody leads while a higher process is up that has never crashed.",
                 nobody_passed_over,
             )
-            .in_short("nobody leads below a higher one")
-            .reading(higher_one),
+            .with_label("nobody leads below a higher one")
+            .with_evidence(higher_one),
             Property::eventually(
                 "everybody follows the highest",
                 "Once the crash of a leader is noticed, all processes that are up follow the highest of them.",
                 everybody_follows_the_highest,
             )
-            .in_short("in the end the highest leads")
+            .with_label("in the end the highest leads")
             .within(last_election),
         ]
     }

@@ -4,28 +4,28 @@ use super::*;
 use crate::algorithms::words::{names_or, waited};
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, Bully>) -> Option<String> {
+pub fn tell(step: &StepView<'_, Bully>) -> Option<String> {
     let (me, is) = (step.me, step.after);
     let was = step.before.unwrap_or(is);
-    let from = step.from().unwrap_or(me);
-    if let Some(reason) = step.ignored() {
+    let from = step.sender().unwrap_or(me);
+    if let Some(reason) = step.ignore_reason() {
         return ignored(step, from, reason);
     }
     let is_highest = me.0 + 1 == step.processes;
     let higher = names_or((me.0 + 1..step.processes).map(ProcessId), &format!("all above {me}"));
     let lower = names_or((0..me.0).map(ProcessId), &format!("all below {me}"));
-    let (asks, wins, time) = (step.did("start"), step.did("win"), waited(step));
+    let (asks, wins, time) = (step.ran_line("start"), step.ran_line("win"), waited(step));
     Some(match step.cause {
-        _ if step.did("take-over") && wins && !is_highest => {
+        _ if step.ran_line("take-over") && wins && !is_highest => {
             format!("{me} replies to {from}, asks {higher}, but does not wait for a reply: {me} leads.")
         }
-        _ if step.did("take-over") && wins && was.leads() => {
+        _ if step.ran_line("take-over") && wins && was.leads() => {
             format!("{me} replies to {from}: {me} is up and leads, and tells {lower} so once more.")
         }
-        _ if step.did("take-over") && wins => {
+        _ if step.ran_line("take-over") && wins => {
             format!("{me} replies to {from}, and nobody is above {me}: {me} leads, and tells {lower}.")
         }
-        _ if step.did("take-over") => {
+        _ if step.ran_line("take-over") => {
             format!("{me} is above {from}: {me} replies, and now asks {higher} itself.")
         }
         _ if asks && wins && !is_highest => {
@@ -39,30 +39,30 @@ pub fn tell(step: &ToldStep<'_, Bully>) -> Option<String> {
         _ if asks && wins => {
             format!("{me} knows of no leader, and nobody is above {me}: {me} leads, and tells {lower}.")
         }
-        _ if step.did("notice") => match was.leader {
+        _ if step.ran_line("notice") => match was.leader {
             Some(leader) => format!("{me} believes that its leader {leader} is down, and asks {higher} for a reply."),
             None => format!("{me} knows of no leader, and asks {higher} for a reply."),
         },
-        _ if step.did("again") => format!("No new leader has come within {time}: {me} asks {higher} again."),
-        _ if step.did("answer") && was.state == State::Normal => {
+        _ if step.ran_line("again") => format!("No new leader has come within {time}: {me} asks {higher} again."),
+        _ if step.ran_line("answer") && was.state == State::Normal => {
             format!("{me} replies to {from} that it is up, and does nothing more.")
         }
-        _ if step.did("answer") => {
+        _ if step.ran_line("answer") => {
             format!("{me} replies to {from}, and asks nobody again: {me} is taking part already.")
         }
-        _ if step.did("alive") => {
+        _ if step.ran_line("alive") => {
             format!("{from} has replied and is above {me}: {me} does not lead, and waits for a new leader.")
         }
         _ if wins && me.0 > 0 => {
             format!("Nobody above {me} has replied within {time}: {me} leads, and tells {lower}.")
         }
         _ if wins => format!("Nobody above {me} has replied within {time}: {me} leads."),
-        _ if step.did("follow") => format!("{from} says that it leads: {me} follows {from}."),
+        _ if step.ran_line("follow") => format!("{from} says that it leads: {me} follows {from}."),
         _ => return None,
     })
 }
 
-fn ignored(step: &ToldStep<'_, Bully>, from: ProcessId, reason: &str) -> Option<String> {
+fn ignored(step: &StepView<'_, Bully>, from: ProcessId, reason: &str) -> Option<String> {
     let me = step.me;
     Some(match reason {
         "another process has answered already" => {

@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for ChangRoberts {
-    const LEARNT: &'static str = "On a ring, only the greatest number gets all the way round: its process leads.";
+    const TAKEAWAY: &'static str = "On a ring, only the greatest number gets all the way round: its process leads.";
     const NEXT: &'static str = "raft";
     const IN_RING: bool = true;
     const HAS_LEADER: bool = true;
@@ -18,7 +18,7 @@ impl Appearance for ChangRoberts {
         Role { name, style }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 

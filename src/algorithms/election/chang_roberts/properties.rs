@@ -29,26 +29,26 @@ pub fn all() -> &'static [Property<ChangRoberts>] {
     const {
         &[
             Property::always("one leader", "At most one process ever takes itself for the leader.", one_leader)
-                .in_short("only one may lead")
-                .reading(|view| Evidence::between(view.ghost().first.zip(view.ghost().second))),
+                .with_label("only one may lead")
+                .with_evidence(|view| Evidence::between(view.ghost().first.zip(view.ghost().second))),
             Property::always(
                 "the greatest leads",
                 "Whoever is announced as the leader has the greatest identifier of all.",
                 the_greatest_leads,
             )
-            .in_short("the greatest number leads"),
+            .with_label("the greatest number leads"),
             Property::always(
                 "few messages",
                 "One election costs at most N(N+1)/2 ELECTION messages, if the links keep order.",
                 few_messages,
             )
-            .in_short("there is a limit to the messages"),
+            .with_label("there is a limit to the messages"),
             Property::eventually(
                 "everyone knows the leader",
                 "Once an election has started, every process learns who leads, if nobody crashes.",
                 everyone_knows_the_leader,
             )
-            .in_short("in the end all know who leads")
+            .with_label("in the end all know who leads")
             .within(two_laps_and_one),
         ]
     }

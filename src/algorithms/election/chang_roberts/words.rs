@@ -3,33 +3,33 @@
 use super::*;
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, ChangRoberts>) -> Option<String> {
+pub fn tell(step: &StepView<'_, ChangRoberts>) -> Option<String> {
     let (me, id, was) = (step.me, step.after.id, step.before?);
     let next = ProcessId((me.0 + 1) % step.processes);
     Some(match step.cause {
         StepCause::Message { message: Message::Election(j), .. } => match j {
-            _ if step.did("win") => {
+            _ if step.ran_line("win") => {
                 format!("Its own number, {id}, comes to {me}: nobody seems to be greater, so {me} leads.")
             }
-            j if step.did("forward") && *j < id => {
+            j if step.ran_line("forward") && *j < id => {
                 format!("{j} is smaller than {me}’s own {id}, and {me} passes the {j} on anyway.")
             }
-            j if step.did("forward") => {
+            j if step.ran_line("forward") => {
                 format!("{j} is greater than {me}’s own {id}: {me} passes the {j} on to {next}.")
             }
-            j if step.did("replace") && was.participant => {
+            j if step.ran_line("replace") && was.participant => {
                 format!("{j} is smaller than {me}’s own {id}: {me} sends its {id} round once more.")
             }
-            j if step.did("replace") => {
+            j if step.ran_line("replace") => {
                 format!("{me}’s own {id} is greater than {j}: {me} sends the {id} on, and the {j} ends here.")
             }
             j => format!("{j} is smaller than {me}’s own {id}, so the {j} cannot win: it ends here."),
         },
-        StepCause::Message { message: Message::Elected(j), .. } => match step.did("done") {
+        StepCause::Message { message: Message::Elected(j), .. } => match step.ran_line("done") {
             true => format!("The news that {j} leads reaches {me}, which is {j} itself: the news ends here."),
             false => format!("{me} hears that {j} leads, and tells {next}."),
         },
-        StepCause::Request(Request::Start) => match step.ignored() {
+        StepCause::Request(Request::Start) => match step.ignore_reason() {
             Some(_) => format!("{me} takes part in an election already: nothing new begins."),
             None => format!("{me} wants a leader, and sends its own number, {id}, to {next}."),
         },

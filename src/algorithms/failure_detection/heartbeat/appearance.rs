@@ -3,14 +3,14 @@
 use super::*;
 
 impl Appearance for Heartbeat {
-    const LEARNT: &'static str = "Silence alone cannot tell a process that has crashed from one that is slow.";
+    const TAKEAWAY: &'static str = "Silence alone cannot tell a process that has crashed from one that is slow.";
     const NEXT: &'static str = "phi-accrual";
 
     fn role(&self) -> Role {
         Role { name: "monitor", style: RoleStyle::Plain }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 

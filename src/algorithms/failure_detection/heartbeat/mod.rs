@@ -35,7 +35,7 @@ pub struct Heartbeat {
     /// Number of suspicions that were taken back.
     mistakes: u32,
     /// When it took back the last of them, on its own clock.
-    corrected: Aside<Option<Time>>,
+    corrected: Unhashed<Option<Time>>,
     /// Outside the model: the process is back after a crash.
     recovered: bool,
 }
@@ -101,7 +101,7 @@ impl Algorithm for Heartbeat {
     type Stable = (); // Crash-stop: nobody comes back.
     type Options = Options;
     /// When a suspicion was taken back last, by any process.
-    type Ghost = Aside<Option<Time>>;
+    type Ghost = Unhashed<Option<Time>>;
 
     const CARD: Card = CARD;
 
@@ -115,7 +115,7 @@ impl Algorithm for Heartbeat {
             last: Map::new(),
             suspected: Map::new(),
             mistakes: 0,
-            corrected: Aside(None),
+            corrected: Unhashed(None),
             recovered: false,
         };
         if push {
@@ -178,7 +178,7 @@ impl Algorithm for Heartbeat {
         properties::all()
     }
 
-    fn observe(ghost: &mut Aside<Option<Time>>, _: ProcessId, state: &Self, _: &Indication) {
+    fn observe(ghost: &mut Unhashed<Option<Time>>, _: ProcessId, state: &Self, _: &Indication) {
         ghost.0 = ghost.0.max(state.corrected.0);
     }
 }
@@ -265,7 +265,7 @@ impl Heartbeat {
     fn restore(&mut self, q: ProcessId, ctx: &mut Ctx<'_>) {
         self.suspected.remove(&q);
         self.mistakes += 1;
-        self.corrected = Aside(Some(ctx.now()));
+        self.corrected = Unhashed(Some(ctx.now()));
         ctx.indicate(Indication::Restore(q));
     }
 

@@ -12,7 +12,7 @@ pub fn all() -> &'static [Property<Heartbeat>] {
                 "P: nobody is suspected who has not crashed. ◇P: the same from some time on.",
                 strong_accuracy,
             )
-            .in_short("only the crashed are suspected")
+            .with_label("only the crashed are suspected")
             .under(Synchrony::Synchronous, FailureModel::CrashStop)
             .unless(not_always),
             Property::eventually(
@@ -20,7 +20,7 @@ pub fn all() -> &'static [Property<Heartbeat>] {
                 "Whoever crashes is suspected by every correct process some day, and from then on for ever.",
                 strong_completeness,
             )
-            .in_short("all notice a crash")
+            .with_label("all notice a crash")
             .under(Synchrony::Asynchronous, FailureModel::CrashStop)
             .within(detection),
             Property::eventually(
@@ -28,7 +28,7 @@ pub fn all() -> &'static [Property<Heartbeat>] {
                 "From some time on no correct process is suspected by any other.",
                 eventual_strong_accuracy,
             )
-            .in_short("who is up is trusted in the end")
+            .with_label("who is up is trusted in the end")
             .within(learning),
         ]
     }

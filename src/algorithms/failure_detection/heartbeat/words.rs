@@ -4,36 +4,36 @@ use super::*;
 use crate::algorithms::words::{names, waited};
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, Heartbeat>) -> Option<String> {
+pub fn tell(step: &StepView<'_, Heartbeat>) -> Option<String> {
     let (me, is, time) = (step.me, step.after, waited(step));
     let was = step.before.unwrap_or(is);
-    let from = step.from().unwrap_or(me);
-    if let Some(reason) = step.ignored() {
-        return ignored(me, step.from()?, reason);
+    let from = step.sender().unwrap_or(me);
+    if let Some(reason) = step.ignore_reason() {
+        return ignored(me, step.sender()?, reason);
     }
     let new = names(is.suspected.keys().filter(|q| !was.suspected.contains_key(*q)));
     let back = names(was.suspected.keys().filter(|q| !is.suspected.contains_key(*q)));
     let timeout = Time(is.timeout.get(&from).copied().unwrap_or(is.period));
     Some(match &step.cause {
-        StepCause::Start if step.did("ping") => format!("{me} asks all others whether they are up."),
+        StepCause::Start if step.ran_line("ping") => format!("{me} asks all others whether they are up."),
         StepCause::Start => format!("{me} tells all others that it is up."),
-        _ if step.did("suspect") && step.did("restore") => {
+        _ if step.ran_line("suspect") && step.ran_line("restore") => {
             format!("After a reply, {me} trusts {back} again. Without one, {me} now suspects {new}.")
         }
-        _ if step.did("suspect") => {
+        _ if step.ran_line("suspect") => {
             format!("No reply within {time}: {me} now suspects {new}, and asks all again.")
         }
-        _ if step.did("restore") && is.period == was.period => {
+        _ if step.ran_line("restore") && is.period == was.period => {
             format!("After a reply, {me} trusts {back} again, but does not wait longer than before.")
         }
-        _ if step.did("restore") => {
+        _ if step.ran_line("restore") => {
             let period = Time(is.period);
             format!("After a reply, {me} trusts {back} again, and from now on waits {period} each time.")
         }
-        _ if step.did("mistaken") => {
+        _ if step.ran_line("mistaken") => {
             format!("{from} is up after all: {me} trusts {from} again, and now waits up to {timeout}.")
         }
-        StepCause::Timer { .. } if step.did("ping") => match is.suspected.is_empty() {
+        StepCause::Timer { .. } if step.ran_line("ping") => match is.suspected.is_empty() {
             true => format!("{me} has a reply from all others: {me} suspects nobody, and asks all again."),
             false => {
                 let suspected = names(is.suspected.keys());
@@ -43,20 +43,20 @@ pub fn tell(step: &ToldStep<'_, Heartbeat>) -> Option<String> {
         StepCause::Message { message: Message::Ping(_), .. } => {
             format!("{from} asks whether {me} is up: {me} replies.")
         }
-        StepCause::Message { message: Message::Ack(seq), .. } if step.did("alive") => {
+        StepCause::Message { message: Message::Ack(seq), .. } if step.ran_line("alive") => {
             match is.suspected.contains_key(&from) {
                 _ if *seq != is.seq => format!("This reply of {from} is old, but {me} counts it as a new one."),
                 true => format!("{from} replies, although {me} suspects {from}: {me} will soon trust {from} again."),
                 false => format!("{from} has replied to {me} in time: {me} does not suspect {from}."),
             }
         }
-        _ if step.did("late") => {
+        _ if step.ran_line("late") => {
             format!("{from}’s reply comes late, but shows that {from} is up: {me} will soon trust {from} again.")
         }
-        StepCause::Timer { .. } if step.did("beat") => {
+        StepCause::Timer { .. } if step.ran_line("beat") => {
             format!("{time} are over: {me} tells all others that it is up.")
         }
-        _ if step.did("heard") => {
+        _ if step.ran_line("heard") => {
             format!("{from} was up when it sent this: {me} now waits up to {timeout} for the next sign.")
         }
         StepCause::Timer { timer: Timer::Deadline(q), .. } => {

@@ -3,14 +3,15 @@
 use super::*;
 
 impl Appearance for PhiAccrual {
-    const LEARNT: &'static str = "Suspicion can grow by degrees: faster where signs came regularly, slower where not.";
+    const TAKEAWAY: &'static str =
+        "Suspicion can grow by degrees: faster where signs came regularly, slower where not.";
     const NEXT: &'static str = "swim";
 
     fn role(&self) -> Role {
         Role { name: "monitor", style: RoleStyle::Plain }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 

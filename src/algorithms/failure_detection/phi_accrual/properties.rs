@@ -11,14 +11,14 @@ pub fn all() -> &'static [Property<PhiAccrual>] {
                 "Whoever crashes is suspected by all who are up, soon after its heartbeats stop.",
                 completeness,
             )
-            .in_short("all notice a crash")
+            .with_label("all notice a crash")
             .within(|view, delay| 4 * (view.options().period + delay) + 9 * view.options().deviation.max(delay)),
             Property::eventually(
                 "eventual accuracy",
                 "Once the links are steady, nobody who is up is suspected.",
                 accuracy,
             )
-            .in_short("who is up is trusted in the end")
+            .with_label("who is up is trusted in the end")
             .within(|view, delay| 10 * (view.options().period + delay)),
         ]
     }

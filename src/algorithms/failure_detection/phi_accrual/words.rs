@@ -4,19 +4,19 @@ use super::*;
 use crate::algorithms::words::waited;
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, PhiAccrual>) -> Option<String> {
+pub fn tell(step: &StepView<'_, PhiAccrual>) -> Option<String> {
     let (me, is) = (step.me, step.after);
     Some(match step.cause {
         StepCause::Start => format!("{me} tells all others that it is up, and will do so again and again."),
         StepCause::Timer { timer: Timer::Beat, early: false, .. } => {
             format!("Every {} {me} tells all others that it is up.", waited(step))
         }
-        StepCause::Timer { timer: Timer::Level(p), .. } if step.ignored().is_some() => {
+        StepCause::Timer { timer: Timer::Level(p), .. } if step.ignore_reason().is_some() => {
             format!("{me} believes already that {p} is down: nothing changes.")
         }
         StepCause::Timer { timer: Timer::Level(p), waited, early: false } => {
             let watched = step.before?.others.get(&p)?;
-            let phi = step.indicated().find_map(|indication| match indication {
+            let phi = step.indications().find_map(|indication| match indication {
                 Indication::Doubts { phi, .. } => Some(*phi),
                 _ => None,
             });
@@ -46,13 +46,13 @@ pub fn tell(step: &ToldStep<'_, PhiAccrual>) -> Option<String> {
         StepCause::Message { from, .. } => {
             let (was, is) = (step.before?.others.get(&from)?, is.others.get(&from)?);
             match was.last {
-                _ if step.did("outage") => {
+                _ if step.ran_line("outage") => {
                     format!(
                         "{from} is up after all: {me} trusts {from} again, and does not count this silence as usual."
                     )
                 }
                 None => format!("{me} hears from {from} for the first time, and waits for the next heartbeat."),
-                Some(_) if step.indicated().next().is_some() => {
+                Some(_) if step.indications().next().is_some() => {
                     format!("{from} is up after all: {me} trusts {from} again, but now counts long silence as usual.")
                 }
                 Some(last) => {

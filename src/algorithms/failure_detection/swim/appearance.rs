@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for Swim {
-    const LEARNT: &'static str = "Before a member is removed, others try to reach it too, and it may still object.";
+    const TAKEAWAY: &'static str = "Before a member is removed, others try to reach it too, and it may still object.";
     const NEXT: &'static str = "rumor-mongering";
     const CHARTED: &'static [&'static str] = &["suspected"];
 
@@ -17,13 +17,13 @@ impl Appearance for Swim {
         }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
     /// Only the members of whom there is something to tell.
-    fn held(&self, own: &Own, _: &Self::Options) -> Option<Held> {
-        Some(Held::of(&self.summary(own.processes)))
+    fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
+        Some(Holdings::from_summary(&self.summary(own.processes)))
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {

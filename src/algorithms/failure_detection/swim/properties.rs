@@ -11,23 +11,23 @@ pub fn all() -> &'static [Property<Swim>] {
                 "While every answer comes within a period, nobody is removed who has not crashed.",
                 accuracy,
             )
-            .in_short("only the crashed are removed")
+            .with_label("only the crashed are removed")
             .unless(not_certain),
             Property::always(
                 "own incarnation",
                 "Nobody knows a greater incarnation number of a member than the member itself.",
                 own_incarnation,
             )
-            .in_short("only its owner raises a number"),
+            .with_label("only its owner raises a number"),
             Property::eventually(
                 "strong completeness",
                 "Whoever crashes is removed by every other member some day.",
                 strong_completeness,
             )
-            .in_short("all remove who has crashed")
+            .with_label("all remove who has crashed")
             .within(detection),
             Property::eventually("suspicions end", "Whoever is up is trusted by all members some day.", suspicions_end)
-                .in_short("all trust who is up"),
+                .with_label("all trust who is up"),
         ]
     }
 }

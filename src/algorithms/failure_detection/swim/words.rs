@@ -4,21 +4,21 @@ use super::*;
 use crate::algorithms::words::{names, waited};
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, Swim>) -> Option<String> {
+pub fn tell(step: &StepView<'_, Swim>) -> Option<String> {
     let (me, is, time) = (step.me, step.after, waited(step));
-    if let Some(reason) = step.ignored() {
+    if let Some(reason) = step.ignore_reason() {
         return (reason == "it is no member any more").then(|| format!("{me} has been removed: {me} answers nobody."));
     }
     let next = is.probe.map(|probe| probe.target);
     Some(match &step.cause {
         StepCause::Start => "All members are up, and each pings one other to see whether it answers.".to_owned(),
         StepCause::Recovery => format!("{me} is back: {me} pings {}.", next?),
-        StepCause::Timer { timer: Timer::Period, .. } => match (step.did("suspect"), next) {
+        StepCause::Timer { timer: Timer::Period, .. } => match (step.ran_line("suspect"), next) {
             (true, _) => unanswered(step)?,
             (false, Some(next)) => format!("{me} begins a new round and pings {next}."),
             (false, None) => format!("{me} begins a new round, but nobody is left to ping."),
         },
-        StepCause::Timer { timer: Timer::Suspicion(member), .. } if step.did("adopt-failed") => {
+        StepCause::Timer { timer: Timer::Suspicion(member), .. } if step.ran_line("adopt-failed") => {
             format!(
                 "{me} has suspected {member} for {time}, and hears nothing newer of {member}: {me} removes {member}."
             )
@@ -36,12 +36,14 @@ pub fn tell(step: &ToldStep<'_, Swim>) -> Option<String> {
 }
 
 /// A round is over in which a member has not answered.
-fn unanswered(step: &ToldStep<'_, Swim>) -> Option<String> {
+fn unanswered(step: &StepView<'_, Swim>) -> Option<String> {
     let (me, was) = (step.me, step.before?);
     let member = was.probe?.target;
     Some(match was.members.get(&member)?.status {
-        _ if step.did("adopt-failed") => format!("{me} has no answer from {member}: {me} removes {member} at once."),
-        _ if step.did("adopt-suspect") => format!("{me} has no answer from {member}: {me} suspects {member}."),
+        _ if step.ran_line("adopt-failed") => {
+            format!("{me} has no answer from {member}: {me} removes {member} at once.")
+        }
+        _ if step.ran_line("adopt-suspect") => format!("{me} has no answer from {member}: {me} suspects {member}."),
         Status::Failed => {
             format!("{me} has no answer from {member}, which it has removed already: nothing changes.")
         }
@@ -50,10 +52,10 @@ fn unanswered(step: &ToldStep<'_, Swim>) -> Option<String> {
 }
 
 /// What a process has learnt of the members; of several, one is told.
-fn news(step: &ToldStep<'_, Swim>, from: ProcessId) -> Option<String> {
+fn news(step: &StepView<'_, Swim>, from: ProcessId) -> Option<String> {
     let (me, is, was) = (step.me, step.after, step.before?);
     let inc = is.incarnation;
-    if step.did("refute") {
+    if step.ran_line("refute") {
         return Some(match inc == was.incarnation {
             true => {
                 format!("{me} hears that others suspect it: {me} says that it is alive, but with its old number {inc}.")
@@ -63,7 +65,7 @@ fn news(step: &ToldStep<'_, Swim>, from: ProcessId) -> Option<String> {
             }
         });
     }
-    if step.did("leave") {
+    if step.ran_line("leave") {
         return Some(format!("{me} hears that the others have removed it: {me} stops."));
     }
     let changed = is.members.iter().filter_map(|(member, belief)| {
@@ -84,7 +86,7 @@ fn news(step: &ToldStep<'_, Swim>, from: ProcessId) -> Option<String> {
     })
 }
 
-fn received(step: &ToldStep<'_, Swim>, from: ProcessId, message: &Message) -> Option<String> {
+fn received(step: &StepView<'_, Swim>, from: ProcessId, message: &Message) -> Option<String> {
     let me = step.me;
     let target = step.after.probe.map(|probe| probe.target);
     Some(match message {
@@ -96,7 +98,7 @@ fn received(step: &ToldStep<'_, Swim>, from: ProcessId, message: &Message) -> Op
         Message::Ack { asker: Some(asker), .. } if *asker != me => {
             format!("{from} has answered {me}, which had asked for {asker}: {me} passes the answer on.")
         }
-        Message::Ack { .. } if step.did("late") => {
+        Message::Ack { .. } if step.ran_line("late") => {
             format!("{me} does not wait for this answer any more: only the news in it counts.")
         }
         Message::Ack { .. } => match target? {

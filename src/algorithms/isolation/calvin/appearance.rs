@@ -4,7 +4,7 @@ use super::transaction::account;
 use super::*;
 
 impl Appearance for Calvin {
-    const LEARNT: &'static str = "Where the order is fixed first and the code is deterministic, nobody has to vote.";
+    const TAKEAWAY: &'static str = "Where the order is fixed first and the code is deterministic, nobody has to vote.";
     const NEXT: &'static str = "ramp-fast";
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Decide, IndicationKind::Abort];
 
@@ -17,19 +17,20 @@ impl Appearance for Calvin {
         Role { name, style }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
     /// The balance; and dashed, the transactions that are still to run, in their order.
-    fn held(&self, _: &Own, _: &Options) -> Option<Held> {
+    fn holdings(&self, _: &LocalEnv, _: &Options) -> Option<Holdings> {
         if self.place.is_spare() {
-            return Some(Held::state("spare"));
+            return Some(Holdings::state("spare"));
         }
-        let mut held = Held::cells([HeldCell::new("", format!("{}={}", account(self.place.partition), self.balance))]);
+        let mut held =
+            Holdings::cells([HeldCell::new("", format!("{}={}", account(self.place.partition), self.balance))]);
         let batched = self.batches.iter().flat_map(|batch| &batch.transactions);
         for transaction in self.queue.iter().chain(batched).chain(&self.collected) {
-            held.cells.push(HeldCell::open("", transaction));
+            held.cells.push(HeldCell::pending("", transaction));
         }
         Some(held)
     }

@@ -11,20 +11,20 @@ pub fn all() -> &'static [Property<Calvin>] {
                 "All copies of a partition run the same transactions in the same order, with the same results.",
                 replicas_agree,
             )
-            .in_short("all copies must agree")
-            .reading(|view| Evidence::against(view, differ)),
+            .with_label("all copies must agree")
+            .with_evidence(|view| Evidence::find_conflict(view, differ)),
             Property::always(
                 "serializable",
                 "Every node comes to what one machine would that runs the logged transactions one after the other.",
                 serializable,
             )
-            .in_short("all must follow the log"),
+            .with_label("all must follow the log"),
             Property::eventually(
                 "every transaction ends",
                 "Every logged transaction is run by all its participants, in every replica.",
                 every_transaction_ends,
             )
-            .in_short("every transaction ends"),
+            .with_label("every transaction ends"),
         ]
     }
 }

@@ -4,24 +4,24 @@ use super::transaction::account;
 use super::*;
 use crate::algorithms::words::{listed, names};
 
-type Told<'a> = ToldStep<'a, Calvin>;
+type Told<'a> = StepView<'a, Calvin>;
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &Told<'_>) -> Option<String> {
     let (me, is) = (step.me, step.after);
-    if step.did("recover") && !is.place.is_spare() {
+    if step.ran_line("recover") && !is.place.is_spare() {
         return Some(format!("{me} has only its input log: it starts over, and asks for all that it was sent."));
     }
     let was = step.before?;
     let cause = match &step.cause {
-        StepCause::Request(_) if step.ignored().is_some() => {
+        StepCause::Request(_) if step.ignore_reason().is_some() => {
             return Some(format!("{me} is no master: it takes no transactions."));
         }
         StepCause::Request(_) => return Some(collected(me, *is.collected.last()?)),
         StepCause::Message { from, message: Message::Batch { batch } } if batch.epoch <= was.scheduled => {
             return Some(format!("{me} has ordered epoch {} already, and ignores {from}’s batch.", batch.epoch));
         }
-        StepCause::Message { from, .. } if step.ignored().is_some() => {
+        StepCause::Message { from, .. } if step.ignore_reason().is_some() => {
             return Some(format!("{me} has this from {from} already: nothing is run twice."));
         }
         StepCause::Message { from, message } => match message {
@@ -41,11 +41,13 @@ pub fn tell(step: &Told<'_>) -> Option<String> {
                 read
             }
             Message::Replicate { .. } => format!("{me} logs {from}’s batch and passes it on"),
-            Message::Batch { .. } if step.did("close") && was.collected.is_empty() => {
+            Message::Batch { .. } if step.ran_line("close") && was.collected.is_empty() => {
                 format!("{me} answers with an empty batch")
             }
-            Message::Batch { .. } if step.did("close") => format!("{me} answers with its own batch"),
-            Message::Batch { .. } if step.did("schedule") => format!("{me} has all batches of epoch {}", is.scheduled),
+            Message::Batch { .. } if step.ran_line("close") => format!("{me} answers with its own batch"),
+            Message::Batch { .. } if step.ran_line("schedule") => {
+                format!("{me} has all batches of epoch {}", is.scheduled)
+            }
             Message::Batch { .. } => format!("{me} keeps {from}’s batch"),
         },
         StepCause::Timer { timer: Timer::EpochEnds, .. } => {
@@ -79,14 +81,14 @@ fn consequence(step: &Told<'_>, was: &Calvin) -> String {
         (&[one], _) => match one.balance_after(here, was.balance, is.remote_read(one).unwrap_or(0)) {
             None => format!("{me} aborts {one}, as {} has too little{next}", account(one.home)),
             Some(due) if due > balance => format!("{me} runs {one}, and draws a fee of {}", due - balance),
-            Some(_) if step.did("reads") => {
+            Some(_) if step.ran_line("reads") => {
                 format!("{me} knows both, and commits {one} without a vote: {name}={balance}{next}")
             }
             Some(_) => format!("{me} runs {one}: {name}={balance}{next}"),
         },
         ([_, ..], _) => format!("{me} runs {} in order: {name}={balance}", transactions(&ran)),
         ([], [first, second, ..]) if was.queue.is_empty() => format!("{first} comes before {second}, and locks {name}"),
-        ([], [first]) if step.did("serve") => format!("{first} locks {name}, and {me} sends {name}={balance}"),
+        ([], [first]) if step.ran_line("serve") => format!("{first} locks {name}, and {me} sends {name}={balance}"),
         ([], [first]) if was.queue.is_empty() => format!("{first} locks {name}, and waits for a read"),
         ([], [first, .., last]) if is.queue.len() > was.queue.len() => {
             format!("{last} has to wait: {first} has locked {name}")

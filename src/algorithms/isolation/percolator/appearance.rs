@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for Percolator {
-    const LEARNT: &'static str = "One row decides for all, so anybody can finish what a crashed client has begun.";
+    const TAKEAWAY: &'static str = "One row decides for all, so anybody can finish what a crashed client has begun.";
     const NEXT: &'static str = "spanner-commit-wait";
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Decide, IndicationKind::Deliver];
 
@@ -18,23 +18,23 @@ impl Appearance for Percolator {
         Role { name, style }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
     /// What is visible; and dashed, what is locked and not visible yet.
-    fn held(&self, _: &Own, _: &Options) -> Option<Held> {
+    fn holdings(&self, _: &LocalEnv, _: &Options) -> Option<Holdings> {
         Some(match self {
-            Self::Oracle(last) => Held::result("last:", last),
+            Self::Oracle(last) => Holdings::result("last:", last),
             Self::Account(account) => {
                 let visible = HeldCell::new("", account.value_at(Timestamp::MAX));
                 let locked = account.lock.and_then(|start| account.data.get(&start));
-                Held::cells([visible].into_iter().chain(locked.map(|value| HeldCell::open("", value))))
+                Holdings::cells([visible].into_iter().chain(locked.map(|value| HeldCell::pending("", value))))
             }
             Self::Client(client) => match (client.phase, client.amount) {
-                (Phase::None, _) => Held::default(),
-                (_, 0) => Held::state("reads"),
-                (_, amount) => Held::state(format!("transfers {amount}")),
+                (Phase::None, _) => Holdings::default(),
+                (_, 0) => Holdings::state("reads"),
+                (_, amount) => Holdings::state(format!("transfers {amount}")),
             },
         })
     }

@@ -36,19 +36,19 @@ pub fn all() -> &'static [Property<Percolator>] {
                 "Whoever reads both accounts sees all of a transfer, or nothing of it.",
                 all_or_nothing,
             )
-            .in_short("no money comes or goes"),
+            .with_label("no money comes or goes"),
             Property::always(
                 "no transfer is lost",
                 "What a client was told is transferred is gone from the first account.",
                 no_transfer_is_lost,
             )
-            .in_short("no transfer is lost"),
+            .with_label("no transfer is lost"),
             Property::eventually(
                 "every transaction ends",
                 "Each client gets an answer, whatever other clients have left behind.",
                 every_transaction_ends,
             )
-            .in_short("everybody gets an answer"),
+            .with_label("everybody gets an answer"),
         ]
     }
 }

@@ -4,8 +4,8 @@ use super::*;
 use crate::algorithms::words::waited;
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, Percolator>) -> Option<String> {
-    let from = step.from().unwrap_or(step.me);
+pub fn tell(step: &StepView<'_, Percolator>) -> Option<String> {
+    let from = step.sender().unwrap_or(step.me);
     match (step.after, step.before?) {
         (Percolator::Oracle(last), _) => match step.cause {
             StepCause::Message { .. } => {
@@ -19,27 +19,27 @@ pub fn tell(step: &ToldStep<'_, Percolator>) -> Option<String> {
     }
 }
 
-fn account(step: &ToldStep<'_, Percolator>, from: ProcessId, was: &Account, is: &Account) -> Option<String> {
+fn account(step: &StepView<'_, Percolator>, from: ProcessId, was: &Account, is: &Account) -> Option<String> {
     let me = step.me;
     let StepCause::Message { message, .. } = &step.cause else {
         return Some(format!("{me} has an account: only clients begin transactions."));
     };
     let now = is.value_at(Timestamp::MAX);
     Some(match message {
-        _ if step.did("locked") => {
+        _ if step.ran_line("locked") => {
             format!("{me} is locked by somebody else, who may be about to change it: {from} must wait.")
         }
         Message::Get { start } => {
             format!("{from} began at time {start}, and {me} says what was there then: {}.", was.value_at(*start))
         }
-        Message::Prewrite { value, .. } if step.did("lock") => {
+        Message::Prewrite { value, .. } if step.ran_line("lock") => {
             format!("{me} is locked for {from}, and has the new amount {value}, which nobody sees yet.")
         }
         Message::Prewrite { .. } if was.lock.is_some() => {
             format!("{me} is locked by somebody else: {from} has to begin again.")
         }
         Message::Prewrite { .. } => format!("{me} has changed since {from} began: {from} has to begin again."),
-        Message::Commit { .. } if step.did("too late") => {
+        Message::Commit { .. } if step.ran_line("too late") => {
             format!("{from} comes too late: somebody has undone its transaction.")
         }
         Message::Commit { .. } if was.lock == is.lock => format!("That change is visible at {me} already."),
@@ -51,17 +51,19 @@ fn account(step: &ToldStep<'_, Percolator>, from: ProcessId, was: &Account, is: 
             format!("That transfer does not count yet: {me} undoes it, and tells {from}.")
         }
         Message::Resolve { .. } => format!("{me} tells {from} what has become of that transfer."),
-        Message::Undo { .. } if step.ignored().is_some() => format!("{me} has no such lock: there is nothing to undo."),
+        Message::Undo { .. } if step.ignore_reason().is_some() => {
+            format!("{me} has no such lock: there is nothing to undo.")
+        }
         Message::Undo { .. } => format!("{me} gives up the lock, and keeps {now}."),
         _ => return None,
     })
 }
 
-fn client(step: &ToldStep<'_, Percolator>, from: ProcessId, was: &Client, is: &Client) -> Option<String> {
+fn client(step: &StepView<'_, Percolator>, from: ProcessId, was: &Client, is: &Client) -> Option<String> {
     let me = step.me;
-    let ended = step.indicated().next();
+    let ended = step.indications().next();
     Some(match (&step.cause, ended) {
-        (StepCause::Request(_), _) if step.ignored().is_some() => {
+        (StepCause::Request(_), _) if step.ignore_reason().is_some() => {
             format!("{me} is at a transaction, and does one at a time.")
         }
         (StepCause::Request(Request::Transfer(amount)), _) => {
@@ -85,10 +87,10 @@ fn client(step: &ToldStep<'_, Percolator>, from: ProcessId, was: &Client, is: &C
             format!("{from} shows the change, so the transfer counts: {me} has the other account follow.")
         }
         (StepCause::Message { message, .. }, None) => match message {
-            Message::Reply { done: true, .. } if step.ignored().is_some() => {
+            Message::Reply { done: true, .. } if step.ignore_reason().is_some() => {
                 format!("{from} shows that transfer too. It had counted before, so {me} did not wait for this.")
             }
-            _ if step.ignored().is_some() => format!("{from}’s answer comes late: {me} no longer waits for it."),
+            _ if step.ignore_reason().is_some() => format!("{from}’s answer comes late: {me} no longer waits for it."),
             Message::Timestamp { ts } if was.phase == Phase::Starting => {
                 format!("{me} begins at time {ts}, and reads both accounts as they were then.")
             }

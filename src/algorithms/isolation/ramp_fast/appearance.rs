@@ -3,7 +3,8 @@
 use super::*;
 
 impl Appearance for RampFast {
-    const LEARNT: &'static str = "If each write names its siblings, readers can fetch what they missed, without locks.";
+    const TAKEAWAY: &'static str =
+        "If each write names its siblings, readers can fetch what they missed, without locks.";
     const NEXT: &'static str = "percolator";
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Decide, IndicationKind::Deliver];
 
@@ -15,16 +16,16 @@ impl Appearance for RampFast {
         Role { name, style }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
-    fn held(&self, _: &Own, _: &Options) -> Option<Held> {
+    fn holdings(&self, _: &LocalEnv, _: &Options) -> Option<Holdings> {
         Some(match self {
-            Self::Client(Client { phase: Phase::Preparing, .. }) => Held::state("prepares"),
-            Self::Client(Client { phase: Phase::Committing, .. }) => Held::state("commits"),
-            Self::Client(client) if client.is_reading() && client.read.is_empty() => Held::state("reads"),
-            _ => Held::of(&self.summary(0)),
+            Self::Client(Client { phase: Phase::Preparing, .. }) => Holdings::state("prepares"),
+            Self::Client(Client { phase: Phase::Committing, .. }) => Holdings::state("commits"),
+            Self::Client(client) if client.is_reading() && client.read.is_empty() => Holdings::state("reads"),
+            _ => Holdings::from_summary(&self.summary(0)),
         })
     }
 

@@ -11,13 +11,13 @@ pub fn all() -> &'static [Property<RampFast>] {
                  write that is still being prepared.",
                 read_atomicity,
             )
-            .in_short("see all of a write or none"),
+            .with_label("see all of a write or none"),
             Property::eventually(
                 "every transaction ends",
                 "A transaction ends if its own partitions are up, whatever other clients do.",
                 every_transaction_ends,
             )
-            .in_short("every transaction ends")
+            .with_label("every transaction ends")
             .within(|_, delay| 8 * delay), // Two rounds to read, and two to write.
         ]
     }

@@ -3,12 +3,12 @@
 use super::*;
 use crate::algorithms::words::{listed, names};
 
-type Told<'a> = ToldStep<'a, RampFast>;
+type Told<'a> = StepView<'a, RampFast>;
 
 /// Sentence for a step; none where general words do.
 pub fn tell(step: &Told<'_>) -> Option<String> {
     let me = step.me;
-    match (step.ignored(), step.before?, step.after) {
+    match (step.ignore_reason(), step.before?, step.after) {
         (Some(IS_PARTITION), ..) => Some(format!("{me} is a partition: only clients run transactions.")),
         (Some(NOT_AWAITED), ..) => Some(format!("{me} does not wait for this answer: nothing changes.")),
         (Some(_), ..) => Some(format!("{me} has to finish its last transaction first.")),
@@ -77,11 +77,11 @@ fn client(step: &Told<'_>, was: &Client, is: &Client) -> Option<String> {
         }
         (Phase::Idle, _) => format!("{me} reads {}: it asks {awaited} for what is committed.", items(&is.awaited)),
         (Phase::Preparing, Phase::Preparing) => {
-            format!("{} has prepared. {me} may not commit without {awaited}.", step.from()?)
+            format!("{} has prepared. {me} may not commit without {awaited}.", step.sender()?)
         }
         (Phase::Preparing, _) => format!("All is prepared, so readers can find every part: {me} commits."),
         (Phase::Committing, Phase::Committing) => {
-            format!("{} has committed. {me} still waits for {awaited}.", step.from()?)
+            format!("{} has committed. {me} still waits for {awaited}.", step.sender()?)
         }
         (Phase::Committing, _) => format!("Every part is committed: {me}’s write is done."),
         (_, Phase::Preparing) => format!("{me} has read {read}, adds 1, and prepares that with timestamp {timestamp}."),

@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for WriteSkew {
-    const LEARNT: &'static str = "Two transactions that write different rows can still spoil what both have read.";
+    const TAKEAWAY: &'static str = "Two transactions that write different rows can still spoil what both have read.";
     const NEXT: &'static str = "percolator";
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Decide, IndicationKind::Abort];
 
@@ -16,21 +16,21 @@ impl Appearance for WriteSkew {
         Role { name, style }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
-    fn held(&self, own: &Own, _: &Options) -> Option<Held> {
+    fn holdings(&self, own: &LocalEnv, _: &Options) -> Option<Holdings> {
         Some(match self {
             Self::Database(database) => {
                 let (on_call, doctors) = (database.on_call(), own.processes - 1);
-                Held::default().counting(HeldCount::new("on call", &on_call, (1, doctors)))
+                Holdings::default().with_count(HeldCount::new("on call", &on_call, (1, doctors)))
             }
             Self::Doctor(doctor) => match doctor.transaction {
-                Transaction::None if doctor.on_call => Held::state("on call"),
-                Transaction::None => Held::settled("off call"),
-                _ if doctor.on_call => Held::state("wants to sign off"),
-                _ => Held::state("wants to sign on"),
+                Transaction::None if doctor.on_call => Holdings::state("on call"),
+                Transaction::None => Holdings::settled("off call"),
+                _ if doctor.on_call => Holdings::state("wants to sign off"),
+                _ => Holdings::state("wants to sign on"),
             },
         })
     }

@@ -11,14 +11,14 @@ pub fn all() -> &'static [Property<WriteSkew>] {
                 "At least one doctor is on call, because each checks that before signing off.",
                 somebody_is_on_call,
             )
-            .in_short("somebody must be on call")
-            .reading(the_last_two),
+            .with_label("somebody must be on call")
+            .with_evidence(the_last_two),
             Property::eventually(
                 "every request is decided",
                 "Whoever wants to change the rota does so, or learns that it cannot be.",
                 every_request_is_decided,
             )
-            .in_short("every request is decided")
+            .with_label("every request is decided")
             .within(one_after_the_other),
         ]
     }

@@ -4,16 +4,16 @@ use super::*;
 use crate::algorithms::words::names;
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, WriteSkew>) -> Option<String> {
+pub fn tell(step: &StepView<'_, WriteSkew>) -> Option<String> {
     match (step.after, step.before?) {
-        (_, _) if step.ignored().is_some() => ignored(step),
+        (_, _) if step.ignore_reason().is_some() => ignored(step),
         (WriteSkew::Database(is), WriteSkew::Database(was)) => database(step, was, is),
         (WriteSkew::Doctor(is), WriteSkew::Doctor(was)) => doctor(step, was, is),
         _ => None,
     }
 }
 
-fn doctor(step: &ToldStep<'_, WriteSkew>, was: &Doctor, is: &Doctor) -> Option<String> {
+fn doctor(step: &StepView<'_, WriteSkew>, was: &Doctor, is: &Doctor) -> Option<String> {
     let me = step.me;
     let others: Vec<ProcessId> = match &step.cause {
         StepCause::Message { message: Message::Rows { on_call, .. }, .. } => {
@@ -23,17 +23,17 @@ fn doctor(step: &ToldStep<'_, WriteSkew>, was: &Doctor, is: &Doctor) -> Option<S
     };
     let has = if others.len() == 1 { "is" } else { "are" };
     Some(match is.transaction {
-        _ if step.did("stay") => format!("Nobody else is on call: {me} has to stay."),
-        _ if step.did("again") && step.did("begin") => {
+        _ if step.ran_line("stay") => format!("Nobody else is on call: {me} has to stay."),
+        _ if step.ran_line("again") && step.ran_line("begin") => {
             format!("Somebody was faster, and {me} is aborted: {me} reads the rota once more.")
         }
-        _ if step.did("again") => format!("{me} is aborted, and tries again without reading the rota anew."),
-        _ if step.did("begin") && was.on_call => {
+        _ if step.ran_line("again") => format!("{me} is aborted, and tries again without reading the rota anew."),
+        _ if step.ran_line("begin") && was.on_call => {
             format!("{me} wants to sign off, and asks the database, {DATABASE}, who is on call.")
         }
-        _ if step.did("begin") => format!("{me} wants to sign on, and reads the rota first."),
-        _ if step.did("done") && is.on_call => format!("The rota is changed: {me} is on call again."),
-        _ if step.did("done") => format!("The rota is changed: {me} goes off call."),
+        _ if step.ran_line("begin") => format!("{me} wants to sign on, and reads the rota first."),
+        _ if step.ran_line("done") && is.on_call => format!("The rota is changed: {me} is on call again."),
+        _ if step.ran_line("done") => format!("The rota is changed: {me} goes off call."),
         Transaction::Thinking { on_call: false, .. } => {
             format!("{} {has} on call too: {me} believes that it can go.", names(&others))
         }
@@ -46,8 +46,8 @@ fn doctor(step: &ToldStep<'_, WriteSkew>, was: &Doctor, is: &Doctor) -> Option<S
     })
 }
 
-fn database(step: &ToldStep<'_, WriteSkew>, was: &Database, is: &Database) -> Option<String> {
-    let (me, from) = (step.me, step.from()?);
+fn database(step: &StepView<'_, WriteSkew>, was: &Database, is: &Database) -> Option<String> {
+    let (me, from) = (step.me, step.sender()?);
     let StepCause::Message { message, .. } = &step.cause else { return None };
     Some(match message {
         Message::Read => match &was.on_call() {
@@ -59,7 +59,7 @@ fn database(step: &ToldStep<'_, WriteSkew>, was: &Database, is: &Database) -> Op
             let changed = was.rows.iter().filter(|(doctor, row)| **doctor != from && row.written > *snapshot);
             let changed: Vec<ProcessId> = changed.map(|(&doctor, _)| doctor).collect();
             let whose = names(&changed);
-            match step.did("abort") {
+            match step.ran_line("abort") {
                 true if changed.is_empty() => {
                     format!("{from}’s row has changed since {from} read it: {me} aborts {from}.")
                 }
@@ -77,9 +77,9 @@ fn database(step: &ToldStep<'_, WriteSkew>, was: &Database, is: &Database) -> Op
     })
 }
 
-fn ignored(step: &ToldStep<'_, WriteSkew>) -> Option<String> {
+fn ignored(step: &StepView<'_, WriteSkew>) -> Option<String> {
     let me = step.me;
-    Some(match step.ignored()? {
+    Some(match step.ignore_reason()? {
         IS_DATABASE => format!("{me} is the database: only doctors are on call."),
         "it is off call already" => format!("{me} is off call already: nothing changes."),
         "it is on call already" => format!("{me} is on call already: nothing changes."),

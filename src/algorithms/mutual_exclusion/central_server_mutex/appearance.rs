@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for CentralServerMutex {
-    const LEARNT: &'static str = "With one server, entering takes few messages; but if it crashes, nobody can enter.";
+    const TAKEAWAY: &'static str = "With one server, entering takes few messages; but if it crashes, nobody can enter.";
     const NEXT: &'static str = "ricart-agrawala";
     const CHARTED: &'static [&'static str] = &["queue"];
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Enter];
@@ -18,17 +18,17 @@ impl Appearance for CentralServerMutex {
         Role { name, style }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
-    fn held(&self, _: &Own, _: &Self::Options) -> Option<Held> {
-        let Self::Server(server) = self else { return Some(Held::default()) };
+    fn holdings(&self, _: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
+        let Self::Server(server) = self else { return Some(Holdings::default()) };
         let queue: Vec<String> = server.queue.iter().map(ToString::to_string).collect();
         Some(match server.holder {
-            None => Held::state("nobody is inside"),
-            Some(holder) if queue.is_empty() => Held::state(format!("{holder} is inside")),
-            Some(holder) => Held::state(format!("{holder} is inside, next: {}", queue.join(", "))),
+            None => Holdings::state("nobody is inside"),
+            Some(holder) if queue.is_empty() => Holdings::state(format!("{holder} is inside")),
+            Some(holder) => Holdings::state(format!("{holder} is inside, next: {}", queue.join(", "))),
         })
     }
 

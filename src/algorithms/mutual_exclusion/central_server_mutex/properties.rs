@@ -32,20 +32,22 @@ pub fn all() -> &'static [Property<CentralServerMutex>] {
     const {
         &[
             Property::always("mutual exclusion", "At most one process is in the critical section.", mutual_exclusion)
-                .in_short("only one may be inside")
-                .reading(|view| Evidence::against(view, |a, b| is_in(a, State::Held) && is_in(b, State::Held))),
+                .with_label("only one may be inside")
+                .with_evidence(|view| {
+                    Evidence::find_conflict(view, |a, b| is_in(a, State::Held) && is_in(b, State::Held))
+                }),
             Property::always(
                 "first come, first served",
                 "The section is granted in the order in which requests reach the server.",
                 first_come,
             )
-            .in_short("first come, first served"),
+            .with_label("first come, first served"),
             Property::eventually(
                 "every request enters",
                 "Whoever asks enters some day, if nobody crashes.",
                 every_request_enters,
             )
-            .in_short("whoever asks enters")
+            .with_label("whoever asks enters")
             .within(everybody_once),
         ]
     }

@@ -4,29 +4,29 @@ use super::*;
 use crate::algorithms::mutual_exclusion::words::refused;
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, CentralServerMutex>) -> Option<String> {
+pub fn tell(step: &StepView<'_, CentralServerMutex>) -> Option<String> {
     let me = step.me;
-    let from = step.from().unwrap_or(me);
+    let from = step.sender().unwrap_or(me);
     match (step.after, step.before) {
         (CentralServerMutex::Server(is), Some(CentralServerMutex::Server(was))) => server(step, from, was, is),
         (CentralServerMutex::Server(_), _) => matches!(step.cause, StepCause::Recovery)
             .then(|| format!("{me} is back, and has forgotten who is inside and who waits.")),
-        _ => Some(match step.ignored() {
+        _ => Some(match step.ignore_reason() {
             Some("it has not asked") => {
                 format!("{from} lets {me} in, but {me} does not want to enter: nothing changes.")
             }
             Some(reason) => return refused(me, reason),
-            None if step.did("want") => format!("{me} wants to enter, and asks the server, {SERVER}."),
-            None if step.did("enter") => format!("{from} has let {me} in: {me} enters."),
-            None if step.did("leave") => format!("{me} leaves, and tells the server, {SERVER}."),
+            None if step.ran_line("want") => format!("{me} wants to enter, and asks the server, {SERVER}."),
+            None if step.ran_line("enter") => format!("{from} has let {me} in: {me} enters."),
+            None if step.ran_line("leave") => format!("{me} leaves, and tells the server, {SERVER}."),
             None => return None,
         }),
     }
 }
 
-fn server(step: &ToldStep<'_, CentralServerMutex>, from: ProcessId, was: &Server, is: &Server) -> Option<String> {
+fn server(step: &StepView<'_, CentralServerMutex>, from: ProcessId, was: &Server, is: &Server) -> Option<String> {
     let me = step.me;
-    Some(match (step.ignored(), was.holder, is.holder) {
+    Some(match (step.ignore_reason(), was.holder, is.holder) {
         (Some(NEVER_ENTERS), ..) => format!("{me} is the server: {me} lets others in, and never enters."),
         (Some("somebody has the critical section"), Some(holder), _) => {
             format!("{me} has let {holder} in, and has no queue: {me} forgets {from}’s request.")
@@ -35,7 +35,7 @@ fn server(step: &ToldStep<'_, CentralServerMutex>, from: ProcessId, was: &Server
             format!("{from} has left, but {me} has no note that {from} was inside: nothing changes.")
         }
         (Some(_), ..) => return None,
-        (None, _, Some(next)) if step.did("next") => match was.queue.first() {
+        (None, _, Some(next)) if step.ran_line("next") => match was.queue.first() {
             _ if next == from => {
                 format!("{from} has left, and has asked again: {me} lets {from} in once more.")
             }
@@ -44,15 +44,15 @@ fn server(step: &ToldStep<'_, CentralServerMutex>, from: ProcessId, was: &Server
             }
             _ => format!("{from} has left, so {me} lets {next} in, the last in the queue."),
         },
-        (None, Some(holder), _) if step.did("grant") => {
+        (None, Some(holder), _) if step.ran_line("grant") => {
             format!("{me} has let {holder} in already, and lets {from} in too.")
         }
-        _ if step.did("grant") => format!("{me} knows of nobody inside: {me} lets {from} in."),
-        (None, Some(holder), _) if step.did("enqueue") => {
+        _ if step.ran_line("grant") => format!("{me} knows of nobody inside: {me} lets {from} in."),
+        (None, Some(holder), _) if step.ran_line("enqueue") => {
             let place = is.queue.len();
             format!("{holder} is inside, as far as {me} knows: {from} waits at place {place} in the queue.")
         }
-        _ if step.did("release") => {
+        _ if step.ran_line("release") => {
             format!("{from} has left, and the queue is empty: the next who asks can enter.")
         }
         _ => return None,

@@ -3,7 +3,8 @@
 use super::*;
 
 impl Appearance for LamportMutex {
-    const LEARNT: &'static str = "Timestamps put all requests into one order that everybody sees, without any server.";
+    const TAKEAWAY: &'static str =
+        "Timestamps put all requests into one order that everybody sees, without any server.";
     const NEXT: &'static str = "ricart-agrawala";
     const CHARTED: &'static [&'static str] = &["queue"];
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Enter];
@@ -17,12 +18,12 @@ impl Appearance for LamportMutex {
         Role { name: self.state.label(), style }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
-    fn held(&self, _: &Own, _: &Self::Options) -> Option<Held> {
-        Some(Held::cells(self.queue.iter().map(|request| HeldCell::new(request.clock, request.process))))
+    fn holdings(&self, _: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
+        Some(Holdings::cells(self.queue.iter().map(|request| HeldCell::new(request.clock, request.process))))
     }
 
     fn summary(&self, processes: u16) -> ProcessSummary {

@@ -87,7 +87,7 @@ fn earlier_request(plan: Plan) -> Plan {
 /// B's first RELEASE arrives 20 ms after its second REQUEST.
 fn late_release() -> Plan {
     let delay = DelayDistribution::Uniform { min: ms(10), max: ms(11) };
-    let plan = Plan::new(&CARD).processes(2).network(Network { fifo: false, ..Network::of(delay) });
+    let plan = Plan::new(&CARD).processes(2).network(Network { fifo: false, ..Network::reliable(delay) });
     let release = MessageId { from: B, to: A, nth: 1, copy: 0 };
     asks(asks(plan, &[(0, B)]).at(ms(54)).delay(release, ms(24)), &[(56, B), (72, A)])
 }

@@ -4,18 +4,18 @@ use super::*;
 use crate::algorithms::mutual_exclusion::words::refused;
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, LamportMutex>) -> Option<String> {
+pub fn tell(step: &StepView<'_, LamportMutex>) -> Option<String> {
     let (me, is) = (step.me, step.after);
     let was = step.before?;
-    if let Some(reason) = step.ignored() {
+    if let Some(reason) = step.ignore_reason() {
         return refused(me, reason);
     }
-    let from = step.from().unwrap_or(me);
-    let (others, enters) = (usize::from(step.processes) - 1, step.did("enter"));
+    let from = step.sender().unwrap_or(me);
+    let (others, enters) = (usize::from(step.processes) - 1, step.ran_line("enter"));
     // Whose request is the first in the queue.
     let first = is.queue.first().map_or(me, |request| request.process);
     Some(match step.cause {
-        _ if step.did("want") && enters => {
+        _ if step.ran_line("want") && enters => {
             format!("{me} wants to enter, and is first in its own queue: {me} enters at once.")
         }
         _ if enters && !is.awaiting.is_empty() => {
@@ -24,10 +24,10 @@ pub fn tell(step: &ToldStep<'_, LamportMutex>) -> Option<String> {
         _ if enters && first != me => {
             format!("{me} has heard from all others, and {first}’s timestamp is not smaller: {me} enters.")
         }
-        _ if enters && step.did("request") => {
+        _ if enters && step.ran_line("request") => {
             format!("With this request {me} has heard from all, and {me} is first in its queue: {me} enters.")
         }
-        _ if enters && step.did("release") => {
+        _ if enters && step.ran_line("release") => {
             format!("{from} has left, and now {me} is first in its queue: {me} enters.")
         }
         _ if enters => format!("{me} has heard from all others, and is first in its queue: {me} enters."),
@@ -43,13 +43,15 @@ pub fn tell(step: &ToldStep<'_, LamportMutex>) -> Option<String> {
                 ),
             }
         }
-        _ if step.did("release") => {
+        _ if step.ran_line("release") => {
             format!("{from} has left: {me} takes {from}’s request out of its queue.")
         }
-        _ if step.did("want") => {
+        _ if step.ran_line("want") => {
             format!("{me} wants to enter: its request, with timestamp {}, goes to all queues.", is.clock)
         }
-        _ if step.did("leave") => format!("{me} leaves, takes its request out of its queue, and tells all others."),
+        _ if step.ran_line("leave") => {
+            format!("{me} leaves, takes its request out of its queue, and tells all others.")
+        }
         StepCause::Message { .. } => match (was.awaiting.contains(&from), is.awaiting.contains(&from)) {
             (true, true) => {
                 format!("{from} sent this before it knew of {me}’s request: {me} still waits for {from}.")

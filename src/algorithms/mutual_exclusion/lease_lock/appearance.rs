@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for LeaseLock {
-    const LEARNT: &'static str = "A lease may end without its client noticing, so the storage must check a number.";
+    const TAKEAWAY: &'static str = "A lease may end without its client noticing, so the storage must check a number.";
     const NEXT: &'static str = "work-queue";
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Decide];
 
@@ -22,7 +22,7 @@ impl Appearance for LeaseLock {
         Role { name, style }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
@@ -35,22 +35,22 @@ impl Appearance for LeaseLock {
         token.map(|number| Badge { letter: 'T', number })
     }
 
-    fn held(&self, _: &Own, _: &Options) -> Option<Held> {
+    fn holdings(&self, _: &LocalEnv, _: &Options) -> Option<Holdings> {
         Some(match self {
             Self::Service(service) => match service.lease {
-                Lease::None => Held::state("free"),
-                Lease::Of(client) => Held::state(format!("{client} has token {}", service.token)),
-                Lease::Unknown => Held::state("may be lent"),
+                Lease::None => Holdings::state("free"),
+                Lease::Of(client) => Holdings::state(format!("{client} has token {}", service.token)),
+                Lease::Unknown => Holdings::state("may be lent"),
             },
             Self::Storage(storage) => {
-                Held::cells([HeldCell::new("file", storage.value), HeldCell::new("token", storage.greatest)])
+                Holdings::cells([HeldCell::new("file", storage.value), HeldCell::new("token", storage.greatest)])
             }
             Self::Client(client) => match client.state {
-                ClientState::Idle => Held::default(),
-                ClientState::Asking => Held::state("wants the lock"),
-                ClientState::Reading(token) => Held::state(format!("token {token}")),
-                ClientState::Working(token, value) => Held::result(format!("token {token}, has read"), value),
-                ClientState::Writing(token, value) => Held::result(format!("token {token}, writes"), value),
+                ClientState::Idle => Holdings::default(),
+                ClientState::Asking => Holdings::state("wants the lock"),
+                ClientState::Reading(token) => Holdings::state(format!("token {token}")),
+                ClientState::Working(token, value) => Holdings::result(format!("token {token}, has read"), value),
+                ClientState::Writing(token, value) => Holdings::result(format!("token {token}, writes"), value),
             },
         })
     }

@@ -36,20 +36,20 @@ pub fn all() -> &'static [Property<LeaseLock>] {
                 "Every update of which a client was told that it is stored counts in the file.",
                 no_update_is_lost,
             )
-            .in_short("no update is lost"),
+            .with_label("no update is lost"),
             Property::always(
                 "one lease at a time",
                 "The lock is lent to nobody while the lease of another one goes on.",
                 one_lease,
             )
-            .in_short("one lease at a time")
-            .reading(|view| Evidence::between(view.ghost().both)),
+            .with_label("one lease at a time")
+            .with_evidence(|view| Evidence::between(view.ghost().both)),
             Property::eventually(
                 "every update is done",
                 "Whoever wants to change the file does so some day, while the service and the storage are up.",
                 every_update_is_done,
             )
-            .in_short("every update is done")
+            .with_label("every update is done")
             .within(after_all_leases),
         ]
     }

@@ -4,10 +4,10 @@ use super::*;
 use crate::algorithms::words::waited;
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, LeaseLock>) -> Option<String> {
-    let from = step.from().unwrap_or(step.me);
+pub fn tell(step: &StepView<'_, LeaseLock>) -> Option<String> {
+    let from = step.sender().unwrap_or(step.me);
     match (step.after, step.before) {
-        _ if step.ignored().is_some() => ignored(step, from),
+        _ if step.ignore_reason().is_some() => ignored(step, from),
         (LeaseLock::Service(is), was) => service(step, from, was, is),
         (LeaseLock::Storage(is), Some(LeaseLock::Storage(was))) => storage(step, from, was, is),
         (LeaseLock::Storage(_), _) => matches!(step.cause, StepCause::Recovery)
@@ -16,7 +16,7 @@ pub fn tell(step: &ToldStep<'_, LeaseLock>) -> Option<String> {
     }
 }
 
-fn service(step: &ToldStep<'_, LeaseLock>, from: ProcessId, was: Option<&LeaseLock>, is: &Service) -> Option<String> {
+fn service(step: &StepView<'_, LeaseLock>, from: ProcessId, was: Option<&LeaseLock>, is: &Service) -> Option<String> {
     let (me, token) = (step.me, is.token);
     if matches!(step.cause, StepCause::Recovery) {
         return Some(match is.lease {
@@ -26,41 +26,47 @@ fn service(step: &ToldStep<'_, LeaseLock>, from: ProcessId, was: Option<&LeaseLo
     }
     let Some(LeaseLock::Service(was)) = was else { return None };
     Some(match was.lease {
-        Lease::Of(holder) if step.did("lend") && holder == from => {
+        Lease::Of(holder) if step.ran_line("lend") && holder == from => {
             format!("{from} has the lock already, and asks again: {me} lends it anew, with token {token}.")
         }
-        _ if step.did("lend") => {
+        _ if step.ran_line("lend") => {
             format!("Nobody has the lock: {me} lends it to {from} for a while, with token {token}.")
         }
-        Lease::Of(holder) if step.did("busy") => format!("{holder} has the lock: {from} must wait."),
-        _ if step.did("busy") => format!("{me} does not know who has the lock since it crashed: {from} must wait."),
-        _ if step.did("release") => format!("{from} has given the lock back: whoever asks next gets it."),
-        Lease::Of(holder) if step.did("expire") => {
+        Lease::Of(holder) if step.ran_line("busy") => format!("{holder} has the lock: {from} must wait."),
+        _ if step.ran_line("busy") => {
+            format!("{me} does not know who has the lock since it crashed: {from} must wait.")
+        }
+        _ if step.ran_line("release") => format!("{from} has given the lock back: whoever asks next gets it."),
+        Lease::Of(holder) if step.ran_line("expire") => {
             format!("{holder} has had the lock for {}: {me} takes it back, and {holder} does not notice.", waited(step))
         }
-        _ if step.did("expire") => "By now every earlier lease is over: whoever asks next gets the lock.".to_owned(),
+        _ if step.ran_line("expire") => {
+            "By now every earlier lease is over: whoever asks next gets the lock.".to_owned()
+        }
         _ => return None,
     })
 }
 
-fn storage(step: &ToldStep<'_, LeaseLock>, from: ProcessId, was: &Storage, is: &Storage) -> Option<String> {
+fn storage(step: &StepView<'_, LeaseLock>, from: ProcessId, was: &Storage, is: &Storage) -> Option<String> {
     let (me, greatest) = (step.me, was.greatest);
     let StepCause::Message { message: Message::Read { token } | Message::Write { token, .. }, .. } = &step.cause else {
         return None;
     };
     let value = is.value;
     Some(match *token < greatest {
-        _ if step.did("refuse") => {
+        _ if step.ran_line("refuse") => {
             format!("{from} comes with token {token}, but {me} has seen token {greatest}: {me} refuses.")
         }
-        _ if step.did("repeat") => format!("{me} has stored this with token {token} already, and only answers again."),
-        true if step.did("write") => {
+        _ if step.ran_line("repeat") => {
+            format!("{me} has stored this with token {token} already, and only answers again.")
+        }
+        true if step.ran_line("write") => {
             format!("{from}’s token {token} is old, but {me} does not look: the file now says {value}.")
         }
-        false if step.did("write") && *token == greatest => {
+        false if step.ran_line("write") && *token == greatest => {
             format!("Nobody has come with a newer token than {from}’s {token}: the file now says {value}.")
         }
-        _ if step.did("write") => format!("{from} writes with token {token}: the file now says {value}."),
+        _ if step.ran_line("write") => format!("{from} writes with token {token}: the file now says {value}."),
         _ if was.written.contains(token) => {
             format!("Token {token} has written already: {me} only sends what the file says.")
         }
@@ -72,23 +78,23 @@ fn storage(step: &ToldStep<'_, LeaseLock>, from: ProcessId, was: &Storage, is: &
     })
 }
 
-fn client(step: &ToldStep<'_, LeaseLock>, from: ProcessId, is: &Client) -> Option<String> {
+fn client(step: &StepView<'_, LeaseLock>, from: ProcessId, is: &Client) -> Option<String> {
     let me = step.me;
     let again = match is.state {
         ClientState::Asking => format!("{me} still wants the lock, and asks {SERVICE} again."),
         _ => format!("No answer from {STORAGE} yet: {me} sends its message again."),
     };
     Some(match is.state {
-        _ if step.did("again") => again,
-        _ if step.did("ask") => format!("{me} wants to add 1 to the number in the file: {me} asks for the lock."),
-        _ if step.did("wait") => format!("Somebody else has the lock: {me} will ask again."),
-        _ if step.did("too late") => {
+        _ if step.ran_line("again") => again,
+        _ if step.ran_line("ask") => format!("{me} wants to add 1 to the number in the file: {me} asks for the lock."),
+        _ if step.ran_line("wait") => format!("Somebody else has the lock: {me} will ask again."),
+        _ if step.ran_line("too late") => {
             format!("{me}’s clock says that its lease is over: {me} does not write, and asks again.")
         }
-        _ if step.did("start over") => {
+        _ if step.ran_line("start over") => {
             format!("{from} has refused the old token: {me} has to begin again, and asks for the lock.")
         }
-        _ if step.did("done") => format!("The new number is stored: {me} gives the lock back."),
+        _ if step.ran_line("done") => format!("The new number is stored: {me} gives the lock back."),
         ClientState::Reading(token) => format!("{me} has the lock, with token {token}: {me} reads the file first."),
         ClientState::Working(_, value) => format!("The file says {value}: {me} begins to work on the next number."),
         ClientState::Writing(token, value) => {
@@ -98,9 +104,9 @@ fn client(step: &ToldStep<'_, LeaseLock>, from: ProcessId, is: &Client) -> Optio
     })
 }
 
-fn ignored(step: &ToldStep<'_, LeaseLock>, from: ProcessId) -> Option<String> {
+fn ignored(step: &StepView<'_, LeaseLock>, from: ProcessId) -> Option<String> {
     let me = step.me;
-    Some(match step.ignored()? {
+    Some(match step.ignore_reason()? {
         ONLY_CLIENTS => format!("{me} never changes the file: only clients do."),
         UNDER_WAY => format!("{me} is at an update already: asking twice changes nothing."),
         "that lease is over" => {

@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for Maekawa {
-    const LEARNT: &'static str = "Groups that overlap are enough: each process votes for only one request at a time.";
+    const TAKEAWAY: &'static str = "Groups that overlap are enough: each process votes for only one request at a time.";
     const NEXT: &'static str = "abd-register";
     const CHARTED: &'static [&'static str] = &["queue"];
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Enter];
@@ -17,16 +17,16 @@ impl Appearance for Maekawa {
         Role { name: self.state.label(), style }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
-    fn held(&self, _: &Own, _: &Self::Options) -> Option<Held> {
+    fn holdings(&self, _: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
         let of = self.quorum.len() as u16;
         Some(match (self.state, self.lock) {
-            (State::Released, None) => Held::default(),
-            (State::Released, Some(request)) => Held::result("has voted for", request.process),
-            _ => Held::default().counting(HeldCount::new("votes", &self.locked, (of, of))),
+            (State::Released, None) => Holdings::default(),
+            (State::Released, Some(request)) => Holdings::result("has voted for", request.process),
+            _ => Holdings::default().with_count(HeldCount::new("votes", &self.locked, (of, of))),
         })
     }
 

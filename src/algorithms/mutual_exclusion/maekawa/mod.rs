@@ -81,7 +81,7 @@ pub struct Options {
 }
 
 fn thirteen_in_grid(settings: &PlanSettings<'_>) -> bool {
-    settings.processes() == 13 && settings.rules() < 3
+    settings.processes() == 13 && settings.rules_version() < 3
 }
 
 impl Algorithm for Maekawa {

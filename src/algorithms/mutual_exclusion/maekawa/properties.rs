@@ -8,16 +8,18 @@ pub fn all() -> &'static [Property<Maekawa>] {
     const {
         &[
             Property::always("mutual exclusion", "At most one process is in the critical section.", mutual_exclusion)
-                .in_short("only one may be inside")
-                .reading(|view| Evidence::against(view, |a, b| a.state == State::Held && b.state == State::Held)),
+                .with_label("only one may be inside")
+                .with_evidence(|view| {
+                    Evidence::find_conflict(view, |a, b| a.state == State::Held && b.state == State::Held)
+                }),
             Property::always("one lock", "No member is locked for two requests at once.", one_lock)
-                .in_short("each votes for one at a time"),
+                .with_label("each votes for one at a time"),
             Property::eventually(
                 "every request enters",
                 "Whoever asks enters some day, if nobody crashes: there is no deadlock.",
                 every_request_enters,
             )
-            .in_short("whoever asks enters"),
+            .with_label("whoever asks enters"),
         ]
     }
 }

@@ -5,10 +5,10 @@ use crate::algorithms::mutual_exclusion::words::refused;
 use crate::algorithms::words::names;
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, Maekawa>) -> Option<String> {
+pub fn tell(step: &StepView<'_, Maekawa>) -> Option<String> {
     let (me, is, was) = (step.me, step.after, step.before?);
-    let from = step.from().unwrap_or(me);
-    let did = |labels: &[&str]| labels.iter().all(|label| step.did(label));
+    let from = step.sender().unwrap_or(me);
+    let did = |labels: &[&str]| labels.iter().all(|label| step.ran_line(label));
     let (have, need) = (is.locked.len(), is.quorum.len());
     // Whose request has this process’s own vote.
     let next = is.lock.map(|request| request.process);
@@ -66,7 +66,7 @@ pub fn tell(step: &ToldStep<'_, Maekawa>) -> Option<String> {
         _ if did(&["release"]) => {
             format!("{from} has left, and {me}’s queue is empty: {me} can vote for the next who asks.")
         }
-        _ => match step.ignored()? {
+        _ => match step.ignore_reason()? {
             "this request does not wait any more" => {
                 format!("{me} is not waiting for votes any more: nothing changes.")
             }
@@ -77,13 +77,13 @@ pub fn tell(step: &ToldStep<'_, Maekawa>) -> Option<String> {
 }
 
 /// Whether a process gives its vote to somebody who asks for it.
-fn requested(step: &ToldStep<'_, Maekawa>, was: &Maekawa, request: LamportTimestamp) -> Option<String> {
+fn requested(step: &StepView<'_, Maekawa>, was: &Maekawa, request: LamportTimestamp) -> Option<String> {
     let (me, from) = (step.me, request.process);
     let Some(held) = was.lock else { return Some(format!("{me}’s vote is free: {me} votes for {from}.")) };
     let holder = held.process;
     let first = step.after.queue.first().map_or(holder, |first| first.process);
-    Some(match (step.did("fail"), step.did("inquire")) {
-        _ if step.did("yielded") => {
+    Some(match (step.ran_line("fail"), step.ran_line("inquire")) {
+        _ if step.ran_line("yielded") => {
             format!("{from}’s request is older, and {me} must wait anyway: {me} gives its own vote to {from}.")
         }
         _ if step.after.lock == Some(request) => {
@@ -97,11 +97,11 @@ fn requested(step: &ToldStep<'_, Maekawa>, was: &Maekawa, request: LamportTimest
         (_, true) if holder != me => {
             format!("{from}’s request is older than {holder}’s: {me} asks {holder} to give the vote back.")
         }
-        (_, true) if step.did("inquired") => {
+        (_, true) if step.ran_line("inquired") => {
             format!("{from}’s request is older, but {me} may still get all votes: {me} keeps its own.")
         }
         (_, true) => format!("{me} is inside, and its vote is its own: {from} must wait until {me} leaves."),
-        _ if step.did("displace") => {
+        _ if step.ran_line("displace") => {
             let displaced = was.queue.first()?.process;
             format!("{from}’s request is older than {displaced}’s: {me} tells {displaced} to wait longer.")
         }

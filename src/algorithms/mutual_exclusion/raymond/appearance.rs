@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for Raymond {
-    const LEARNT: &'static str =
+    const TAKEAWAY: &'static str =
         "Nobody needs to know who has the token: it is enough to know the next step towards it.";
     const NEXT: &'static str = "lease-lock";
     const CHARTED: &'static [&'static str] = &["queue"];
@@ -19,14 +19,17 @@ impl Appearance for Raymond {
         Role { name, style }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
-    fn held(&self, _: &Own, _: &Options) -> Option<Held> {
-        let pointer =
-            if self.has_token() { Held::settled("has the token") } else { Held::result("points to", self.holder) };
-        Some(Held { cells: self.queue.iter().map(|process| HeldCell::open("", process)).collect(), ..pointer })
+    fn holdings(&self, _: &LocalEnv, _: &Options) -> Option<Holdings> {
+        let pointer = if self.has_token() {
+            Holdings::settled("has the token")
+        } else {
+            Holdings::result("points to", self.holder)
+        };
+        Some(Holdings { cells: self.queue.iter().map(|process| HeldCell::pending("", process)).collect(), ..pointer })
     }
 
     /// The tree with the pointers as arrows. The edge that the token is crossing has none.
@@ -39,7 +42,7 @@ impl Appearance for Raymond {
             _ => TreeLink { ends: (child, parent), kind: TreeLinkKind::Branch },
         });
         let labels = view.live().filter_map(|(id, process)| Some((id, process.label()?))).collect();
-        Some(Shape::Tree(TreeShape { roots: vec![ROOT], links: links.collect(), labels, outside: "" }))
+        Some(Shape::Tree(TreeShape { roots: vec![ROOT], links: links.collect(), labels, unlinked_label: "" }))
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {

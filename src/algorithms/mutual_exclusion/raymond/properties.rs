@@ -9,22 +9,22 @@ pub fn all() -> &'static [Property<Raymond>] {
     const {
         &[
             Property::always("mutual exclusion", "At most one process is in the critical section.", mutual_exclusion)
-                .in_short("only one may be inside")
-                .reading(both_inside),
+                .with_label("only one may be inside")
+                .with_evidence(both_inside),
             Property::always(
                 "pointers lead to the token",
                 "All pointers lead to one place: the process that has the token, or the edge that it is crossing.",
                 pointers_lead_to_the_token,
             )
-            .in_short("all arrows lead to one token"),
+            .with_label("all arrows lead to one token"),
             Property::always("queued once", "No neighbour stands twice in a queue.", queued_once)
-                .in_short("one request for each neighbour"),
+                .with_label("one request for each neighbour"),
             Property::eventually(
                 "every request enters",
                 "Whoever asks enters some day, if nobody crashes.",
                 every_request_enters,
             )
-            .in_short("whoever asks enters")
+            .with_label("whoever asks enters")
             .within(everybody_once),
         ]
     }
@@ -37,7 +37,7 @@ fn everybody_once(view: &Global<'_>, delay: u64) -> u64 {
 }
 
 fn both_inside(view: &Global<'_>) -> Evidence {
-    Evidence::against(view, |a, b| a.state == State::Held && b.state == State::Held)
+    Evidence::find_conflict(view, |a, b| a.state == State::Held && b.state == State::Held)
 }
 
 fn mutual_exclusion(view: &Global<'_>) -> Option<Violation> {

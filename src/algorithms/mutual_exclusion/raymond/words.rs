@@ -4,20 +4,20 @@ use super::*;
 use crate::algorithms::mutual_exclusion::words::refused;
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, Raymond>) -> Option<String> {
+pub fn tell(step: &StepView<'_, Raymond>) -> Option<String> {
     let (me, was, is) = (step.me, step.before?, step.after);
-    if let Some(reason) = step.ignored() {
+    if let Some(reason) = step.ignore_reason() {
         return refused(me, reason);
     }
-    let (from, holder) = (step.from().unwrap_or(me), is.holder);
+    let (from, holder) = (step.sender().unwrap_or(me), is.holder);
     if let Some((next, _)) = step.sent().find(|(_, message)| **message == Message::Token) {
         return Some(passed(step, next));
     }
-    if step.did("leave") {
+    if step.ran_line("leave") {
         return Some(format!("{me} leaves. No neighbour is in its queue, so the token stays with {me}."));
     }
     let cause = if from == me { format!("{me} wants to enter") } else { format!("{from} asks for the token") };
-    Some(match (step.did("token"), step.did("enter")) {
+    Some(match (step.ran_line("token"), step.ran_line("enter")) {
         (true, true) => format!("The token comes from {from}, and {me} itself is first in its queue: {me} enters."),
         (true, false) if was.has_token() => {
             format!("A second token comes from {from}: {me} has one, so nothing changes.")
@@ -25,11 +25,15 @@ pub fn tell(step: &ToldStep<'_, Raymond>) -> Option<String> {
         (true, false) => format!("The token comes from {from}, but nobody here waits for it: {me} keeps it."),
         (false, true) => format!("{me} points to itself, which means that it has the token: {me} enters at once."),
         _ if is.has_token() => format!("{cause}, but {me} is inside: {me} queues {from}."),
-        _ if step.did("ask") && was.asked => format!("{cause}. {me} has asked {holder} already, and asks once more."),
-        _ if step.did("ask") && from == me => {
+        _ if step.ran_line("ask") && was.asked => {
+            format!("{cause}. {me} has asked {holder} already, and asks once more.")
+        }
+        _ if step.ran_line("ask") && from == me => {
             format!("{cause}, and its arrow to the token points to {holder}: {me} asks {holder}.")
         }
-        _ if step.did("ask") => format!("{cause}, which lies towards {holder}: {me} queues {from}, and asks {holder}."),
+        _ if step.ran_line("ask") => {
+            format!("{cause}, which lies towards {holder}: {me} queues {from}, and asks {holder}.")
+        }
         _ if from == holder => {
             format!("{from} asks for the token that {me} itself expects from {from}: {me} only queues {from}.")
         }
@@ -38,7 +42,7 @@ pub fn tell(step: &ToldStep<'_, Raymond>) -> Option<String> {
 }
 
 /// Sentence for a step in which the token is sent to `next`.
-fn passed(step: &ToldStep<'_, Raymond>, next: ProcessId) -> String {
+fn passed(step: &StepView<'_, Raymond>, next: ProcessId) -> String {
     let me = step.me;
     let cause = match &step.cause {
         StepCause::Message { message: Message::Request, .. } => format!("{me} is not inside"),
@@ -47,7 +51,7 @@ fn passed(step: &ToldStep<'_, Raymond>, next: ProcessId) -> String {
     };
     let then = match step.after.queue.first() {
         _ if step.after.has_token() => "but still points to itself".to_owned(),
-        Some(waiting) if step.did("ask") => format!("and asks for it back for {waiting}"),
+        Some(waiting) if step.ran_line("ask") => format!("and asks for it back for {waiting}"),
         Some(waiting) => format!("but does not say that {waiting} waits"),
         None => format!("and now points to {next}"),
     };

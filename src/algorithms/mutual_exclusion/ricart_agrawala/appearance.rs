@@ -3,7 +3,8 @@
 use super::*;
 
 impl Appearance for RicartAgrawala {
-    const LEARNT: &'static str = "Whoever has a yes from all others may enter, and the earlier request gets it first.";
+    const TAKEAWAY: &'static str =
+        "Whoever has a yes from all others may enter, and the earlier request gets it first.";
     const NEXT: &'static str = "maekawa";
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Enter];
 
@@ -16,16 +17,16 @@ impl Appearance for RicartAgrawala {
         Role { name: self.state.label(), style }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
-    fn held(&self, own: &Own, _: &Self::Options) -> Option<Held> {
-        let (State::Wanted | State::Held) = self.state else { return Some(Held::default()) };
+    fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
+        let (State::Wanted | State::Held) = self.state else { return Some(Holdings::default()) };
         let others = ProcessId::all(own.processes).filter(|other| *other != own.me);
         let agreed: Vec<ProcessId> = others.filter(|other| !self.awaiting.contains(other)).collect();
         let of = own.processes - 1;
-        Some(Held::default().counting(HeldCount::new("agree", &agreed, (of, of))))
+        Some(Holdings::default().with_count(HeldCount::new("agree", &agreed, (of, of))))
     }
 
     fn summary(&self, processes: u16) -> ProcessSummary {

@@ -5,11 +5,11 @@ use crate::algorithms::mutual_exclusion::words::refused;
 use crate::algorithms::words::{names, names_or};
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, RicartAgrawala>) -> Option<String> {
+pub fn tell(step: &StepView<'_, RicartAgrawala>) -> Option<String> {
     let (me, is) = (step.me, step.after);
     let was = step.before?;
-    let from = step.from().unwrap_or(me);
-    match step.ignored() {
+    let from = step.sender().unwrap_or(me);
+    match step.ignore_reason() {
         Some("no permission is missing from this process") => {
             return Some(format!("{me} is not waiting for a reply from {from}: nothing changes."));
         }
@@ -19,26 +19,26 @@ pub fn tell(step: &ToldStep<'_, RicartAgrawala>) -> Option<String> {
     let others = step.processes - 1;
     Some(match step.cause {
         StepCause::Message { message: Message::Request(theirs), .. } => requested(step, was, *theirs),
-        _ if step.did("enter") => format!("{from} agrees, and {me} has the replies of all others: {me} enters."),
-        _ if step.did("want") => {
+        _ if step.ran_line("enter") => format!("{from} agrees, and {me} has the replies of all others: {me} enters."),
+        _ if step.ran_line("want") => {
             let asked = names_or(&is.awaiting, "all others");
             format!("{me} wants to enter: {me} asks {asked}, with timestamp {}.", is.clock)
         }
-        _ if step.did("reply") => {
+        _ if step.ran_line("reply") => {
             let have = usize::from(others) - is.awaiting.len();
             format!("{from} agrees: {me} now has {have} of {others} replies.")
         }
-        _ if step.did("leave") && was.deferred.is_empty() => {
+        _ if step.ran_line("leave") && was.deferred.is_empty() => {
             format!("{me} leaves. As far as {me} knows, nobody is waiting for its reply.")
         }
-        _ if step.did("leave") => format!("{me} leaves, so {me} now agrees to {}.", names(&was.deferred)),
+        _ if step.ran_line("leave") => format!("{me} leaves, so {me} now agrees to {}.", names(&was.deferred)),
         _ => return None,
     })
 }
 
 /// Why a process agrees to a request, or lets it wait.
-fn requested(step: &ToldStep<'_, RicartAgrawala>, was: &RicartAgrawala, theirs: LamportTimestamp) -> String {
-    let (me, from, grants) = (step.me, theirs.process, step.did("grant"));
+fn requested(step: &StepView<'_, RicartAgrawala>, was: &RicartAgrawala, theirs: LamportTimestamp) -> String {
+    let (me, from, grants) = (step.me, theirs.process, step.ran_line("grant"));
     let LamportTimestamp { clock: time, .. } = theirs;
     match (was.state, was.stamp) {
         (State::Held, _) if grants => format!("{me} is inside, and agrees to {from} anyway."),

@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for SuzukiKasami {
-    const LEARNT: &'static str = "The token comes to whoever asks for it, and its holder enters without any message.";
+    const TAKEAWAY: &'static str = "The token comes to whoever asks for it, and its holder enters without any message.";
     const NEXT: &'static str = "raymond";
     const CHARTED: &'static [&'static str] = &["queue"];
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Enter];
@@ -18,17 +18,17 @@ impl Appearance for SuzukiKasami {
         Role { name, style }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
-    fn held(&self, _: &Own, _: &Self::Options) -> Option<Held> {
+    fn holdings(&self, _: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
         let next = self.token.as_ref().map(|token| token.queue.first());
         Some(match (next, self.state) {
-            (Some(Some(next)), _) => Held::result("has the token, next:", next),
-            (Some(None), _) => Held::settled("has the token"),
-            (None, State::Wanted) => Held::state("waits for the token"),
-            (None, _) => Held::default(),
+            (Some(Some(next)), _) => Holdings::result("has the token, next:", next),
+            (Some(None), _) => Holdings::settled("has the token"),
+            (None, State::Wanted) => Holdings::state("waits for the token"),
+            (None, _) => Holdings::default(),
         })
     }
 

@@ -27,23 +27,25 @@ pub fn all() -> &'static [Property<SuzukiKasami>] {
     const {
         &[
             Property::always("mutual exclusion", "At most one process is in the critical section.", mutual_exclusion)
-                .in_short("only one may be inside")
-                .reading(|view| Evidence::against(view, |a, b| a.state == State::Held && b.state == State::Held)),
+                .with_label("only one may be inside")
+                .with_evidence(|view| {
+                    Evidence::find_conflict(view, |a, b| a.state == State::Held && b.state == State::Held)
+                }),
             Property::always("one token", "At most one process has the token.", one_token)
-                .in_short("there is only one token")
-                .reading(|view| Evidence::against(view, |a, b| a.token.is_some() && b.token.is_some())),
+                .with_label("there is only one token")
+                .with_evidence(|view| Evidence::find_conflict(view, |a, b| a.token.is_some() && b.token.is_some())),
             Property::always(
                 "nobody enters unasked",
                 "Each entry follows a request of the same process.",
                 nobody_enters_unasked,
             )
-            .in_short("nobody enters without asking"),
+            .with_label("nobody enters without asking"),
             Property::eventually(
                 "every request enters",
                 "Whoever asks enters some day, if nobody crashes.",
                 every_request_enters,
             )
-            .in_short("whoever asks enters")
+            .with_label("whoever asks enters")
             .within(everybody_once),
         ]
     }

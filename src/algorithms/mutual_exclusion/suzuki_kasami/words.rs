@@ -5,10 +5,10 @@ use crate::algorithms::mutual_exclusion::words::refused;
 use crate::algorithms::words::{names, names_or};
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, SuzukiKasami>) -> Option<String> {
+pub fn tell(step: &StepView<'_, SuzukiKasami>) -> Option<String> {
     let (me, was) = (step.me, step.before?);
-    let from = step.from().unwrap_or(me);
-    match step.ignored() {
+    let from = step.sender().unwrap_or(me);
+    match step.ignore_reason() {
         Some("it has the token already") => return Some(format!("{me} has the token already: nothing changes.")),
         Some(reason) => return refused(me, reason),
         None => {}
@@ -19,14 +19,16 @@ pub fn tell(step: &ToldStep<'_, SuzukiKasami>) -> Option<String> {
     });
     Some(match &step.cause {
         StepCause::Message { message: Message::Request(number), .. } => requested(step, was, from, *number),
-        _ if step.did("re-enter") => {
+        _ if step.ran_line("re-enter") => {
             format!("{me} wants to enter, and has the token already: {me} enters without asking.")
         }
-        _ if step.did("token") && was.state == State::Wanted => format!("The token comes from {from}: {me} enters."),
-        _ if step.did("token") => {
+        _ if step.ran_line("token") && was.state == State::Wanted => {
+            format!("The token comes from {from}: {me} enters.")
+        }
+        _ if step.ran_line("token") => {
             format!("The token comes from {from}, and {me} enters, although {me} has not asked for it.")
         }
-        _ if step.did("leave") => match handed {
+        _ if step.ran_line("leave") => match handed {
             Some((next, rest)) if rest.is_empty() => {
                 format!("{me} leaves. As far as {me} knows, {next} is waiting: {me} sends the token to {next}.")
             }
@@ -35,7 +37,7 @@ pub fn tell(step: &ToldStep<'_, SuzukiKasami>) -> Option<String> {
             }
             None => format!("{me} leaves. Nobody is waiting, as far as {me} knows: the token stays with {me}."),
         },
-        _ if step.did("want") => {
+        _ if step.ran_line("want") => {
             let others = names_or(step.sent().map(|(to, _)| to), "all others");
             format!("{me} wants to enter, but does not have the token: {me} asks {others} for it.")
         }
@@ -44,13 +46,13 @@ pub fn tell(step: &ToldStep<'_, SuzukiKasami>) -> Option<String> {
 }
 
 /// What a process does about a request for the token.
-fn requested(step: &ToldStep<'_, SuzukiKasami>, was: &SuzukiKasami, from: ProcessId, number: u32) -> String {
+fn requested(step: &StepView<'_, SuzukiKasami>, was: &SuzukiKasami, from: ProcessId, number: u32) -> String {
     let (me, is) = (step.me, step.after);
     let (known, place) = (was.requests[from.index()], from.index());
     // Whether the request is the next one of its process, by the numbers in the token.
     let is_new = was.token.as_ref().is_some_and(|token| is.requests[place] == token.served[place] + 1);
     match (&was.token, was.state) {
-        _ if step.did("pass") => match is_new {
+        _ if step.ran_line("pass") => match is_new {
             true => format!("{me} has the token, and does not need it: {me} sends it to {from}."),
             false => format!("This is an old request of {from}, and {me} sends the token anyway."),
         },

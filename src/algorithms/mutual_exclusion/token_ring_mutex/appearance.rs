@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for TokenRingMutex {
-    const LEARNT: &'static str = "Whoever has the only token may enter; but if the token is lost, nobody can.";
+    const TAKEAWAY: &'static str = "Whoever has the only token may enter; but if the token is lost, nobody can.";
     const NEXT: &'static str = "suzuki-kasami";
     const IN_RING: bool = true;
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Enter];
@@ -17,7 +17,7 @@ impl Appearance for TokenRingMutex {
         Role { name: self.state.label(), style }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 

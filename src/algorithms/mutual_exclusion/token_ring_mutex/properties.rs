@@ -8,14 +8,16 @@ pub fn all() -> &'static [Property<TokenRingMutex>] {
     const {
         &[
             Property::always("mutual exclusion", "At most one process is in the critical section.", mutual_exclusion)
-                .in_short("only one may be inside")
-                .reading(|view| Evidence::against(view, |a, b| a.state == State::Held && b.state == State::Held)),
+                .with_label("only one may be inside")
+                .with_evidence(|view| {
+                    Evidence::find_conflict(view, |a, b| a.state == State::Held && b.state == State::Held)
+                }),
             Property::eventually(
                 "every request enters",
                 "Whoever asks enters some day, if nobody crashes.",
                 every_request_enters,
             )
-            .in_short("whoever asks enters")
+            .with_label("whoever asks enters")
             .within(one_round),
         ]
     }

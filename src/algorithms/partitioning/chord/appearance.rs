@@ -3,7 +3,8 @@
 use super::*;
 
 impl Appearance for Chord {
-    const LEARNT: &'static str = "If each node knows a few others at growing distances, a few questions find any key.";
+    const TAKEAWAY: &'static str =
+        "If each node knows a few others at growing distances, a few questions find any key.";
     const NEXT: &'static str = "dynamo-quorum";
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Deliver, IndicationKind::Learn];
 
@@ -15,7 +16,7 @@ impl Appearance for Chord {
         }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
@@ -23,7 +24,8 @@ impl Appearance for Chord {
     fn shape(view: &GlobalState<'_, Self>) -> Option<Shape> {
         let ring = view.options().ring;
         let is_on_it = |node: &ProcessId| view.process(*node).is_none_or(|state| state.is_member);
-        let node = |process| RingNode { process, place: ring.place(process), label: ring.place(process).to_string() };
+        let node =
+            |process| RingNode { process, position: ring.place(process), label: ring.place(process).to_string() };
         let (me, acted) = view.touched().unzip();
         let knows = |key: u32| {
             let (me, state) = (me?, acted?);
@@ -34,9 +36,9 @@ impl Appearance for Chord {
         let keys: Set<u32> = sought.collect();
         let fingers: Set<ProcessId> = acted.iter().flat_map(|state| state.fingers.iter().flatten().copied()).collect();
         Some(Shape::Ring(RingShape {
-            places: ring.places(),
+            position_count: ring.places(),
             nodes: ProcessId::all(view.count()).filter(is_on_it).map(node).collect(),
-            keys: keys.iter().map(|&place| RingKey { place, owner: knows(place), sought: true }).collect(),
+            keys: keys.iter().map(|&place| RingKey { position: place, owner: knows(place), is_sought: true }).collect(),
             fingers: fingers.iter().copied().filter(|node| Some(*node) != me).collect(),
             one_way: false,
         }))

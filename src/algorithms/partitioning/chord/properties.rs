@@ -53,23 +53,25 @@ pub fn all() -> &'static [Property<Chord>] {
                 "From each node the successors lead once around the same ring, and to all who are on it.",
                 one_ring,
             )
-            .in_short("all stand on one ring"),
+            .with_label("all stand on one ring"),
             Property::always(
                 "the owner is found",
                 "While the ring is in order, a lookup finds the first node at the key's place or after it.",
                 owner_found,
             )
-            .in_short("the right node is found")
-            .reading(|view| Evidence::between(view.ghost().wrong.map(|(_, _, owner, true_owner)| (owner, true_owner)))),
+            .with_label("the right node is found")
+            .with_evidence(|view| {
+                Evidence::between(view.ghost().wrong.map(|(_, _, owner, true_owner)| (owner, true_owner)))
+            }),
             Property::eventually("every lookup ends", "Whoever looks for a key gets an answer.", lookup_ends)
-                .in_short("everybody gets an answer")
+                .with_label("everybody gets an answer")
                 .within(some_rounds),
             Property::eventually(
                 "the ring is in order",
                 "Once nobody joins or crashes any more, each node knows the one that follows it.",
                 ring_in_order,
             )
-            .in_short("each knows who comes next")
+            .with_label("each knows who comes next")
             .within(some_rounds),
         ]
     }

@@ -4,27 +4,27 @@ use super::*;
 use crate::algorithms::words::waited;
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, Chord>) -> Option<String> {
+pub fn tell(step: &StepView<'_, Chord>) -> Option<String> {
     let (me, is) = (step.me, step.after);
     let to = step.sent().next().map(|(to, _)| to);
     Some(match &step.cause {
         StepCause::Timer { timer, .. } => due(step, *timer, to)?,
-        StepCause::Request(Request::Join) if step.did("join") => {
+        StepCause::Request(Request::Join) if step.ran_line("join") => {
             let place = sought(step)?;
             format!("{me} wants to join at place {place}: {me} asks {} which nodes stand around that place.", to?)
         }
-        StepCause::Request(Request::LookUp(_)) if step.did("found") => {
+        StepCause::Request(Request::LookUp(_)) if step.ran_line("found") => {
             let (key, owner) = is.found?;
             owned(step, key, owner, "")?
         }
-        StepCause::Request(Request::LookUp(_)) if step.did("forward") => {
+        StepCause::Request(Request::LookUp(_)) if step.ran_line("forward") => {
             let (key, next) = (is.lookup?, to?);
             format!(
                 "{me} looks for key {key}: {next} is the last node before {key} that {me} knows, so {me} asks {next}."
             )
         }
-        StepCause::Message { from, message } => match step.ignored() {
-            Some(reason) if !step.did("enter") => return ignored(me, *from, reason),
+        StepCause::Message { from, message } => match step.ignore_reason() {
+            Some(reason) if !step.ran_line("enter") => return ignored(me, *from, reason),
             _ => received(step, *from, message, to)?,
         },
         _ => return None,
@@ -32,7 +32,7 @@ pub fn tell(step: &ToldStep<'_, Chord>) -> Option<String> {
 }
 
 /// Place that the process asks another one about.
-fn sought(step: &ToldStep<'_, Chord>) -> Option<u32> {
+fn sought(step: &StepView<'_, Chord>) -> Option<u32> {
     step.sent().find_map(|(_, message)| match message {
         Message::Find { key, .. } => Some(*key),
         _ => None,
@@ -40,7 +40,7 @@ fn sought(step: &ToldStep<'_, Chord>) -> Option<u32> {
 }
 
 /// Why a key belongs to this node.
-fn owned(step: &ToldStep<'_, Chord>, key: u32, owner: ProcessId, tells: &str) -> Option<String> {
+fn owned(step: &StepView<'_, Chord>, key: u32, owner: ProcessId, tells: &str) -> Option<String> {
     let me = step.me;
     let next = *step.after.successors.first()?;
     Some(match (owner == next, tells) {
@@ -50,18 +50,18 @@ fn owned(step: &ToldStep<'_, Chord>, key: u32, owner: ProcessId, tells: &str) ->
     })
 }
 
-fn received(step: &ToldStep<'_, Chord>, from: ProcessId, message: &Message, to: Option<ProcessId>) -> Option<String> {
+fn received(step: &StepView<'_, Chord>, from: ProcessId, message: &Message, to: Option<ProcessId>) -> Option<String> {
     let (me, is, was) = (step.me, step.after, step.before?);
     let next = is.successors.first().copied();
     Some(match message {
         Message::Find { key, asker, purpose } => match (purpose, to?) {
-            (Purpose::Lookup(_), next) if step.did("forward") => {
+            (Purpose::Lookup(_), next) if step.ran_line("forward") => {
                 format!("{next} is the last node before {key} that {me} knows: {me} passes the question on to {next}.")
             }
-            (Purpose::Join, next) if step.did("forward") => {
+            (Purpose::Join, next) if step.ran_line("forward") => {
                 format!("{next} is the last node before place {key} that {me} knows: {me} sends {asker}’s question on.")
             }
-            (Purpose::Finger(_), _) if step.did("forward") => {
+            (Purpose::Finger(_), _) if step.ran_line("forward") => {
                 format!("{me} passes on {asker}’s question who comes next after place {key}.")
             }
             (purpose, _) => {
@@ -79,8 +79,8 @@ fn received(step: &ToldStep<'_, Chord>, from: ProcessId, message: &Message, to: 
             }
         },
         Message::Found { key, owner, .. } => match next {
-            _ if step.did("found") => format!("{from} tells {me} that {owner} has key {key}: the search is over."),
-            Some(next) if step.did("enter") => {
+            _ if step.ran_line("found") => format!("{from} tells {me} that {owner} has key {key}: the search is over."),
+            Some(next) if step.ran_line("enter") => {
                 format!("{me} has learned its place from {from}: {me} joins between {from} and {next}.")
             }
             _ => {
@@ -91,7 +91,7 @@ fn received(step: &ToldStep<'_, Chord>, from: ProcessId, message: &Message, to: 
             Some(before) => format!("{from} asks who stands before {me}: {me} answers that {before} does."),
             None => format!("{from} asks who stands before {me}: {me} knows nobody there."),
         },
-        Message::Known { .. } if step.did("nearer") => {
+        Message::Known { .. } if step.ran_line("nearer") => {
             let nearer = is.asked?;
             format!("{from} names {nearer}, which stands between {me} and {from}: {me} asks {nearer} too.")
         }
@@ -112,11 +112,11 @@ fn received(step: &ToldStep<'_, Chord>, from: ProcessId, message: &Message, to: 
     })
 }
 
-fn due(step: &ToldStep<'_, Chord>, timer: Timer, to: Option<ProcessId>) -> Option<String> {
+fn due(step: &StepView<'_, Chord>, timer: Timer, to: Option<ProcessId>) -> Option<String> {
     let (me, is, was, time) = (step.me, step.after, step.before?, waited(step));
     let next = is.successors.first();
     Some(match timer {
-        Timer::StabiliseDue if step.did("stabilise") => {
+        Timer::StabiliseDue if step.ran_line("stabilise") => {
             let next = next?;
             format!("{time} are over: {me} asks its next node, {next}, who stands before {next}.")
         }
@@ -126,7 +126,7 @@ fn due(step: &ToldStep<'_, Chord>, timer: Timer, to: Option<ProcessId>) -> Optio
             }
             None => format!("{me} knows no other node any more: {me} can ask nobody."),
         },
-        Timer::AnswerDue if step.did("drop") => {
+        Timer::AnswerDue if step.ran_line("drop") => {
             let silent = was.asked?;
             let silence = format!("{silent} does not answer {me} within {time}");
             match next {
@@ -139,7 +139,7 @@ fn due(step: &ToldStep<'_, Chord>, timer: Timer, to: Option<ProcessId>) -> Optio
             let before = was.predecessor?;
             format!("{me} has heard nothing from {before} for {time}: {me} forgets who stands before it.")
         }
-        Timer::RetryDue if step.did("join") => {
+        Timer::RetryDue if step.ran_line("join") => {
             format!("{me} has no answer and is not on the ring yet: {me} asks {} instead.", to?)
         }
         Timer::RetryDue => match (is.lookup?, is.avoided, to?) {

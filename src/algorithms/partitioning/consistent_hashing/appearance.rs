@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for ConsistentHashing {
-    const LEARNT: &'static str = "When a node joins or leaves the ring, only the keys beside it have to move.";
+    const TAKEAWAY: &'static str = "When a node joins or leaves the ring, only the keys beside it have to move.";
     const NEXT: &'static str = "chord";
     const CHARTED: &'static [&'static str] = &["keys"];
 
@@ -15,7 +15,7 @@ impl Appearance for ConsistentHashing {
         }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
@@ -33,12 +33,15 @@ impl Appearance for ConsistentHashing {
     /// The tokens as whoever acted last knows them, and all keys.
     fn shape(view: &GlobalState<'_, Self>) -> Option<Shape> {
         let ring = &view.touched().or_else(|| view.live().next())?.1.ring;
-        let node =
-            |token: ring::Token| RingNode { process: token.node, place: token.place, label: token.place.to_string() };
+        let node = |token: ring::Token| RingNode {
+            process: token.node,
+            position: token.place,
+            label: token.place.to_string(),
+        };
         let keys = view.live().flat_map(|(owner, state)| state.keys.iter().map(move |key| (*key, owner)));
-        let key = |(place, owner)| RingKey { place, owner: Some(owner), sought: false };
+        let key = |(place, owner)| RingKey { position: place, owner: Some(owner), is_sought: false };
         Some(Shape::Ring(RingShape {
-            places: PLACES,
+            position_count: PLACES,
             nodes: ring.tokens().map(node).collect(),
             keys: keys.map(key).collect(),
             ..RingShape::default()

@@ -31,16 +31,16 @@ pub fn all() -> &'static [Property<ConsistentHashing>] {
                 "When a node joins, keys move to it and to nobody else.",
                 only_to_the_newcomer,
             )
-            .in_short("keys move only to who is new"),
+            .with_label("keys move only to who is new"),
             Property::eventually(
                 "each key at its owner",
                 "Every key that was put comes to its owner, and is stored nowhere else.",
                 each_key_at_its_owner,
             )
-            .in_short("each key is where it belongs")
+            .with_label("each key is where it belongs")
             .within(|_, delay| 4 * delay),
             Property::eventually("one ring", "All nodes come to know the same ring.", one_ring)
-                .in_short("all know the same ring")
+                .with_label("all know the same ring")
                 .within(|_, delay| 2 * delay),
         ]
     }

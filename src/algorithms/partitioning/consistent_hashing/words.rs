@@ -4,7 +4,7 @@ use super::*;
 use crate::algorithms::words::listed;
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, ConsistentHashing>) -> Option<String> {
+pub fn tell(step: &StepView<'_, ConsistentHashing>) -> Option<String> {
     let (me, is) = (step.me, step.after);
     let handed: Vec<(ProcessId, &Set<u32>)> = step
         .sent()
@@ -18,7 +18,7 @@ pub fn tell(step: &ToldStep<'_, ConsistentHashing>) -> Option<String> {
     // Whether keys go by remainders instead of places.
     let by_remainder = handed.iter().any(|(to, keys)| keys.iter().any(|key| is.ring.owner(*key) != Some(*to)));
     Some(match &step.cause {
-        _ if step.ignored().is_some() => return None,
+        _ if step.ignore_reason().is_some() => return None,
         StepCause::Request(Request::Put(key)) => put(step, *key),
         StepCause::Request(Request::Join) => {
             let places: Vec<u32> = is.ring.tokens().filter(|token| token.node == me).map(|token| token.place).collect();
@@ -57,7 +57,7 @@ pub fn tell(step: &ToldStep<'_, ConsistentHashing>) -> Option<String> {
         StepCause::Message { from, message: Message::Put(key) } => {
             let owner = is.ring.owner(*key)?;
             let by_number = nodes.iter().nth(*key as usize % nodes.len().max(1)).copied();
-            match step.did("store") {
+            match step.ran_line("store") {
                 true if owner != me && by_number != Some(me) => {
                     format!("Key {key} belongs to {owner} by now, but {me} stores whatever comes.")
                 }
@@ -68,7 +68,7 @@ pub fn tell(step: &ToldStep<'_, ConsistentHashing>) -> Option<String> {
                 ),
             }
         }
-        StepCause::Message { from, message: Message::Transfer(keys) } => match (step.did("store"), keys.len()) {
+        StepCause::Message { from, message: Message::Transfer(keys) } => match (step.ran_line("store"), keys.len()) {
             (true, 1..=4) if count == 0 => {
                 format!("{from} hands over what now belongs to {me}: {me} stores {}.", named(keys))
             }
@@ -92,7 +92,7 @@ fn named(keys: &Set<u32>) -> String {
 }
 
 /// A node is asked to put a key where it belongs.
-fn put(step: &ToldStep<'_, ConsistentHashing>, key: u32) -> String {
+fn put(step: &StepView<'_, ConsistentHashing>, key: u32) -> String {
     let (me, ring) = (step.me, &step.after.ring);
     let owner = step.sent().next().map_or(me, |(to, _)| to);
     let nodes = ring.nodes().len().max(1);

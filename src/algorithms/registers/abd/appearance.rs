@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for Abd {
-    const LEARNT: &'static str = "Any two majorities share a server: so a read always meets the last finished write.";
+    const TAKEAWAY: &'static str = "Any two majorities share a server: so a read always meets the last finished write.";
     const NEXT: &'static str = "dynamo-quorum";
     const CHARTED: &'static [&'static str] = &["version"];
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Deliver];
@@ -18,7 +18,7 @@ impl Appearance for Abd {
         Role { name: name(&self.operation), style }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
@@ -27,10 +27,13 @@ impl Appearance for Abd {
         (number > 0).then_some(Badge { letter: 'V', number })
     }
 
-    fn held(&self, own: &Own, _: &Self::Options) -> Option<Held> {
+    fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
         let TaggedValue { tag, value } = &self.stable.pair;
         let name = if tag.number == 0 { String::new() } else { format!("{}{}", tag.number, tag.writer) };
-        Some(Held::cells([HeldCell::new(name, value)]).counting(HeldCount::of(&self.summary(own.processes))))
+        Some(
+            Holdings::cells([HeldCell::new(name, value)])
+                .with_count(HeldCount::from_summary(&self.summary(own.processes))),
+        )
     }
 
     fn summary(&self, processes: u16) -> ProcessSummary {

@@ -69,18 +69,18 @@ pub fn all() -> &'static [Property<Abd>] {
                 "regularity",
                 "A read returns a value that was not overwritten before it began.",
                 regularity,
-            ).in_short("no read gives a replaced value"),
+            ).with_label("no read gives a replaced value"),
             Property::always(
                 "atomicity",
                 "An operation that begins after another has ended has no smaller tag, and a write has a greater one: so \
                  the order of tags is one in which all could have happened at an instant.",
                 atomicity,
-            ).in_short("as if there were only one copy"),
+            ).with_label("as if there were only one copy"),
             Property::eventually(
                 "every operation ends",
                 "Whoever reads or writes gets an answer, while as many processes are up as quorums need.",
                 every_operation_ends,
-            ).in_short("everybody gets an answer")
+            ).with_label("everybody gets an answer")
             .within(|view, delay| 2 * (view.options().resend + 2 * delay)),
         ]
     }

@@ -4,10 +4,10 @@ use super::*;
 use crate::algorithms::words::names;
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, Abd>) -> Option<String> {
+pub fn tell(step: &StepView<'_, Abd>) -> Option<String> {
     let (me, is, count) = (step.me, step.after, step.processes);
-    let from = step.from().unwrap_or(me);
-    match step.ignored() {
+    let from = step.sender().unwrap_or(me);
+    match step.ignore_reason() {
         Some("it answers an earlier question") => {
             return Some(format!("{from}’s answer comes late: {me} has gone on already."));
         }
@@ -17,7 +17,7 @@ pub fn tell(step: &ToldStep<'_, Abd>) -> Option<String> {
         Some(_) => return None,
         None => {}
     }
-    let ended = step.indicated().find_map(|indication| match indication {
+    let ended = step.indications().find_map(|indication| match indication {
         Indication::Returns(pair) | Indication::Written(pair) => Some(pair.value),
         Indication::Begins(_) => None,
     });
@@ -29,10 +29,10 @@ pub fn tell(step: &ToldStep<'_, Abd>) -> Option<String> {
     Some(match &step.cause {
         StepCause::Recovery => format!("{me} is back with what was on its disk."),
         StepCause::Request(request) => match (request, value) {
-            (Request::Write(value), _) if step.did("end") => {
+            (Request::Write(value), _) if step.ran_line("end") => {
                 format!("{me} needs only its own copy: {me} writes {value} at once.")
             }
-            (Request::Write(value), _) if step.did("write-alone") => {
+            (Request::Write(value), _) if step.ran_line("write-alone") => {
                 format!("{me} wants to write {value} and asks nobody what is the newest: {me} sends {value} to all.")
             }
             (Request::Write(value), Some(_)) => {
@@ -41,7 +41,7 @@ pub fn tell(step: &ToldStep<'_, Abd>) -> Option<String> {
             (Request::Write(value), None) => {
                 format!("{me} wants to write {value}: {me} first asks all which value is the newest.")
             }
-            (Request::Read, Some(value)) if step.did("end") => {
+            (Request::Read, Some(value)) if step.ran_line("end") => {
                 format!("{me} needs only its own copy: {me} reads {value} at once.")
             }
             (Request::Read, Some(value)) => {
@@ -55,7 +55,7 @@ pub fn tell(step: &ToldStep<'_, Abd>) -> Option<String> {
         StepCause::Message { message: Message::Read { .. }, .. } => {
             format!("{me} has {} and tells {from} so.", is.stable.pair.value)
         }
-        StepCause::Message { message: Message::Write { pair, .. }, .. } => match step.did("adopt") {
+        StepCause::Message { message: Message::Write { pair, .. }, .. } => match step.ran_line("adopt") {
             true => format!("{from} sends {}, which is newer: {me} stores it and confirms.", pair.value),
             false => format!("{from} sends nothing newer than {me} has: {me} only confirms."),
         },
@@ -65,7 +65,7 @@ pub fn tell(step: &ToldStep<'_, Abd>) -> Option<String> {
 }
 
 /// A copy has answered the process that reads or writes.
-fn answered(step: &ToldStep<'_, Abd>, from: ProcessId, value: Option<u32>, count: u16) -> Option<String> {
+fn answered(step: &StepView<'_, Abd>, from: ProcessId, value: Option<u32>, count: u16) -> Option<String> {
     let me = step.me;
     let Operation { what, phase, enough } = step.before?.operation.as_ref()?;
     let have = match phase {
@@ -73,10 +73,10 @@ fn answered(step: &ToldStep<'_, Abd>, from: ProcessId, value: Option<u32>, count
         Phase::Spread { acks, .. } => acks.len() + usize::from(!acks.contains(&from)),
     };
     Some(match (phase, value) {
-        (Phase::Ask { .. }, Some(value)) if step.did("next-tag") => {
+        (Phase::Ask { .. }, Some(value)) if step.ran_line("next-tag") => {
             format!("{have} of {count} have answered: {me} marks {value} as newer than all these and sends it.")
         }
-        (Phase::Ask { .. }, Some(value)) if step.did("read-back") => {
+        (Phase::Ask { .. }, Some(value)) if step.ran_line("read-back") => {
             format!("{have} of {count} have answered. The newest value is {value}: {me} first sends it to all.")
         }
         (Phase::Ask { .. }, Some(value)) => {
@@ -85,7 +85,7 @@ fn answered(step: &ToldStep<'_, Abd>, from: ProcessId, value: Option<u32>, count
         (Phase::Ask { .. }, None) => {
             format!("{from} has answered: {me} has {have} of the {enough} answers that {me} needs.")
         }
-        (Phase::Spread { .. }, Some(value)) if step.did("end") => match what {
+        (Phase::Spread { .. }, Some(value)) if step.ran_line("end") => match what {
             Request::Write(_) => {
                 format!("{have} of {count} have confirmed, enough: {me}’s write of {value} is done.")
             }

@@ -4,7 +4,7 @@ use super::versions::{content, written};
 use super::*;
 
 impl Appearance for Dynamo {
-    const LEARNT: &'static str = "A read surely meets the last write only if the copies that they use must overlap.";
+    const TAKEAWAY: &'static str = "A read surely meets the last write only if the copies that they use must overlap.";
     const NEXT: &'static str = "merkle-anti-entropy";
     const CHARTED: &'static [&'static str] = &["siblings"];
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Deliver, IndicationKind::Abort];
@@ -24,12 +24,12 @@ impl Appearance for Dynamo {
         Role { name, style }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
-    fn held(&self, own: &Own, _: &Self::Options) -> Option<Held> {
-        Some(Held::of(&self.summary(own.processes)))
+    fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
+        Some(Holdings::from_summary(&self.summary(own.processes)))
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {

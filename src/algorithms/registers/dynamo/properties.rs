@@ -84,30 +84,30 @@ pub fn all() -> &'static [Property<Dynamo>] {
                 "no write is lost",
                 "A write that has ended is kept until a client that has read it writes again, or deletes it.",
                 no_write_is_lost,
-            ).in_short("only readers may replace a value"),
+            ).with_label("only readers may replace a value"),
             Property::always(
                 "fresh reads",
                 "A read returns every write that had ended before it began, or what has replaced it, if R + W > N and \
                  nobody stands in for a replica.",
                 fresh_reads,
-            ).in_short("a read misses no finished write"),
+            ).with_label("a read misses no finished write"),
             Property::eventually(
                 "every operation ends",
                 "Each client gets a reply, or is told that too few have answered.",
                 every_operation_ends,
-            ).in_short("everybody gets an answer")
+            ).with_label("everybody gets an answer")
             .within(|view, delay| u64::from(view.options().replicas) * view.options().patience() + 2 * delay),
             Property::eventually(
                 "replicas converge",
                 "All replicas hold the same versions, once hints have been handed off and reads have repaired the rest.",
                 replicas_converge,
-            ).in_short("in the end all copies are equal"),
+            ).with_label("in the end all copies are equal"),
             Property::always(
                 "deleted stays deleted",
                 "No read that begins after a delete has ended returns what was deleted, if quorums meet and tombstones are \
                  kept long enough.",
                 deleted_stays_deleted,
-            ).in_short("what is deleted stays deleted"),
+            ).with_label("what is deleted stays deleted"),
         ]
     }
 }

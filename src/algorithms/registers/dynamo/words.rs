@@ -5,14 +5,14 @@ use super::*;
 use crate::algorithms::words::{listed, names, waited};
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, Dynamo>) -> Option<String> {
+pub fn tell(step: &StepView<'_, Dynamo>) -> Option<String> {
     let me = step.me;
-    let from = step.from().unwrap_or(me);
+    let from = step.sender().unwrap_or(me);
     if let Some(sentence) = about_delete(step) {
         return Some(sentence);
     }
-    if let Some(reason) = step.ignored() {
-        step.from()?;
+    if let Some(reason) = step.ignore_reason() {
+        step.sender()?;
         return match reason {
             "the operation is over" => Some(format!("{from}’s answer comes late: nobody waits for it any more.")),
             "the client does not wait for this any more" => {
@@ -24,14 +24,14 @@ pub fn tell(step: &ToldStep<'_, Dynamo>) -> Option<String> {
     Some(match &step.cause {
         StepCause::Recovery => format!("{me} is back with the versions that were on its disk."),
         StepCause::Timer { timer, .. } => due(step, *timer)?,
-        _ if step.did("put") => put(step)?,
-        _ if step.did("get") && step.did("reply") => {
+        _ if step.ran_line("put") => put(step)?,
+        _ if step.ran_line("get") && step.ran_line("reply") => {
             format!("One copy is enough here: {me} reads {} from its own.", ended(step)?)
         }
-        _ if step.did("get") && from == me => {
+        _ if step.ran_line("get") && from == me => {
             format!("{me} wants to read: {me} asks the other copies for their versions.")
         }
-        _ if step.did("get") => format!("{from} wants to read: {me} asks the other copies for their versions."),
+        _ if step.ran_line("get") => format!("{from} wants to read: {me} asks the other copies for their versions."),
         StepCause::Request(request) => {
             let to = step.sent().next()?.0;
             match request {
@@ -51,33 +51,37 @@ pub(super) fn in_words(value: u32) -> String {
 }
 
 /// Sentence for a step in which a tombstone is made, stored, read or dropped; none for other steps.
-fn about_delete(step: &ToldStep<'_, Dynamo>) -> Option<String> {
+fn about_delete(step: &StepView<'_, Dynamo>) -> Option<String> {
     let (me, had, has) = (step.me, &step.before?.stable.store, &step.after.stable.store);
     let (old, left) = (had.values(), has.without_tombstones());
-    let stores = step.did("put") || step.did("store");
+    let stores = step.ran_line("put") || step.ran_line("store");
     Some(match &step.cause {
-        StepCause::Timer { timer: Timer::GraceOver, .. } if step.did("collect") => {
+        StepCause::Timer { timer: Timer::GraceOver, .. } if step.ran_line("collect") => {
             format!("The grace period is over: {me} drops the tombstone, and knows of no delete any more.")
         }
         StepCause::Timer { timer: Timer::GraceOver, .. } => {
             format!("The grace period is over, but a write has replaced {me}’s tombstone already.")
         }
-        _ if stores && (step.did("tombstone") || step.did("collect")) => match left.is_empty() {
+        _ if stores && (step.ran_line("tombstone") || step.ran_line("collect")) => match left.is_empty() {
             false => format!("A delete removes only what its client had read: {me} still keeps {}.", left.values()),
             true if had.without_tombstones().is_empty() => {
                 format!("{me} takes the delete, but has no value to remove.")
             }
-            true if step.did("collect") => format!("{me} deletes {old}, and keeps nothing that tells of the delete."),
-            true if step.did("put") && !step.sent().any(|(_, message)| matches!(message, Message::Write { .. })) => {
+            true if step.ran_line("collect") => {
+                format!("{me} deletes {old}, and keeps nothing that tells of the delete.")
+            }
+            true if step.ran_line("put")
+                && !step.sent().any(|(_, message)| matches!(message, Message::Write { .. })) =>
+            {
                 format!("{me} stores a tombstone (×) for {old}, and one copy is enough here.")
             }
-            true if step.did("put") => {
+            true if step.ran_line("put") => {
                 format!("To delete {old}, {me} stores a tombstone (×) and sends it to the other copies.")
             }
             true => format!("The tombstone is newer than {old}: {me} keeps it instead, and confirms."),
         },
         _ => {
-            return step.indicated().find_map(|indication| match indication {
+            return step.indications().find_map(|indication| match indication {
                 Indication::Written { version, .. } if version.is_tombstone() => {
                     Some(format!("Enough copies have confirmed: {me}’s delete is done."))
                 }
@@ -92,8 +96,8 @@ fn about_delete(step: &ToldStep<'_, Dynamo>) -> Option<String> {
 }
 
 /// Values that the process’s own client has read or written, now that its request has ended.
-fn ended(step: &ToldStep<'_, Dynamo>) -> Option<String> {
-    step.indicated().find_map(|indication| match indication {
+fn ended(step: &StepView<'_, Dynamo>) -> Option<String> {
+    step.indications().find_map(|indication| match indication {
         Indication::Returns { versions, .. } => Some(versions.values()),
         Indication::Written { version, .. } => Some(version.value.to_string()),
         _ => None,
@@ -101,14 +105,14 @@ fn ended(step: &ToldStep<'_, Dynamo>) -> Option<String> {
 }
 
 /// A replica makes a version, and keeps those beside it that its writer had not read.
-fn put(step: &ToldStep<'_, Dynamo>) -> Option<String> {
+fn put(step: &StepView<'_, Dynamo>) -> Option<String> {
     let (me, is, was) = (step.me, &step.after.stable.store, &step.before?.stable.store);
-    let (client, new) = step.indicated().find_map(|indication| match indication {
+    let (client, new) = step.indications().find_map(|indication| match indication {
         Indication::Creates { client, version } => Some((*client, version)),
         _ => None,
     })?;
     let value = new.value;
-    if step.did("reply") {
+    if step.ran_line("reply") {
         return Some(format!("{me} stores {value}, and one copy is enough here: the write is done at once."));
     }
     let (kept, replaced): (Vec<&Version>, Vec<&Version>) =
@@ -130,7 +134,7 @@ fn put(step: &ToldStep<'_, Dynamo>) -> Option<String> {
     })
 }
 
-fn received(step: &ToldStep<'_, Dynamo>, from: ProcessId, message: &Message) -> Option<String> {
+fn received(step: &StepView<'_, Dynamo>, from: ProcessId, message: &Message) -> Option<String> {
     let (me, was) = (step.me, step.before?);
     let (had, has) = (&was.stable.store, &step.after.stable.store);
     let request = was.asking.as_ref().map(|asking| asking.request);
@@ -149,7 +153,7 @@ fn received(step: &ToldStep<'_, Dynamo>, from: ProcessId, message: &Message) -> 
             false => format!("{me} keeps {}: none of these replaces another.", has.contents()),
         },
         Message::Write { .. } => format!("{from} sends a new version: {me} stores it and confirms."),
-        Message::Ack { .. } if step.did("delete-hint") => {
+        Message::Ack { .. } if step.ran_line("delete-hint") => {
             format!("{from} has its version now: {me} need not keep it any longer.")
         }
         Message::Ack { operation } | Message::Versions { operation, .. } => {
@@ -170,11 +174,11 @@ fn received(step: &ToldStep<'_, Dynamo>, from: ProcessId, message: &Message) -> 
 }
 
 /// A copy has answered the node that coordinates the operation.
-fn answered(step: &ToldStep<'_, Dynamo>, from: ProcessId, operation: &Operation) -> Option<String> {
+fn answered(step: &StepView<'_, Dynamo>, from: ProcessId, operation: &Operation) -> Option<String> {
     let (me, client, need) = (step.me, operation.client, operation.enough);
     let have = operation.answers.len() + usize::from(!operation.answers.contains_key(&from));
     let (reads, enough) = (operation.task == Task::Get, have >= usize::from(need));
-    let repaired = step.indicated().find_map(|indication| match indication {
+    let repaired = step.indications().find_map(|indication| match indication {
         Indication::Repairs { replicas } => Some(names(replicas)),
         _ => None,
     });
@@ -184,10 +188,10 @@ fn answered(step: &ToldStep<'_, Dynamo>, from: ProcessId, operation: &Operation)
         _ if deletes && enough => {
             format!("{have} copies have confirmed, enough: {me} tells {client} that the delete is done.")
         }
-        (false, _) if step.did("reply") => {
+        (false, _) if step.ran_line("reply") => {
             format!("{have} copies have the new version, enough: {me}’s write of {} is done.", ended(step)?)
         }
-        (true, _) if step.did("reply") => match ended(step)? {
+        (true, _) if step.ran_line("reply") => match ended(step)? {
             values if values.contains(" and ") => {
                 format!("{have} copies have answered, and no version replaces another: {me} reads {values}.")
             }
@@ -212,7 +216,7 @@ fn answered(step: &ToldStep<'_, Dynamo>, from: ProcessId, operation: &Operation)
 }
 
 /// Nobody has answered in time, or a stand-in tries to hand something over.
-fn due(step: &ToldStep<'_, Dynamo>, timer: Timer) -> Option<String> {
+fn due(step: &StepView<'_, Dynamo>, timer: Timer) -> Option<String> {
     let (me, was, time) = (step.me, step.before?, waited(step));
     let to: Vec<ProcessId> = step.sent().map(|(to, _)| to).collect();
     let Timer::AnswersDue(number) = timer else {
@@ -220,7 +224,7 @@ fn due(step: &ToldStep<'_, Dynamo>, timer: Timer) -> Option<String> {
             Timer::HandoffDue => {
                 format!("{me} still keeps a version for {}: {me} tries to hand it over.", names(to))
             }
-            _ if step.did("next-replica") => {
+            _ if step.ran_line("next-replica") => {
                 let before = was.asking.as_ref()?.coordinator;
                 format!("No answer from {before} for {time}: {me} asks {} instead.", names(to))
             }
@@ -230,7 +234,7 @@ fn due(step: &ToldStep<'_, Dynamo>, timer: Timer) -> Option<String> {
     let operation = was.operations.get(&number)?;
     let silent = ProcessId::all(operation.replicas).filter(|replica| !operation.answers.contains_key(replica));
     Some(match operation.client {
-        _ if step.did("stand-in") => {
+        _ if step.ran_line("stand-in") => {
             let silent = names(silent.take(to.len()));
             let to = names(to);
             match operation.task {
@@ -242,18 +246,18 @@ fn due(step: &ToldStep<'_, Dynamo>, timer: Timer) -> Option<String> {
                 }
             }
         }
-        client if step.did("fail") => match client == me {
+        client if step.ran_line("fail") => match client == me {
             true => format!("Too few copies have answered after {time}: {me} gives up. What is stored stays."),
             false => format!("Too few copies have answered after {time}: {me} tells {client} so."),
         },
-        _ if step.did("leave") && matches!(&operation.task, Task::Put(version) if version.is_tombstone()) => {
+        _ if step.ran_line("leave") && matches!(&operation.task, Task::Put(version) if version.is_tombstone()) => {
             format!("No answer from {}, but enough have: {me} does not send the delete again.", names(silent))
         }
-        _ if step.did("leave") => {
+        _ if step.ran_line("leave") => {
             let silent = names(silent);
             format!("No answer from {silent}, but enough have: {silent} will get the version later.")
         }
-        _ if step.did("repair") => {
+        _ if step.ran_line("repair") => {
             format!("Something is missing at {}: {me} brings all copies up to date.", names(to))
         }
         _ => format!("Not all copies have answered, but enough have: {me} waits no longer."),

@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for CrdtCounters {
-    const LEARNT: &'static str = "If each replica counts in its own cell, merging in any order gives the same sum.";
+    const TAKEAWAY: &'static str = "If each replica counts in its own cell, merging in any order gives the same sum.";
     const NEXT: &'static str = "crdt-or-set";
     const CHARTED: &'static [&'static str] = &["updates"];
 
@@ -15,14 +15,18 @@ impl Appearance for CrdtCounters {
         }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
     /// The entries of a counter as columns; tinted what the last state has raised.
-    fn held(&self, own: &Own, _: &Self::Options) -> Option<Held> {
+    fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
         let value = self.state.object.value().to_value();
-        Some(Held { words: "reads".to_owned(), result: value.to_string(), ..Held::of(&self.summary(own.processes)) })
+        Some(Holdings {
+            label: "reads".to_owned(),
+            result: value.to_string(),
+            ..Holdings::from_summary(&self.summary(own.processes))
+        })
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {

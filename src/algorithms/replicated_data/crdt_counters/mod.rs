@@ -296,7 +296,7 @@ impl Replica for CrdtCounters {
     }
 
     fn reads(&self) -> String {
-        self.state.object.value().to_value().words()
+        self.state.object.value().to_value().to_phrase()
     }
 
     fn period(options: &Options) -> u64 {

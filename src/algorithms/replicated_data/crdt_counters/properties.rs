@@ -39,13 +39,13 @@ pub fn all() -> &'static [Property<CrdtCounters>] {
                 "A counter reads the increments that have reached it, less the decrements.",
                 every_update_counts_once,
             )
-            .in_short("each change counts once"),
+            .with_label("each change counts once"),
             Property::always(
                 "what was replaced stays replaced",
                 "A register does not read a value that a later writer knew and replaced, once it has heard of that.",
                 replaced_for_good,
             )
-            .in_short("replaced values do not come back"),
+            .with_label("replaced values do not come back"),
             replicas_agree(),
         ]
     }

@@ -4,19 +4,19 @@ use super::*;
 use crate::algorithms::words::waited;
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, CrdtCounters>) -> Option<String> {
+pub fn tell(step: &StepView<'_, CrdtCounters>) -> Option<String> {
     let (me, is) = (step.me, &step.after.state.object);
     let was = &step.before.unwrap_or(step.after).state.object;
     let reads = step.after.reads();
     let own = |cells: &PerProcess| cells.get(me.index()).copied();
-    if let Some(reason) = step.ignored() {
+    if let Some(reason) = step.ignore_reason() {
         return ignored(step, reason);
     }
     Some(match (&step.cause, was, is) {
         (StepCause::Recovery, _, Object::LwwRegister { x: None, .. }) => {
             format!("{me} is back, and has no value on its disk.")
         }
-        (StepCause::Recovery, ..) if step.did("recover") => {
+        (StepCause::Recovery, ..) if step.ran_line("recover") => {
             format!("{me} is back and finds on its disk what it knew: {me} reads {reads}.")
         }
         (StepCause::Request(Request::Increment), Object::GCounter { p }, Object::GCounter { p: q })
@@ -65,7 +65,7 @@ pub fn tell(step: &ToldStep<'_, CrdtCounters>) -> Option<String> {
 }
 
 /// What a counter has learnt from another one.
-fn merged(step: &ToldStep<'_, CrdtCounters>, from: ProcessId, theirs: &Object) -> Option<String> {
+fn merged(step: &StepView<'_, CrdtCounters>, from: ProcessId, theirs: &Object) -> Option<String> {
     let (me, is) = (step.me, &step.after.state);
     let was = &step.before?.state;
     let reads = step.after.reads();
@@ -98,7 +98,7 @@ fn merged(step: &ToldStep<'_, CrdtCounters>, from: ProcessId, theirs: &Object) -
     })
 }
 
-fn ignored(step: &ToldStep<'_, CrdtCounters>, reason: &str) -> Option<String> {
+fn ignored(step: &StepView<'_, CrdtCounters>, reason: &str) -> Option<String> {
     let (me, reads) = (step.me, step.after.reads());
     if reason == "a G-Counter only grows" {
         return Some(format!("{me} cannot count down: this counter only grows."));

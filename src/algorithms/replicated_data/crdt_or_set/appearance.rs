@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for CrdtOrSet {
-    const LEARNT: &'static str = "If every add has its own tag, a remove takes only the adds that it has seen.";
+    const TAKEAWAY: &'static str = "If every add has its own tag, a remove takes only the adds that it has seen.";
     const NEXT: &'static str = "crdt-rga";
     const CHARTED: &'static [&'static str] = &["elements", "removed"];
 
@@ -11,15 +11,15 @@ impl Appearance for CrdtOrSet {
         Role { name: "replica", style: RoleStyle::Plain }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
     /// The elements with their tags. The colour tells which replica added them.
-    fn held(&self, _: &Own, _: &Self::Options) -> Option<Held> {
+    fn holdings(&self, _: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
         let cell = |pair: &Tagged| HeldCell::new(format!("{}{}", pair.tag.0, pair.tag.1), pair.element);
         let present = &self.state.object.present;
-        Some(if present.is_empty() { Held::state("nothing") } else { Held::cells(present.iter().map(cell)) })
+        Some(if present.is_empty() { Holdings::state("nothing") } else { Holdings::cells(present.iter().map(cell)) })
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {

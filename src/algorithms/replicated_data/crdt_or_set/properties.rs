@@ -33,7 +33,7 @@ pub fn all() -> &'static [Property<CrdtOrSet>] {
                 "An element is in the set exactly if some add of it was seen by no remove.",
                 add_wins,
             )
-            .in_short("only what was seen is removed"),
+            .with_label("only what was seen is removed"),
             replicas_agree(),
         ]
     }

@@ -4,12 +4,12 @@ use super::*;
 use crate::algorithms::words::{listed, waited};
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, CrdtOrSet>) -> Option<String> {
+pub fn tell(step: &StepView<'_, CrdtOrSet>) -> Option<String> {
     let me = step.me;
     let was = &step.before.unwrap_or(step.after).state.object;
     Some(match &step.cause {
-        StepCause::Recovery if step.did("recover") => format!("{me} is back and finds its set on its disk."),
-        StepCause::Request(Request::Remove(element)) if step.ignored().is_some() => {
+        StepCause::Recovery if step.ran_line("recover") => format!("{me} is back and finds its set on its disk."),
+        StepCause::Request(Request::Remove(element)) if step.ignore_reason().is_some() => {
             format!("{element} is not in the set of {me}: there is nothing to remove.")
         }
         StepCause::Request(Request::Add(element)) => {
@@ -51,7 +51,7 @@ fn tag_name((replica, number): (ProcessId, u32)) -> String {
 }
 
 /// What changes when a replica takes over the set of another one.
-fn merged(step: &ToldStep<'_, CrdtOrSet>, from: ProcessId, was: &Object, theirs: &Object) -> String {
+fn merged(step: &StepView<'_, CrdtOrSet>, from: ProcessId, was: &Object, theirs: &Object) -> String {
     let (me, is) = (step.me, &step.after.state.object);
     let without = |one: &Object, other: &Object| -> Vec<Tagged> {
         one.present.iter().filter(|pair| !other.lookup(pair.element)).copied().collect()

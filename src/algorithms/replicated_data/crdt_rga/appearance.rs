@@ -5,7 +5,7 @@ use std::fmt;
 use super::*;
 
 impl Appearance for CrdtRga {
-    const LEARNT: &'static str =
+    const TAKEAWAY: &'static str =
         "If edits name letters and not positions, all get the same text in any order of arrival.";
     const NEXT: &'static str = "dynamo-quorum";
     const CHARTED: &'static [&'static str] = &["letters", "tombstones"];
@@ -14,17 +14,21 @@ impl Appearance for CrdtRga {
         Role { name: "replica", style: RoleStyle::Plain }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
     /// The letters with their timestamps; tombstones are dashed.
-    fn held(&self, _: &Own, _: &Options) -> Option<Held> {
+    fn holdings(&self, _: &LocalEnv, _: &Options) -> Option<Holdings> {
         let cell = |element: &Element| HeldCell {
             settled: !element.deleted,
             ..HeldCell::new(stamp(element.id), element.label())
         };
-        Some(if self.list.is_empty() { Held::state("no text") } else { Held::cells(self.list.iter().map(cell)) })
+        Some(if self.list.is_empty() {
+            Holdings::state("no text")
+        } else {
+            Holdings::cells(self.list.iter().map(cell))
+        })
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {

@@ -29,31 +29,31 @@ pub fn all() -> &'static [Property<CrdtRga>] {
                 "Replicas that have applied the same edits have the same letters and tombstones in the same order.",
                 strong_convergence,
             )
-            .in_short("the same edits, the same text")
-            .reading(diverged),
+            .with_label("the same edits, the same text")
+            .with_evidence(diverged),
             Property::always(
                 "inserted where typed",
                 "A letter appears at the position at which it is typed.",
                 inserted_where_typed,
             )
-            .in_short("a letter goes where it is typed"),
+            .with_label("a letter goes where it is typed"),
             Property::eventually(
                 "replicas agree",
                 "When nobody edits for a while, all replicas come to the same text, if nobody crashes.",
                 agreement,
             )
-            .in_short("in the end all have the same")
+            .with_label("in the end all have the same")
             .within(|_, delay| 2 * delay),
         ]
     }
 }
 
 fn diverged(view: &Global<'_>) -> Evidence {
-    Evidence::against(view, |a, b| a.applied == b.applied && a.list != b.list)
+    Evidence::find_conflict(view, |a, b| a.applied == b.applied && a.list != b.list)
 }
 
 fn strong_convergence(view: &Global<'_>) -> Option<Violation> {
-    let (id, other) = diverged(view).between?;
+    let (id, other) = diverged(view).conflict?;
     let sentence = format!("{id} and {other} have the same letters in different orders");
     Some(Violation { process: Some(id), variable: "list", sentence })
 }

@@ -4,9 +4,9 @@ use super::appearance::stamp;
 use super::*;
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, CrdtRga>) -> Option<String> {
+pub fn tell(step: &StepView<'_, CrdtRga>) -> Option<String> {
     let (me, was) = (step.me, step.before?);
-    Some(match (&step.cause, step.ignored()) {
+    Some(match (&step.cause, step.ignore_reason()) {
         (StepCause::Request(_), Some(_)) => format!("The text of {me} is empty: there is nothing to delete."),
         (_, Some(_)) => format!("{me} has this edit already: nothing changes."),
         (StepCause::Message { from, message }, None) => received(step, was, *from, **message),
@@ -24,11 +24,11 @@ pub fn tell(step: &ToldStep<'_, CrdtRga>) -> Option<String> {
 }
 
 /// What a replica does about the edit of another one.
-fn received(step: &ToldStep<'_, CrdtRga>, was: &CrdtRga, from: ProcessId, edit: Edit) -> String {
+fn received(step: &StepView<'_, CrdtRga>, was: &CrdtRga, from: ProcessId, edit: Edit) -> String {
     let (me, is) = (step.me, step.after);
     let (letter, id, anchor) = match edit {
         Edit::Insert { letter, id, anchor } => (letter, id, anchor),
-        Edit::Delete { id } if step.did("wait") => {
+        Edit::Delete { id } if step.ran_line("wait") => {
             return format!("{from} has deleted {}, which {me} does not have: the deletion waits.", name(was, id));
         }
         Edit::Delete { id } => {
@@ -36,7 +36,7 @@ fn received(step: &ToldStep<'_, CrdtRga>, was: &CrdtRga, from: ProcessId, edit: 
         }
     };
     let (place, new) = (place(was, anchor), stamp(id));
-    if step.did("wait") {
+    if step.ran_line("wait") {
         return format!("{letter} belongs {place}, which {me} does not have: {letter} must wait.");
     }
     if is.waiting.len() < was.waiting.len() {
@@ -48,7 +48,7 @@ fn received(step: &ToldStep<'_, CrdtRga>, was: &CrdtRga, from: ProcessId, edit: 
     };
     let other = if next.deleted { "the tombstone".to_owned() } else { next.letter.to_string() };
     let old = stamp(next.id);
-    match (next.id > id, step.did("skip")) {
+    match (next.id > id, step.ran_line("skip")) {
         (true, true) => format!("{letter} belongs {place}, but {old} is greater than {new}: {other} stays ahead."),
         (true, false) => {
             format!("{me} compares no timestamps: {letter} goes before {other}, although {old} is greater than {new}.")
@@ -72,6 +72,6 @@ fn name(replica: &CrdtRga, id: LamportTimestamp) -> String {
 }
 
 /// What is left of a letter that the step deletes.
-fn remains(step: &ToldStep<'_, CrdtRga>) -> &'static str {
-    if step.did("tombstone") { "keeps a tombstone to mark its place" } else { "forgets where it stood" }
+fn remains(step: &StepView<'_, CrdtRga>) -> &'static str {
+    if step.ran_line("tombstone") { "keeps a tombstone to mark its place" } else { "forgets where it stood" }
 }

@@ -4,7 +4,8 @@ use super::*;
 use crate::algorithms::replication::client::CommandLog;
 
 impl Appearance for Chain {
-    const LEARNT: &'static str = "Whatever the tail has, all servers before it have too: so the tail alone may answer.";
+    const TAKEAWAY: &'static str =
+        "Whatever the tail has, all servers before it have too: so the tail alone may answer.";
     const NEXT: &'static str = "craq";
     const CHARTED: &'static [&'static str] = &["updates", "sent"];
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Deliver];
@@ -25,12 +26,12 @@ impl Appearance for Chain {
         Role { name, style }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
-    fn held(&self, own: &Own, _: &Self::Options) -> Option<Held> {
-        Some(Held::of(&self.summary(own.processes)))
+    fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
+        Some(Holdings::from_summary(&self.summary(own.processes)))
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {

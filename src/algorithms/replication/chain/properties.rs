@@ -26,17 +26,17 @@ pub fn all() -> &'static [Property<Chain>] {
                 "atomicity",
                 "Clients see one variable: each operation has a place in one order, after all that ended before it began.",
                 |view| view.ghost().0.violation(),
-            ).in_short("as if there were only one copy"),
+            ).with_label("as if there were only one copy"),
             Property::always(
                 "update propagation",
                 "What a server has is a beginning of what its predecessors in the chain have.",
                 update_propagation,
-            ).in_short("the next one is never ahead"),
+            ).with_label("the next one is never ahead"),
             Property::eventually(
                 "every operation ends",
                 "Each client gets an answer, as long as one server is up.",
                 every_operation_ends,
-            ).in_short("everybody gets an answer")
+            ).with_label("everybody gets an answer")
             .within(after_the_chain_is_mended),
         ]
     }

@@ -4,10 +4,10 @@ use super::*;
 use crate::algorithms::words::{names, waited};
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, Chain>) -> Option<String> {
-    let from = step.from().unwrap_or(step.me);
+pub fn tell(step: &StepView<'_, Chain>) -> Option<String> {
+    let from = step.sender().unwrap_or(step.me);
     match (step.after, step.before) {
-        _ if step.ignored().is_some() => ignored(step),
+        _ if step.ignore_reason().is_some() => ignored(step),
         (Chain::Server(is), Some(Chain::Server(was))) => server(step, from, was, is),
         (Chain::Master(is), Some(Chain::Master(was))) => master(step, from, was, is),
         (Chain::Client { tail, .. }, Some(Chain::Client { client: was, .. })) => client(step, from, was, *tail),
@@ -15,45 +15,45 @@ pub fn tell(step: &ToldStep<'_, Chain>) -> Option<String> {
     }
 }
 
-fn server(step: &ToldStep<'_, Chain>, from: ProcessId, was: &Server, is: &Server) -> Option<String> {
+fn server(step: &StepView<'_, Chain>, from: ProcessId, was: &Server, is: &Server) -> Option<String> {
     let me = step.me;
     let clients: Set<ProcessId> =
         step.sent().filter(|(_, message)| matches!(message, Message::Reply(_))).map(|(to, _)| to).collect();
-    let answers = step.did("answer");
+    let answers = step.ran_line("answer");
     Some(match step.cause {
-        _ if step.did("head") && answers => {
+        _ if step.ran_line("head") && answers => {
             format!("{me} is the only server left: {me} stores {from}’s write and answers.")
         }
-        _ if step.did("head") => {
+        _ if step.ran_line("head") => {
             format!("{from}’s write enters at the head: {me} stores it and passes it on to {}.", is.successor?)
         }
-        _ if step.did("update") && answers => {
+        _ if step.ran_line("update") && answers => {
             format!("{me} is the tail, so now all servers have this write: {me} answers {}.", names(&clients))
         }
-        _ if step.did("update") => {
+        _ if step.ran_line("update") => {
             format!("{from} passes on a write: {me} stores it and passes it on to {}.", is.successor?)
         }
-        _ if step.did("new-tail") => match was.successor {
+        _ if step.ran_line("new-tail") => match was.successor {
             Some(gone) if answers => {
                 format!("{from} makes {me} the tail: {me} answers what {gone} may not have answered.")
             }
             _ => format!("{from} makes {me} the tail: {me} tells the clients to read here."),
         },
-        _ if step.did("ack") => match is.predecessor {
+        _ if step.ran_line("ack") => match is.predecessor {
             Some(predecessor) => {
                 format!("{from} says that the write has reached the tail: {me} tells {predecessor} so.")
             }
             None => format!("{from} says that the write has reached the tail: {me} need not send it again."),
         },
-        _ if step.did("query") && is.successor.is_none() => {
+        _ if step.ran_line("query") && is.successor.is_none() => {
             format!("{me} is the tail, as far as {me} knows: {me} answers {from} from its own log.")
         }
-        _ if step.did("query") => format!("{me} asks nobody and answers {from} from its own log."),
-        _ if step.did("ping") => format!("{me} is up and tells {} so.", step.sent().next()?.0),
-        _ if step.did("new-head") => {
+        _ if step.ran_line("query") => format!("{me} asks nobody and answers {from} from its own log."),
+        _ if step.ran_line("ping") => format!("{me} is up and tells {} so.", step.sent().next()?.0),
+        _ if step.ran_line("new-head") => {
             format!("{from} makes {me} the head: {me} tells the clients to send their writes here.")
         }
-        _ if step.did("new-predecessor") => {
+        _ if step.ran_line("new-predecessor") => {
             format!("{} now comes before {me}: {me} tells {from} how many writes {me} has.", is.predecessor?)
         }
         StepCause::Message { message: Message::Successor { server: Some(successor), seq, .. }, .. } => {
@@ -71,7 +71,7 @@ fn server(step: &ToldStep<'_, Chain>, from: ProcessId, was: &Server, is: &Server
     })
 }
 
-fn master(step: &ToldStep<'_, Chain>, from: ProcessId, was: &Master, is: &Master) -> Option<String> {
+fn master(step: &StepView<'_, Chain>, from: ProcessId, was: &Master, is: &Master) -> Option<String> {
     let me = step.me;
     Some(match step.cause {
         StepCause::Timer { timer: Timer::Silent(gone), .. } => {
@@ -87,8 +87,8 @@ fn master(step: &ToldStep<'_, Chain>, from: ProcessId, was: &Master, is: &Master
                 (None, None) => return None,
             }
         }
-        _ if step.did("heard") => format!("{from} is up: {me} starts to wait for its next sign."),
-        _ if step.did("mend") => {
+        _ if step.ran_line("heard") => format!("{from} is up: {me} starts to wait for its next sign."),
+        _ if step.ran_line("mend") => {
             let before = step.sent().next()?.0;
             format!("{from} has said which writes it has: {me} asks {before} to send the rest.")
         }
@@ -96,7 +96,7 @@ fn master(step: &ToldStep<'_, Chain>, from: ProcessId, was: &Master, is: &Master
     })
 }
 
-fn client(step: &ToldStep<'_, Chain>, from: ProcessId, was: &Client, tail: End) -> Option<String> {
+fn client(step: &StepView<'_, Chain>, from: ProcessId, was: &Client, tail: End) -> Option<String> {
     let me = step.me;
     let to = step.sent().next().map(|(to, _)| to);
     Some(match step.cause {
@@ -107,7 +107,7 @@ fn client(step: &ToldStep<'_, Chain>, from: ProcessId, was: &Client, tail: End) 
             format!("{me} wants to read: {me} asks {}, the tail of the chain.", to?)
         }
         StepCause::Request(Request::Read) => format!("{me} wants to read: {me} asks {}.", to?),
-        _ if step.did("ask-again") => match to {
+        _ if step.ran_line("ask-again") => match to {
             Some(_) => format!("{from} has a new place in the chain: {me} asks {from} again."),
             None => format!("{from} has a new place in the chain: {me} will ask {from} from now on."),
         },
@@ -119,14 +119,14 @@ fn client(step: &ToldStep<'_, Chain>, from: ProcessId, was: &Client, tail: End) 
     })
 }
 
-fn ignored(step: &ToldStep<'_, Chain>) -> Option<String> {
-    let (me, reason) = (step.me, step.ignored()?);
+fn ignored(step: &StepView<'_, Chain>) -> Option<String> {
+    let (me, reason) = (step.me, step.ignore_reason()?);
     if let StepCause::Timer { timer: Timer::Silent(gone), .. } = step.cause
         && reason == "no server is left"
     {
         return Some(format!("No sign of {gone} for {}, and no server is left.", waited(step)));
     }
-    let from = step.from()?;
+    let from = step.sender()?;
     Some(match reason {
         "it has that update already" => format!("{me} has this write already: it does not count twice."),
         "it is not the head" | "it is not the tail" => {

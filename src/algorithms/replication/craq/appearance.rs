@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for Craq {
-    const LEARNT: &'static str =
+    const TAKEAWAY: &'static str =
         "Every copy may answer, if it asks the tail whenever it has something newer than that.";
     const NEXT: &'static str = "abd-register";
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Deliver];
@@ -18,21 +18,21 @@ impl Appearance for Craq {
         Role { name, style }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
     /// A dirty version is dashed.
-    fn held(&self, _: &Own, _: &Options) -> Option<Held> {
+    fn holdings(&self, _: &LocalEnv, _: &Options) -> Option<Holdings> {
         Some(match self {
-            Self::Server(server) => Held::cells(server.versions.iter().map(|version| {
+            Self::Server(server) => Holdings::cells(server.versions.iter().map(|version| {
                 let cell = HeldCell::new("", version.value);
                 HeldCell { settled: version.number <= server.clean, ..cell }
             })),
             Self::Client(client) => match client.open {
-                Some(Request::Read) => Held::state("reads"),
-                Some(Request::Write(value)) => Held::state(format!("writes {value}")),
-                None => Held::default(),
+                Some(Request::Read) => Holdings::state("reads"),
+                Some(Request::Write(value)) => Holdings::state(format!("writes {value}")),
+                None => Holdings::default(),
             },
         })
     }

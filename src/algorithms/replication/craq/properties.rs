@@ -26,15 +26,15 @@ pub fn all() -> &'static [Property<Craq>] {
                 "Clients see one variable: each operation has a place in one order, after all that ended before it began.",
                 |view| view.ghost().0.violation(),
             )
-            .in_short("as if there were only one copy"),
+            .with_label("as if there were only one copy"),
             Property::always(
                 "nothing is clean before the tail has it",
                 "What a server takes for clean the tail has.",
                 clean_at_the_tail,
             )
-            .in_short("clean is what the tail has"),
+            .with_label("clean is what the tail has"),
             Property::eventually("every operation ends", "Each client gets an answer.", every_operation_ends)
-                .in_short("everybody gets an answer")
+                .with_label("everybody gets an answer")
                 .within(through_the_chain),
         ]
     }

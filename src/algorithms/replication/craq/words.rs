@@ -3,8 +3,8 @@
 use super::*;
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, Craq>) -> Option<String> {
-    let from = step.from().unwrap_or(step.me);
+pub fn tell(step: &StepView<'_, Craq>) -> Option<String> {
+    let from = step.sender().unwrap_or(step.me);
     match (step.after, step.before?) {
         (Craq::Server(is), Craq::Server(was)) => server(step, from, was, is),
         (Craq::Client(_), Craq::Client(was)) => client(step, from, was),
@@ -12,10 +12,10 @@ pub fn tell(step: &ToldStep<'_, Craq>) -> Option<String> {
     }
 }
 
-fn server(step: &ToldStep<'_, Craq>, from: ProcessId, was: &Server, is: &Server) -> Option<String> {
+fn server(step: &StepView<'_, Craq>, from: ProcessId, was: &Server, is: &Server) -> Option<String> {
     let me = step.me;
     let StepCause::Message { message, .. } = &step.cause else {
-        return step.ignored().map(|_| format!("{me} is a server: only clients read and write."));
+        return step.ignore_reason().map(|_| format!("{me} is a server: only clients read and write."));
     };
     let reply = step.sent().find_map(|(to, message)| match message {
         Message::Reply(answer) => Some((to, answer.value)),
@@ -23,14 +23,14 @@ fn server(step: &ToldStep<'_, Craq>, from: ProcessId, was: &Server, is: &Server)
     });
     let dirty = was.newest() != was.clean;
     Some(match (message, reply) {
-        _ if step.ignored().is_some() => {
+        _ if step.ignore_reason().is_some() => {
             format!("{from} names a version that {me} has thrown away: {me} has no answer for its client.")
         }
         (Message::Update { .. }, Some((client, value))) => {
             format!("{me} is the tail, so now all servers have {value}: it is clean, and {me} answers {client}.")
         }
         (Message::Update { .. }, None) => format!("{me} passes the write on. Until the tail has it, it is dirty here."),
-        (Message::Request(_), None) if step.did("head") => {
+        (Message::Request(_), None) if step.ran_line("head") => {
             format!("{from}’s write enters at the head: {me} passes it on. It is dirty for now.")
         }
         (Message::Request(_), None) => {
@@ -54,11 +54,11 @@ fn server(step: &ToldStep<'_, Craq>, from: ProcessId, was: &Server, is: &Server)
     })
 }
 
-fn client(step: &ToldStep<'_, Craq>, from: ProcessId, was: &Client) -> Option<String> {
+fn client(step: &StepView<'_, Craq>, from: ProcessId, was: &Client) -> Option<String> {
     let me = step.me;
     let to = step.sent().next().map(|(to, _)| to);
     Some(match &step.cause {
-        _ if step.ignored() == Some(BUSY) => format!("{me} waits for an answer, and does one thing at a time."),
+        _ if step.ignore_reason() == Some(BUSY) => format!("{me} waits for an answer, and does one thing at a time."),
         StepCause::Request(Request::Write(value)) => {
             format!("{me} wants to write {value}: {me} asks {}, the head of the chain.", to?)
         }

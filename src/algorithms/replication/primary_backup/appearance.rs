@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for PrimaryBackup {
-    const LEARNT: &'static str = "If the backups have a write before the client is told, the primary may crash.";
+    const TAKEAWAY: &'static str = "If the backups have a write before the client is told, the primary may crash.";
     const NEXT: &'static str = "chain-replication";
     const HAS_LEADER: bool = true;
     const CHARTED: &'static [&'static str] = &["log"];
@@ -21,7 +21,7 @@ impl Appearance for PrimaryBackup {
         Role { name, style }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
@@ -34,9 +34,11 @@ impl Appearance for PrimaryBackup {
         view.map(|view| Badge { letter: 'V', number: view.number })
     }
 
-    fn held(&self, own: &Own, _: &Self::Options) -> Option<Held> {
-        let Self::ViewService(service) = self else { return Some(Held::of(&self.summary(own.processes))) };
-        Some(service.view.as_ref().map_or(Held::default(), |view| Held::result("primary:", view.primary)))
+    fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
+        let Self::ViewService(service) = self else {
+            return Some(Holdings::from_summary(&self.summary(own.processes)));
+        };
+        Some(service.view.as_ref().map_or(Holdings::default(), |view| Holdings::result("primary:", view.primary)))
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {

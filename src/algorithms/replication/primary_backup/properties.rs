@@ -26,18 +26,18 @@ pub fn all() -> &'static [Property<PrimaryBackup>] {
                 "atomicity",
                 "Clients see one variable: each operation has a place in one order, after all that ended before it began.",
                 |view| view.ghost().0.violation(),
-            ).in_short("as if there were only one copy"),
+            ).with_label("as if there were only one copy"),
             Property::always(
                 "backups follow",
                 "What a backup has in a view is a beginning of what the primary of that view has.",
                 backups_follow,
-            ).in_short("no copy is ahead of its leader"),
+            ).with_label("no copy is ahead of its leader"),
             Property::eventually(
                 "every operation ends",
                 "Each client gets an answer, as long as a server is up of which the view service knows that it has the whole \
                  state.",
                 every_operation_ends,
-            ).in_short("everybody gets an answer")
+            ).with_label("everybody gets an answer")
             .under(Synchrony::PartiallySynchronous, FailureModel::CrashRecovery)
             .within(after_the_last_view),
         ]

@@ -4,10 +4,10 @@ use super::*;
 use crate::algorithms::words::{names, waited};
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, PrimaryBackup>) -> Option<String> {
-    let from = step.from().unwrap_or(step.me);
+pub fn tell(step: &StepView<'_, PrimaryBackup>) -> Option<String> {
+    let from = step.sender().unwrap_or(step.me);
     match (step.after, step.before) {
-        _ if step.ignored().is_some() => ignored(step, from),
+        _ if step.ignore_reason().is_some() => ignored(step, from),
         (PrimaryBackup::Server(is), Some(PrimaryBackup::Server(was))) => server(step, from, was, is),
         (PrimaryBackup::Server(is), _) => server(step, from, is, is),
         (PrimaryBackup::ViewService(is), Some(PrimaryBackup::ViewService(was))) => view_service(step, from, was, is),
@@ -18,7 +18,7 @@ pub fn tell(step: &ToldStep<'_, PrimaryBackup>) -> Option<String> {
     }
 }
 
-fn server(step: &ToldStep<'_, PrimaryBackup>, from: ProcessId, was: &Server, is: &Server) -> Option<String> {
+fn server(step: &StepView<'_, PrimaryBackup>, from: ProcessId, was: &Server, is: &Server) -> Option<String> {
     let me = step.me;
     let backups = is.view.iter().flat_map(|view| &view.backups);
     let clients: Set<ProcessId> =
@@ -27,26 +27,28 @@ fn server(step: &ToldStep<'_, PrimaryBackup>, from: ProcessId, was: &Server, is:
     let told = |is_it: fn(&Message) -> bool| step.sent().find(|(_, message)| is_it(message)).map(|(to, _)| to);
     let watcher = told(|message| matches!(message, Message::Ping(_) | Message::Join));
     Some(match step.cause {
-        _ if step.did("acknowledge-view") && step.did("lead") => {
+        _ if step.ran_line("acknowledge-view") && step.ran_line("lead") => {
             format!("{from} makes {me} the primary, and there is no backup.")
         }
-        _ if step.did("acknowledge-view") && step.did("reply") => {
+        _ if step.ran_line("acknowledge-view") && step.ran_line("reply") => {
             format!("All backups have {me}’s whole log: {me} tells {} and answers {clients}.", watcher?)
         }
-        _ if step.did("acknowledge-view") => format!("All backups have {me}’s whole log: {me} tells {} so.", watcher?),
-        _ if step.did("request") => match backups.count() {
+        _ if step.ran_line("acknowledge-view") => {
+            format!("All backups have {me}’s whole log: {me} tells {} so.", watcher?)
+        }
+        _ if step.ran_line("request") => match backups.count() {
             _ if is.log.len() == was.log.len() => {
                 format!("{from}’s request is in {me}’s log already: {me} does not carry it out twice.")
             }
             0 => format!("{me} has no backup to wait for: {me} answers {from} at once."),
-            _ if step.did("reply") => format!("{me} answers {from} at once, before any backup has the request."),
+            _ if step.ran_line("reply") => format!("{me} answers {from} at once, before any backup has the request."),
             _ => format!("The backups must have {from}’s request first: {me} sends them its log."),
         },
         StepCause::Message { message: Message::Request(_), .. } => {
             format!("{me} asks nobody and answers {from} from its own log.")
         }
-        _ if step.did("reply") => format!("All backups have {clients}’s request now: {me} answers {clients}."),
-        _ if step.did("ack") => {
+        _ if step.ran_line("reply") => format!("All backups have {clients}’s request now: {me} answers {clients}."),
+        _ if step.ran_line("ack") => {
             let lacks = |backup: &&ProcessId| is.acked.get(*backup).is_none_or(|length| *length < is.log.len());
             let missing: Vec<&ProcessId> = backups.filter(lacks).collect();
             match missing.is_empty() {
@@ -61,15 +63,15 @@ fn server(step: &ToldStep<'_, PrimaryBackup>, from: ProcessId, was: &Server, is:
             true => format!("{from} is no longer the primary, but {me} takes over its log anyway."),
             false => format!("{from} is the primary: {me} takes over its log and says so."),
         },
-        _ if step.did("ping") => format!("{me} is up and tells {} so.", watcher?),
-        _ if step.did("join") => format!("{me} is up, but has no data: {me} tells {} so.", watcher?),
-        _ if step.did("lead") && was.is_primary => {
+        _ if step.ran_line("ping") => format!("{me} is up and tells {} so.", watcher?),
+        _ if step.ran_line("join") => format!("{me} is up, but has no data: {me} tells {} so.", watcher?),
+        _ if step.ran_line("lead") && was.is_primary => {
             format!("{from} has changed the group: {me} stays the primary and sends its log to all backups.")
         }
-        _ if step.did("lead") => {
+        _ if step.ran_line("lead") => {
             format!("{from} makes {me} the primary: {me} tells the clients and sends its log to the backups.")
         }
-        _ if step.did("view") => {
+        _ if step.ran_line("view") => {
             format!("{from} says that {} is the primary: {me} is a backup.", is.view.as_ref()?.primary)
         }
         _ => return None,
@@ -77,7 +79,7 @@ fn server(step: &ToldStep<'_, PrimaryBackup>, from: ProcessId, was: &Server, is:
 }
 
 fn view_service(
-    step: &ToldStep<'_, PrimaryBackup>,
+    step: &StepView<'_, PrimaryBackup>,
     from: ProcessId,
     was: &ViewService,
     is: &ViewService,
@@ -85,7 +87,7 @@ fn view_service(
     let (me, time) = (step.me, waited(step));
     let view = is.view.as_ref();
     let primary = view.map(|view| view.primary);
-    let changes = step.did("change-view");
+    let changes = step.ran_line("change-view");
     if let StepCause::Timer { timer: Timer::Silent(silent), .. } = step.cause {
         let silence = format!("No sign of {silent} for {time}");
         let can_lead = |server| is.up.contains(&server) && is.complete.contains(&server);
@@ -109,18 +111,18 @@ fn view_service(
             true => format!("{from} is up: {me} makes {from} a backup of {primary}."),
             false => format!("{from} is up: {me} makes a new group, with {primary} as the primary."),
         },
-        Some(view) if step.did("acknowledged") => match view.backups.is_empty() {
+        Some(view) if step.ran_line("acknowledged") => match view.backups.is_empty() {
             true => format!("{from} is alone in the group: only {from} has all data."),
             false => format!("{from} and all its backups have the same log: now each of them may take over."),
         },
-        _ if step.did("joined") => format!("{from} is up, but has no data: {me} notes it."),
-        _ if step.did("heard") => format!("{from} is up: {me} starts to wait for its next sign."),
+        _ if step.ran_line("joined") => format!("{from} is up, but has no data: {me} notes it."),
+        _ if step.ran_line("heard") => format!("{from} is up: {me} starts to wait for its next sign."),
         _ => return None,
     })
 }
 
 fn client(
-    step: &ToldStep<'_, PrimaryBackup>,
+    step: &StepView<'_, PrimaryBackup>,
     from: ProcessId,
     (was, is): (&Client, &Client),
     view: Option<&View>,
@@ -133,10 +135,10 @@ fn client(
         (StepCause::Request(what), Some(View { primary, .. })) => {
             format!("{me} wants to {}: {me} asks {primary}, the primary.", what.words())
         }
-        _ if step.did("ask-again") && is.open.is_some() => {
+        _ if step.ran_line("ask-again") && is.open.is_some() => {
             format!("{from} says that {from} is the primary: {me} asks {from} again.")
         }
-        _ if step.did("ask-again") => {
+        _ if step.ran_line("ask-again") => {
             format!("{from} says that {from} is the primary: {me} will ask {from} from now on.")
         }
         (StepCause::Message { message: Message::Reply(answer), .. }, _) => match was.open? {
@@ -147,10 +149,10 @@ fn client(
     })
 }
 
-fn ignored(step: &ToldStep<'_, PrimaryBackup>, from: ProcessId) -> Option<String> {
+fn ignored(step: &StepView<'_, PrimaryBackup>, from: ProcessId) -> Option<String> {
     let me = step.me;
-    Some(match step.ignored()? {
-        _ if step.did("refuse") => format!("{from} is no longer the primary: {me} refuses its log."),
+    Some(match step.ignore_reason()? {
+        _ if step.ran_line("refuse") => format!("{from} is no longer the primary: {me} refuses its log."),
         "it belongs to an earlier view" => {
             format!("{from}’s answer comes too late: the group has changed since.")
         }

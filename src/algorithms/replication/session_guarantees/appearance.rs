@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for SessionGuarantees {
-    const LEARNT: &'static str = "Who remembers what it has seen can change the server, and never goes back in time.";
+    const TAKEAWAY: &'static str = "Who remembers what it has seen can change the server, and never goes back in time.";
     const NEXT: &'static str = "crdt-or-set";
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Deliver];
 
@@ -16,12 +16,12 @@ impl Appearance for SessionGuarantees {
         Role { name, style }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
     /// A server's writes, by the servers that took them first; of a client, those that it knows of.
-    fn held(&self, _: &Own, _: &Options) -> Option<Held> {
+    fn holdings(&self, _: &LocalEnv, _: &Options) -> Option<Holdings> {
         let known = match self {
             Self::Server(server) => server.has.clone(),
             Self::Client(client) => client.knows(),
@@ -30,7 +30,7 @@ impl Appearance for SessionGuarantees {
             settled: *number > 0,
             ..HeldCell::new(ProcessId(server), number)
         };
-        Some(Held::cells((0..).zip(&known.0).map(cell)))
+        Some(Holdings::cells((0..).zip(&known.0).map(cell)))
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {

@@ -51,27 +51,27 @@ pub fn all() -> &'static [Property<SessionGuarantees>] {
                 "A client that reads finds all that it has written.",
                 |view| broken(view, Guarantee::ReadYourWrites),
             )
-            .in_short("you find what you wrote"),
+            .with_label("you find what you wrote"),
             Property::<SessionGuarantees>::always(
                 "monotonic reads",
                 "A client that reads finds all that it has found before.",
                 |view| broken(view, Guarantee::MonotonicReads),
             )
-            .in_short("you find what you found before"),
+            .with_label("you find what you found before"),
             Property::<SessionGuarantees>::always(
                 "writes follow reads",
                 "Where a client's write is, there is all that the client had read before.",
                 |view| broken(view, Guarantee::WritesFollowReads),
             )
-            .in_short("no answer without its question"),
+            .with_label("no answer without its question"),
             Property::<SessionGuarantees>::always(
                 "monotonic writes",
                 "Where a client's write is, there are its earlier writes.",
                 |view| broken(view, Guarantee::MonotonicWrites),
             )
-            .in_short("first writes come first"),
+            .with_label("first writes come first"),
             Property::eventually("every operation ends", "Each client gets an answer.", every_operation_ends)
-                .in_short("everybody gets an answer")
+                .with_label("everybody gets an answer")
                 .within(|view, delay| view.options().sync + 4 * delay),
         ]
     }

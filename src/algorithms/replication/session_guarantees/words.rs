@@ -4,8 +4,8 @@ use super::*;
 use crate::algorithms::words::names;
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, SessionGuarantees>) -> Option<String> {
-    let from = step.from().unwrap_or(step.me);
+pub fn tell(step: &StepView<'_, SessionGuarantees>) -> Option<String> {
+    let from = step.sender().unwrap_or(step.me);
     match (step.after, step.before?) {
         (SessionGuarantees::Server(is), SessionGuarantees::Server(was)) => server(step, from, was, is),
         (SessionGuarantees::Client(is), SessionGuarantees::Client(was)) => client(step, from, was, is),
@@ -13,7 +13,7 @@ pub fn tell(step: &ToldStep<'_, SessionGuarantees>) -> Option<String> {
     }
 }
 
-fn server(step: &ToldStep<'_, SessionGuarantees>, from: ProcessId, was: &Server, is: &Server) -> Option<String> {
+fn server(step: &StepView<'_, SessionGuarantees>, from: ProcessId, was: &Server, is: &Server) -> Option<String> {
     let me = step.me;
     let served: Vec<ProcessId> = step.sent().map(|(to, _)| to).collect();
     Some(match &step.cause {
@@ -25,10 +25,10 @@ fn server(step: &ToldStep<'_, SessionGuarantees>, from: ProcessId, was: &Server,
             format!("{me} gets what it lacked from {from}, and can now answer {}.", names(&served))
         }
         StepCause::Message { message: Message::Sync { .. }, .. } => format!("{me} gets what it lacked from {from}."),
-        StepCause::Message { message: Message::Read { .. }, .. } if step.did("wait") => {
+        StepCause::Message { message: Message::Read { .. }, .. } if step.ran_line("wait") => {
             format!("{from} knows of writes that {me} does not have yet: {from} must wait for its answer.")
         }
-        StepCause::Message { message: Message::Write { .. }, .. } if step.did("wait") => {
+        StepCause::Message { message: Message::Write { .. }, .. } if step.ran_line("wait") => {
             format!("{from} knows of writes that {me} does not have yet: {from}’s write must wait for them.")
         }
         StepCause::Message { message: Message::Read { .. }, .. } => {
@@ -44,14 +44,14 @@ fn server(step: &ToldStep<'_, SessionGuarantees>, from: ProcessId, was: &Server,
     })
 }
 
-fn client(step: &ToldStep<'_, SessionGuarantees>, from: ProcessId, was: &Client, is: &Client) -> Option<String> {
+fn client(step: &StepView<'_, SessionGuarantees>, from: ProcessId, was: &Client, is: &Client) -> Option<String> {
     let (me, server) = (step.me, is.server);
     let found = |has: &Writes| match covers(has, &was.knows()) {
         true => format!("{me} has read at {from}, and finds all that it knew of."),
         false => format!("{me} does not find all that it knew of at {from}."),
     };
     Some(match &step.cause {
-        StepCause::Request(_) if step.ignored().is_some() => {
+        StepCause::Request(_) if step.ignore_reason().is_some() => {
             format!("{me} waits for an answer, and does one thing at a time.")
         }
         StepCause::Request(Request::Read) => {

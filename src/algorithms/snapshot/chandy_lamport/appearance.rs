@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for ChandyLamport {
-    const LEARNT: &'static str = "A snapshot shows a state that could have been, even if the run was never in it.";
+    const TAKEAWAY: &'static str = "A snapshot shows a state that could have been, even if the run was never in it.";
     const NEXT: &'static str = "dijkstra-scholten";
 
     fn role(&self) -> Role {
@@ -15,7 +15,7 @@ impl Appearance for ChandyLamport {
         Role { name, style }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
@@ -24,12 +24,12 @@ impl Appearance for ChandyLamport {
         self.latest().map(|(number, _)| Badge { letter: 'S', number })
     }
 
-    fn held(&self, own: &Own, _: &Self::Options) -> Option<Held> {
+    fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
         let part = self
             .latest()
             .map(|(_, part)| HeldCell { settled: part.open.is_empty(), ..HeldCell::new("snapshot", part.recorded) });
         let cells = [HeldCell::new("now", self.balance)].into_iter().chain(part);
-        Some(Held::cells(cells).counting(HeldCount::of(&self.summary(own.processes))))
+        Some(Holdings::cells(cells).with_count(HeldCount::from_summary(&self.summary(own.processes))))
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {

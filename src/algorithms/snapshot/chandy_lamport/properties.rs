@@ -70,23 +70,23 @@ pub fn all() -> &'static [Property<ChandyLamport>] {
                 "consistent cut",
                 "No payment is received before the snapshot and made after it.",
                 consistent_cut,
-            ).in_short("nothing comes before it was sent"),
+            ).with_label("nothing comes before it was sent"),
             Property::always(
                 "channel states",
                 "A channel's recorded state is exactly what was paid before the payer's recording and received after the \
              receiver's.",
                 channel_states,
-            ).in_short("money on its way is counted once"),
+            ).with_label("money on its way is counted once"),
             Property::always(
                 "money is conserved",
                 "In every complete snapshot there is as much money as in the whole system.",
                 money_is_conserved,
-            ).in_short("the sum in the snapshot is right"),
+            ).with_label("the sum in the snapshot is right"),
             Property::eventually(
                 "every snapshot completes",
                 "Once somebody has started a snapshot, everybody has its part some day, if nobody crashes.",
                 every_snapshot_completes,
-            ).in_short("every snapshot is finished")
+            ).with_label("every snapshot is finished")
             .within(diameter_and_one),
         ]
     }

@@ -4,7 +4,7 @@ use super::*;
 use crate::algorithms::words::names_or;
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, ChandyLamport>) -> Option<String> {
+pub fn tell(step: &StepView<'_, ChandyLamport>) -> Option<String> {
     let (me, is) = (step.me, step.after);
     let balance = is.balance;
     let outgoing = names_or(&is.outgoing, "all others");
@@ -13,14 +13,14 @@ pub fn tell(step: &ToldStep<'_, ChandyLamport>) -> Option<String> {
         Message::Marker(_) => None,
     });
     Some(match &step.cause {
-        StepCause::Request(Request::Snapshot) if step.did("record") => match payment {
+        StepCause::Request(Request::Snapshot) if step.ran_line("record") => match payment {
             Some((next, _)) => {
                 let noted = is.latest()?.1.recorded;
                 format!("{me} notes its balance, {noted}, but pays {next} 1 before it tells anybody.")
             }
             None => format!("{me} begins a snapshot: {me} notes its balance, {balance}, and tells {outgoing}."),
         },
-        StepCause::Message { from, .. } if step.ignored().is_some() => {
+        StepCause::Message { from, .. } if step.ignore_reason().is_some() => {
             format!("{from} has told {me} this before: nothing changes.")
         }
         StepCause::Message { from, message: Message::Marker(snapshot) } => {
@@ -28,17 +28,17 @@ pub fn tell(step: &ToldStep<'_, ChandyLamport>) -> Option<String> {
             let noted = format!("{from} has noted its balance, so {me} notes its own");
             match payment {
                 Some((next, _)) => format!("{noted}, but pays {next} 1 before it tells anybody."),
-                None if step.did("record") && step.did("complete") => {
+                None if step.ran_line("record") && step.ran_line("complete") => {
                     format!("{noted}, {balance}, and tells {outgoing}. {me}’s part is complete.")
                 }
-                None if step.did("record") => format!("{noted}, {balance}, and tells {outgoing}."),
+                None if step.ran_line("record") => format!("{noted}, {balance}, and tells {outgoing}."),
                 None => marked(step, *from, *snapshot, part)?,
             }
         }
         StepCause::Message { from, message: Message::Payment { amount, .. } } => {
             let part = is.latest().map(|(_, part)| part).filter(|part| !part.open.is_empty());
             match part {
-                _ if step.did("in-transit") => {
+                _ if step.ran_line("in-transit") => {
                     format!("{me} has not heard yet that {from} noted its balance: {amount} count as on the way.")
                 }
                 Some(part) if part.open.contains(from) => {
@@ -50,7 +50,7 @@ pub fn tell(step: &ToldStep<'_, ChandyLamport>) -> Option<String> {
                 None => format!("{me} receives {amount} from {from}, and now has {balance}."),
             }
         }
-        _ if step.did("pay") => {
+        _ if step.ran_line("pay") => {
             let (to, amount) = payment?;
             format!("{me} pays {to} {amount}, and has {balance} left.")
         }
@@ -60,7 +60,7 @@ pub fn tell(step: &ToldStep<'_, ChandyLamport>) -> Option<String> {
 }
 
 /// A process that has noted its balance hears that another one has.
-fn marked(step: &ToldStep<'_, ChandyLamport>, from: ProcessId, snapshot: u32, part: &Snapshot) -> Option<String> {
+fn marked(step: &StepView<'_, ChandyLamport>, from: ProcessId, snapshot: u32, part: &Snapshot) -> Option<String> {
     let (me, recorded) = (step.me, part.recorded);
     let noted = format!("{from} has noted its balance too");
     let sum: u64 = part.channels.values().flatten().map(|amount| u64::from(*amount)).sum();

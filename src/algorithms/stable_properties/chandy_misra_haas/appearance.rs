@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for ChandyMisraHaas {
-    const LEARNT: &'static str = "A probe that comes back to where it began shows that processes wait in a circle.";
+    const TAKEAWAY: &'static str = "A probe that comes back to where it began shows that processes wait in a circle.";
     const NEXT: &'static str = "two-phase-commit";
 
     fn role(&self) -> Role {
@@ -15,16 +15,16 @@ impl Appearance for ChandyMisraHaas {
         Role { name, style }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
-    fn held(&self, _: &Own, _: &Self::Options) -> Option<Held> {
+    fn holdings(&self, _: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
         let names: Vec<String> = self.waits_for.iter().map(ToString::to_string).collect();
         Some(match (self.deadlocked, names.is_empty()) {
-            (true, _) => Held::settled("waits in a circle"),
-            (false, true) => Held::state("waits for nobody"),
-            (false, false) => Held::result("waits for", names.join(", ")),
+            (true, _) => Holdings::settled("waits in a circle"),
+            (false, true) => Holdings::state("waits for nobody"),
+            (false, false) => Holdings::result("waits for", names.join(", ")),
         })
     }
 

@@ -36,7 +36,7 @@ pub struct ChandyMisraHaas {
     deadlocked: bool,
     /// For observers: a probe that it has passed on twice.
     #[variable(skip)]
-    repeated: Aside<Option<(ProcessId, u32)>>,
+    repeated: Unhashed<Option<(ProcessId, u32)>>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]
@@ -222,7 +222,7 @@ impl ChandyMisraHaas {
             return ctx.ignore("it has passed that probe on already");
         }
         if newest == Some(number) {
-            self.repeated = Aside(Some((initiator, number)));
+            self.repeated = Unhashed(Some((initiator, number)));
         }
         self.seen.insert(initiator, number);
         if initiator == ctx.me() {

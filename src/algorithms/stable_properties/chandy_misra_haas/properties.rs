@@ -30,15 +30,15 @@ pub fn all() -> &'static [Property<ChandyMisraHaas>] {
     const {
         &[
             Property::always("no false alarm", "Whoever reports a deadlock is on a circle of waits.", no_false_alarm)
-                .in_short("no false alarm"),
+                .with_label("no false alarm"),
             Property::always("probes come to rest", "No process passes the same probe on twice.", probes_rest)
-                .in_short("nobody passes a probe on twice"),
+                .with_label("nobody passes a probe on twice"),
             Property::eventually(
                 "every deadlock is found",
                 "Whoever sends out a probe while it is on a circle of waits learns of it.",
                 deadlock_found,
             )
-            .in_short("every deadlock is found")
+            .with_label("every deadlock is found")
             .within(|view, delay| view.options().patience + (u64::from(view.count()) + 1) * delay),
         ]
     }

@@ -4,17 +4,17 @@ use super::*;
 use crate::algorithms::words::{names, waited};
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, ChandyMisraHaas>) -> Option<String> {
+pub fn tell(step: &StepView<'_, ChandyMisraHaas>) -> Option<String> {
     let (me, is) = (step.me, step.after);
     let waits = names(&is.waits_for);
     Some(match &step.cause {
-        StepCause::Request(Request::Need(whom)) if step.did("wait") => {
+        StepCause::Request(Request::Need(whom)) if step.ran_line("wait") => {
             format!("{me} needs something that {whom} has: {me} asks {whom}, and waits.")
         }
-        StepCause::Request(Request::Probe) if step.did("probe") => {
+        StepCause::Request(Request::Probe) if step.ran_line("probe") => {
             format!("{me} wants to know whether it is in a circle: {me} sends {waits} a probe.")
         }
-        StepCause::Timer { .. } if step.did("probe") => {
+        StepCause::Timer { .. } if step.ran_line("probe") => {
             let time = waited(step);
             format!("{me} has waited for {time}: {me} sends {waits} a probe, to see whether it comes back.")
         }
@@ -22,7 +22,7 @@ pub fn tell(step: &ToldStep<'_, ChandyMisraHaas>) -> Option<String> {
             let owes = &step.before?.owes;
             let all = names(owes);
             match owes.len() {
-                _ if step.ignored().is_some() => format!("{me} waits itself, and can give nothing away."),
+                _ if step.ignore_reason().is_some() => format!("{me} waits itself, and can give nothing away."),
                 1 => format!("{me} has done its work: {me} gives {all} what {all} has waited for."),
                 _ => format!("{me} has done its work: {me} gives {all} what they have waited for."),
             }
@@ -39,7 +39,7 @@ pub fn tell(step: &ToldStep<'_, ChandyMisraHaas>) -> Option<String> {
         },
         StepCause::Message { from, message: Message::Probe { initiator: i, number } } => {
             let seen = step.before?.seen.get(i).copied();
-            match step.ignored() {
+            match step.ignore_reason() {
                 Some("it does not wait, so there is no deadlock here") => {
                     format!("{me} waits for nobody: {i}’s probe ends here, and no circle is found on this way.")
                 }
@@ -50,7 +50,7 @@ pub fn tell(step: &ToldStep<'_, ChandyMisraHaas>) -> Option<String> {
                     format!("{me} has passed on a probe of {i} before, and takes no second one: {me} drops it.")
                 }
                 Some(_) => format!("{me} has passed this probe of {i} on already: {me} drops it."),
-                None if step.did("deadlock") => {
+                None if step.ran_line("deadlock") => {
                     format!("{me}’s probe has come back, so the circle is closed: {me} knows that it is in a deadlock.")
                 }
                 None if seen == Some(*number) => {

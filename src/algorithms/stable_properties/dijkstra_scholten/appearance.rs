@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for DijkstraScholten {
-    const LEARNT: &'static str =
+    const TAKEAWAY: &'static str =
         "If each answers for the work that it passes on, the first one learns when all is done.";
     const NEXT: &'static str = "chandy-misra-haas";
     const CHARTED: &'static [&'static str] = &["deficit"];
@@ -19,7 +19,7 @@ impl Appearance for DijkstraScholten {
         Role { name, style }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
@@ -34,7 +34,7 @@ impl Appearance for DijkstraScholten {
             roots: engaged().filter(|(_, state)| state.parent.is_none()).map(|(root, _)| root).collect(),
             links: engaged().filter_map(link).collect(),
             labels: waits.map(|(process, state)| (process, format!("waits for {}", state.deficit))).collect(),
-            outside: "not in the tree",
+            unlinked_label: "not in the tree",
         }))
     }
 

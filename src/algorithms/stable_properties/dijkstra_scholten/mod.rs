@@ -32,9 +32,9 @@ pub struct DijkstraScholten {
     announced: bool,
     /// For observers: how many messages of the computation it has sent and received.
     #[variable(skip)]
-    sent: Aside<u32>,
+    sent: Unhashed<u32>,
     #[variable(skip)]
-    received: Aside<u32>,
+    received: Unhashed<u32>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]

@@ -11,11 +11,11 @@ pub fn all() -> &'static [Property<DijkstraScholten>] {
                 "When the end is announced, nobody works and no message of the computation is on its way.",
                 end_is_end,
             )
-            .in_short("“all is done” must be true"),
+            .with_label("“all is done” must be true"),
             Property::always("one tree", "Whoever takes part has a parent that takes part, except the root.", one_tree)
-                .in_short("who gave work stays to the end"),
+                .with_label("who gave work stays to the end"),
             Property::eventually("the end is announced", "Once all is over, the root says so.", end_is_announced)
-                .in_short("the end is noticed")
+                .with_label("the end is noticed")
                 .within(|view, delay| MOST_TASKS * (view.options().work + 2 * delay)),
         ]
     }

@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for Berkeley {
-    const LEARNT: &'static str = "Clocks can agree on their mean, although nobody knows the right time.";
+    const TAKEAWAY: &'static str = "Clocks can agree on their mean, although nobody knows the right time.";
     const NEXT: &'static str = "ntp-offset";
     const HAS_LEADER: bool = true;
     const CLOCK: Option<ClockKind> = Some(ClockKind::Physical);
@@ -18,15 +18,15 @@ impl Appearance for Berkeley {
         }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
-    fn held(&self, own: &Own, _: &Self::Options) -> Option<Held> {
+    fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
         let polls = self.leads && self.polled.is_some();
         let all = (own.processes, own.processes);
         let read = polls.then(|| HeldCount::new("clocks read", self.estimates.keys(), all));
-        Some(Held::result("", own.clock).counting(read))
+        Some(Holdings::result("", own.clock).with_count(read))
     }
 
     fn summary(&self, processes: u16) -> ProcessSummary {

@@ -14,17 +14,17 @@ pub fn all() -> &'static [Property<Berkeley>] {
                 "When a round is over, two clocks that took part differ by at most the errors with which they were read, \
              RTT/2 − d_min each, and their drift since.",
                 precision,
-            ).in_short("after a round, the clocks agree"),
+            ).with_label("after a round, the clocks agree"),
             Property::always(
                 "outliers do not count",
                 "No clock of the largest set of clocks that agree within γ is changed by more than γ.",
                 outliers_do_not_count,
-            ).in_short("a clock far off does not count"),
+            ).with_label("a clock far off does not count"),
             Property::eventually(
                 "every clock is adjusted",
                 "Some round reaches every process.",
                 every_clock_is_adjusted,
-            ).in_short("every clock is corrected"),
+            ).with_label("every clock is corrected"),
         ]
     }
 }

@@ -5,13 +5,13 @@ use crate::algorithms::time::words::{apart, size};
 use crate::algorithms::words::{names, names_or, waited};
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, Berkeley>) -> Option<String> {
+pub fn tell(step: &StepView<'_, Berkeley>) -> Option<String> {
     let (me, is, time) = (step.me, step.after, waited(step));
-    let from = step.from().unwrap_or(me);
+    let from = step.sender().unwrap_or(me);
     let others = names_or(ProcessId::all(step.processes).filter(|other| *other != me), "all others");
     let missing = names(ProcessId::all(step.processes).filter(|other| !is.estimates.contains_key(other)));
     Some(match &step.cause {
-        _ if step.ignored().is_some() => match step.ignored()? {
+        _ if step.ignore_reason().is_some() => match step.ignore_reason()? {
             "the answer belongs to an earlier round" => {
                 format!("{from}’s reply belongs to an earlier round: {me} does not use it.")
             }
@@ -34,7 +34,7 @@ pub fn tell(step: &ToldStep<'_, Berkeley>) -> Option<String> {
             });
             format!("{me}’s clock says {}: {me} tells {from}.", clock?)
         }
-        StepCause::Message { message: Message::Time { .. }, .. } if step.did("adjust") => {
+        StepCause::Message { message: Message::Time { .. }, .. } if step.ran_line("adjust") => {
             let (mean, agreeing) = (is.adjusted?.by, names(&is.agreeing));
             match is.agreeing.len() {
                 1 => format!("All have replied, but no two clocks agree: {me} corrects all clocks to {agreeing}’s."),

@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for Cristian {
-    const LEARNT: &'static str =
+    const TAKEAWAY: &'static str =
         "Whoever asks for the time may be wrong by half of what the question and the reply took.";
     const NEXT: &'static str = "berkeley";
     const CLOCK: Option<ClockKind> = Some(ClockKind::Physical);
@@ -18,12 +18,12 @@ impl Appearance for Cristian {
         }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
-    fn held(&self, own: &Own, _: &Self::Options) -> Option<Held> {
-        Some(Held::result("", own.clock))
+    fn holdings(&self, own: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
+        Some(Holdings::result("", own.clock))
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {

@@ -15,15 +15,15 @@ pub fn all() -> &'static [Property<Cristian>] {
              server's clock shows.",
                 within_error,
             )
-            .in_short("never more wrong than believed"),
+            .with_label("never more wrong than believed"),
             Property::always("time never goes back", "No client sets its clock back.", never_back)
-                .in_short("no clock is set back"),
+                .with_label("no clock is set back"),
             Property::eventually(
                 "every client reads the time",
                 "Every client accepts an answer some day.",
                 every_client_reads,
             )
-            .in_short("everybody gets the time"),
+            .with_label("everybody gets the time"),
         ]
     }
 }

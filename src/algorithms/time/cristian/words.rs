@@ -5,10 +5,10 @@ use crate::algorithms::time::words::size;
 use crate::algorithms::words::waited;
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, Cristian>) -> Option<String> {
+pub fn tell(step: &StepView<'_, Cristian>) -> Option<String> {
     let (me, is, time) = (step.me, step.after, waited(step));
     Some(match &step.cause {
-        StepCause::Request(_) if step.ignored().is_some() => {
+        StepCause::Request(_) if step.ignore_reason().is_some() => {
             format!("{me} is the server, and asks nobody for the time.")
         }
         StepCause::Request(_) => format!("{me} wants the right time, and asks {SERVER} for it."),
@@ -28,14 +28,14 @@ pub fn tell(step: &ToldStep<'_, Cristian>) -> Option<String> {
             });
             format!("{me}’s clock says {}: {me} sends this time to {from}.", clock?)
         }
-        StepCause::Message { message: Message::TimeResp { .. }, .. } if step.did("discard") => {
+        StepCause::Message { message: Message::TimeResp { .. }, .. } if step.ran_line("discard") => {
             format!("{me} is not waiting for this reply any more: {me} does not use it.")
         }
         StepCause::Message { from, message: Message::TimeResp { rid, time } } => {
             let reading = is.reading?;
             let (gap, rtt) = (reading.gap(), Time(reading.rtt));
             let (ahead, is_old) = (size(gap), *rid != step.before?.rid);
-            match step.did("slew") {
+            match step.ran_line("slew") {
                 true if is_old => {
                     format!("This reply of {from} is old, but {me} counts it as new, and lets its clock run slower.")
                 }

@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for HybridClock {
-    const LEARNT: &'static str =
+    const TAKEAWAY: &'static str =
         "Timestamps can stay close to real time and still never put an effect before its cause.";
     const NEXT: &'static str = "spanner-commit-wait";
     const CLOCK: Option<ClockKind> = Some(ClockKind::Hybrid);
@@ -16,7 +16,7 @@ impl Appearance for HybridClock {
         }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
@@ -24,8 +24,8 @@ impl Appearance for HybridClock {
         Some(Badge { letter: 'c', number: self.stamp.c })
     }
 
-    fn held(&self, _: &Own, _: &Self::Options) -> Option<Held> {
-        Some(Held::cells([HeldCell::new("time", self.stamp.l), HeldCell::new("count", self.stamp.c)]))
+    fn holdings(&self, _: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
+        Some(Holdings::cells([HeldCell::new("time", self.stamp.l), HeldCell::new("count", self.stamp.c)]))
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {

@@ -10,22 +10,22 @@ pub fn all() -> &'static [Property<HybridClock>] {
                 "causality",
                 "If e happened before f, then (l, c) of e is smaller than (l, c) of f, whatever the physical clocks show.",
                 causality,
-            ).in_short("causes have smaller timestamps"),
+            ).with_label("causes have smaller timestamps"),
             Property::always(
                 "not behind the clock",
                 "At every event, l is at least what the process's physical clock shows.",
                 not_behind,
-            ).in_short("never behind one’s own clock"),
+            ).with_label("never behind one’s own clock"),
             Property::always(
                 "close to the clock",
                 "At every event, l is at most ε ahead of the process's physical clock, if no two clocks differ by more than ε.",
                 close,
-            ).in_short("never far ahead of one’s clock"),
+            ).with_label("never far ahead of one’s clock"),
             Property::always(
                 "bounded counter",
                 "c is at most the number of events with the same l that happened before: only they can have raised it.",
                 bounded_counter,
-            ).in_short("each new time begins a new count"),
+            ).with_label("each new time begins a new count"),
         ]
     }
 }

@@ -3,7 +3,7 @@
 use super::*;
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, HybridClock>) -> Option<String> {
+pub fn tell(step: &StepView<'_, HybridClock>) -> Option<String> {
     let (me, is) = (step.me, step.after);
     let (stamp, Stamp { l, c }) = (is.stamp, is.stamp);
     if let StepCause::Recovery = step.cause {
@@ -11,11 +11,11 @@ pub fn tell(step: &ToldStep<'_, HybridClock>) -> Option<String> {
     }
     let Stamp { l: before, c: count } = step.before?.stamp;
     Some(match step.cause {
-        StepCause::Message { from, message } if step.did("reject") => {
+        StepCause::Message { from, message } if step.ran_line("reject") => {
             let theirs = message.stamp.l;
             format!("{from}’s message says {theirs}, further ahead than right clocks can differ: {me} drops it.")
         }
-        _ if step.ignored().is_some() => format!("{me} has no link to that process: nothing is sent."),
+        _ if step.ignore_reason().is_some() => format!("{me} has no link to that process: nothing is sent."),
         StepCause::Message { from, message } => {
             let (theirs, pt) = (message.stamp.l, is.pt?);
             let says = format!("{from}’s message says {theirs}");

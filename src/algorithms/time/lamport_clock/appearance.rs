@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for LamportClock {
-    const LEARNT: &'static str =
+    const TAKEAWAY: &'static str =
         "A cause has a smaller number than its effect, but a smaller number need not be a cause.";
     const NEXT: &'static str = "vector-clock";
     const CLOCK: Option<ClockKind> = Some(ClockKind::Lamport);
@@ -15,7 +15,7 @@ impl Appearance for LamportClock {
         }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
@@ -23,8 +23,8 @@ impl Appearance for LamportClock {
         Some(Badge { letter: 'L', number: u32::try_from(self.clock).unwrap_or(u32::MAX) })
     }
 
-    fn held(&self, _: &Own, _: &Self::Options) -> Option<Held> {
-        Some(Held::result("", self.clock))
+    fn holdings(&self, _: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
+        Some(Holdings::result("", self.clock))
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {

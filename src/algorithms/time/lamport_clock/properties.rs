@@ -11,19 +11,19 @@ pub fn all() -> &'static [Property<LamportClock>] {
                 "If e happened before f, then C(e) < C(f). The converse is not promised.",
                 clock_condition,
             )
-            .in_short("causes have smaller timestamps"),
+            .with_label("causes have smaller timestamps"),
             Property::always(
                 "the clock only advances",
                 "Of two events of one process, the later has the greater stamp.",
                 only_advances,
             )
-            .in_short("a clock only goes forward"),
+            .with_label("a clock only goes forward"),
             Property::always(
                 "unique stamps",
                 "No two events have the same (C, process), so these pairs put all events in one order.",
                 unique_stamps,
             )
-            .in_short("no timestamp comes twice"),
+            .with_label("no timestamp comes twice"),
         ]
     }
 }

@@ -3,11 +3,11 @@
 use super::*;
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, LamportClock>) -> Option<String> {
+pub fn tell(step: &StepView<'_, LamportClock>) -> Option<String> {
     let (me, is) = (step.me, step.after);
     let now = is.clock;
     Some(match step.cause {
-        _ if step.ignored().is_some() => format!("{me} has no link to that process: nothing is sent."),
+        _ if step.ignore_reason().is_some() => format!("{me} has no link to that process: nothing is sent."),
         StepCause::Recovery if now > 0 => {
             format!("{me} is back, and its clock goes on from {now}: that was on its disk.")
         }

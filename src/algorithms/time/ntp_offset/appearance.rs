@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for NtpOffset {
-    const LEARNT: &'static str =
+    const TAKEAWAY: &'static str =
         "The quickest replies say most about a clock, and several servers outvote a wrong one.";
     const NEXT: &'static str = "hlc";
     const CLOCK: Option<ClockKind> = Some(ClockKind::Physical);
@@ -16,14 +16,14 @@ impl Appearance for NtpOffset {
         }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 
-    fn held(&self, _: &Own, _: &Self::Options) -> Option<Held> {
+    fn holdings(&self, _: &LocalEnv, _: &Self::Options) -> Option<Holdings> {
         let newest = self.servers.iter().filter_map(|(id, server)| Some((id, server.samples.last()?)));
         let cells = newest.map(|(id, sample)| HeldCell::new(id, signed(sample.offset)));
-        Some(Held::cells(cells))
+        Some(Holdings::cells(cells))
     }
 
     fn summary(&self, processes: u16) -> ProcessSummary {

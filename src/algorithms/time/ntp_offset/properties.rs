@@ -16,18 +16,18 @@ pub fn all() -> &'static [Property<NtpOffset>] {
                 "offset within half the delay",
                 "When a sample is taken, the offset between the two clocks is at most δ/2 from θ, and their drift in between.",
                 within_half_the_delay,
-            ).in_short("never more wrong than believed"),
+            ).with_label("never more wrong than believed"),
             Property::always(
                 "most servers are believed",
                 "While more than half of the servers tell the truth, the true time is within the interval that the client \
              has chosen.",
                 most_are_believed,
-            ).in_short("most servers are believed"),
+            ).with_label("most servers are believed"),
             Property::eventually(
                 "the time is found",
                 "The client finds an interval that most servers agree on.",
                 time_is_found,
-            ).in_short("the time is found"),
+            ).with_label("the time is found"),
         ]
     }
 }

@@ -5,14 +5,14 @@ use crate::algorithms::time::words::apart;
 use crate::algorithms::words::names_or;
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, NtpOffset>) -> Option<String> {
+pub fn tell(step: &StepView<'_, NtpOffset>) -> Option<String> {
     let me = step.me;
     let replied = step.sent().find_map(|(_, message)| match message {
         Message::NtpReply { t2, t3, .. } => Some((*t2, *t3)),
         Message::Ntp { .. } => None,
     });
     Some(match &step.cause {
-        StepCause::Request(_) if step.ignored().is_some() => {
+        StepCause::Request(_) if step.ignore_reason().is_some() => {
             format!("{me} is a server, and asks nobody for the time.")
         }
         StepCause::Message { from, message: Message::Ntp { .. } } => {
@@ -30,11 +30,11 @@ pub fn tell(step: &ToldStep<'_, NtpOffset>) -> Option<String> {
             let (t2, t3) = replied?;
             format!("{me} is ready, and replies with both times: question at {t2}, reply at {t3}.")
         }
-        StepCause::Message { .. } if step.did("discard") => {
+        StepCause::Message { .. } if step.ran_line("discard") => {
             format!("{me} is not waiting for this reply any more: {me} does not use it.")
         }
         StepCause::Message { from, .. } => sampled(step, *from)?,
-        _ if step.did("poll") => {
+        _ if step.ran_line("poll") => {
             let servers = names_or(step.sent().map(|(to, _)| to), "all others");
             let own = step.sent().find_map(|(_, message)| match message {
                 Message::Ntp { t1 } => Some(*t1),
@@ -47,7 +47,7 @@ pub fn tell(step: &ToldStep<'_, NtpOffset>) -> Option<String> {
 }
 
 /// What a reply says of the time.
-fn sampled(step: &ToldStep<'_, NtpOffset>, from: ProcessId) -> Option<String> {
+fn sampled(step: &StepView<'_, NtpOffset>, from: ProcessId) -> Option<String> {
     let (me, is) = (step.me, step.after);
     let samples = &is.servers.get(&from)?.samples;
     let Sample { offset, delay, .. } = *samples.last()?;

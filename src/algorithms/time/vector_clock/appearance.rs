@@ -3,7 +3,7 @@
 use super::*;
 
 impl Appearance for VectorClocks {
-    const LEARNT: &'static str = "Two vectors show whether one event could have led to the other, or neither could.";
+    const TAKEAWAY: &'static str = "Two vectors show whether one event could have led to the other, or neither could.";
     const NEXT: &'static str = "causal-broadcast";
     const CLOCK: Option<ClockKind> = Some(ClockKind::Vector);
 
@@ -15,7 +15,7 @@ impl Appearance for VectorClocks {
         }
     }
 
-    fn tell(step: &ToldStep<'_, Self>) -> Option<String> {
+    fn tell(step: &StepView<'_, Self>) -> Option<String> {
         super::words::tell(step)
     }
 

@@ -12,19 +12,19 @@ pub fn all() -> &'static [Property<VectorClocks>] {
                 "e happened before f if and only if V(e) < V(f).",
                 exactly_happened_before,
             )
-            .in_short("numbers show what led to what"),
+            .with_label("numbers show what led to what"),
             Property::always(
                 "own entry counts own events",
                 "In a stamp of process i, entry i is the number of events that i has had.",
                 own_entry_counts,
             )
-            .in_short("each counts all its own events"),
+            .with_label("each counts all its own events"),
             Property::always(
                 "nobody knows more of me than I do",
                 "Entry i of no process's vector is greater than entry i of process i's own.",
                 nobody_knows_more,
             )
-            .in_short("each knows its own events best"),
+            .with_label("each knows its own events best"),
         ]
     }
 }

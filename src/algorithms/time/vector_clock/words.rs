@@ -4,11 +4,11 @@ use super::*;
 use crate::algorithms::words::names;
 
 /// Sentence for a step; none where general words do.
-pub fn tell(step: &ToldStep<'_, VectorClocks>) -> Option<String> {
+pub fn tell(step: &StepView<'_, VectorClocks>) -> Option<String> {
     let (me, is) = (step.me, step.after);
     let own = is.vector.0.of(me);
     Some(match step.cause {
-        _ if step.ignored().is_some() => format!("{me} has no link to that process: nothing is sent."),
+        _ if step.ignore_reason().is_some() => format!("{me} has no link to that process: nothing is sent."),
         StepCause::Recovery => format!("{me} is back, and has forgotten all its numbers: {me} begins at 0 again."),
         StepCause::Request(Request::Local) => {
             format!("Something happens at {me}: {me} raises its own number to {own}.")
