@@ -25,7 +25,7 @@ fn main() {
     }
     let worlds = |name: String, algorithm: Rc<dyn DynAlgorithm>, plan: Plan| {
         let world = World::new(algorithm, Rc::new(plan), &mut Step::default());
-        let query = SearchQuery::usual(&world, 0).at_pace(&world, SchedulingMode::Free);
+        let query = SearchQuery::for_property(&world, 0).with_scheduling(&world, SchedulingMode::Free);
         if name.contains(&part) {
             measure(&name, 3, STATES, || WorldSystem::new(world.clone(), query.clone()));
         }
@@ -35,7 +35,8 @@ fn main() {
         let plan = Plan::new(entry.card);
         worlds(format!("shipped {id}"), entry.algorithm(&plan), plan);
     }
-    let program = Rc::new(program::read(include_str!("../examples/programs/paxos.orr")).expect("it is a program"));
+    let program =
+        Rc::new(program::parse_program(include_str!("../examples/programs/paxos.orr")).expect("it is a program"));
     let plan = program_run::default_plan(&program);
     worlds("program paxos".to_owned(), program_run::algorithm(&program, &plan), plan);
 }
@@ -61,14 +62,14 @@ fn measure<S: TransitionSystem>(name: &str, times: u32, states: u32, system: imp
         let clock = Clock::start();
         let mut search = Search::new(system(), SearchOrder::Breadth, limits);
         while !search.run_for(10_000) {
-            most = search.tally().bytes.max(most);
+            most = search.progress().bytes.max(most);
         }
         best = best.min(clock.elapsed());
         assert!(
-            (search.is_exhausted() || search.tally().states >= states) && !search.has_found(0),
+            (search.is_exhausted() || search.progress().states >= states) && !search.has_found(0),
             "all states are seen, and the property holds"
         );
-        last = Some(search.tally());
+        last = Some(search.progress());
     }
     let Some(tally) = last else { return };
     println!(

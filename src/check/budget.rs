@@ -6,7 +6,7 @@ use thiserror::Error;
 /// because two runs that meet with different budgets have different futures.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Budget {
-    left: [u8; BUDGET_NAMES.len()],
+    remaining: [u8; BUDGET_NAMES.len()],
 }
 
 /// Kind of fault or event that a budget bounds.
@@ -78,15 +78,15 @@ pub enum BudgetError {
 impl Budget {
     /// Budget that bounds nothing.
     pub fn any() -> Budget {
-        Budget { left: [UNLIMITED; BUDGET_NAMES.len()] }
+        Budget { remaining: [UNLIMITED; BUDGET_NAMES.len()] }
     }
 
     pub fn of(&self, kind: BudgetItem) -> u8 {
-        self.left[kind as usize]
+        self.remaining[kind as usize]
     }
 
     pub fn set(mut self, kind: BudgetItem, number: u8) -> Budget {
-        self.left[kind as usize] = number;
+        self.remaining[kind as usize] = number;
         self
     }
 
@@ -95,8 +95,8 @@ impl Budget {
     }
 
     /// Budget that is left after this item has happened once.
-    pub fn spent(mut self, kind: BudgetItem) -> Budget {
-        let left = &mut self.left[kind as usize];
+    pub fn after_spending(mut self, kind: BudgetItem) -> Budget {
+        let left = &mut self.remaining[kind as usize];
         if *left != UNLIMITED {
             *left = left.saturating_sub(1);
         }
@@ -105,18 +105,18 @@ impl Budget {
 
     /// Whether no item of this budget is greater than in the other.
     pub fn fits(&self, other: Budget) -> bool {
-        self.left.iter().zip(other.left).all(|(own, other)| *own <= other)
+        self.remaining.iter().zip(other.remaining).all(|(own, other)| *own <= other)
     }
 
     /// Sets the items that a text like `crashes=1,timers=3` names; `any` stands for any number.
     pub fn read(mut self, text: &str) -> Result<Budget, BudgetError> {
         for part in text.split(',').map(str::trim).filter(|part| !part.is_empty()) {
             let (name, given) = part.split_once('=').ok_or_else(|| BudgetError::Form(part.to_owned()))?;
-            let Some(place) = BUDGET_NAMES.iter().position(|known| *known == name.trim()) else {
+            let Some(index) = BUDGET_NAMES.iter().position(|known| *known == name.trim()) else {
                 return Err(BudgetError::Name(name.trim().to_owned()));
             };
-            let number = || BudgetError::Number { name: BUDGET_NAMES[place], given: given.trim().to_owned() };
-            self.left[place] = match given.trim() {
+            let number = || BudgetError::Number { name: BUDGET_NAMES[index], given: given.trim().to_owned() };
+            self.remaining[index] = match given.trim() {
                 "any" => UNLIMITED,
                 digits => digits.parse().ok().filter(|number| *number != UNLIMITED).ok_or_else(number)?,
             };
@@ -127,7 +127,7 @@ impl Budget {
     /// Text of the budget as [`Budget::read`] reads it, without items that are 0.
     pub fn write(&self) -> String {
         let mut text = String::new();
-        for (name, left) in BUDGET_NAMES.iter().zip(self.left).filter(|(_, left)| *left > 0) {
+        for (name, left) in BUDGET_NAMES.iter().zip(self.remaining).filter(|(_, left)| *left > 0) {
             let comma = if text.is_empty() { "" } else { "," };
             let number = if left == UNLIMITED { "any".to_owned() } else { left.to_string() };
             text += &format!("{comma}{name}={number}");
@@ -145,8 +145,8 @@ mod tests {
         let budget = Budget::default().read("crashes=1, timers=any,,early=254").unwrap();
         assert_eq!(budget.write(), "crashes=1,timers=any,early=254");
         assert_eq!(Budget::default().read(&budget.write()), Ok(budget));
-        assert_eq!(budget.spent(BudgetItem::Crashes).of(BudgetItem::Crashes), 0);
-        assert_eq!(budget.spent(BudgetItem::Timers).of(BudgetItem::Timers), UNLIMITED);
+        assert_eq!(budget.after_spending(BudgetItem::Crashes).of(BudgetItem::Crashes), 0);
+        assert_eq!(budget.after_spending(BudgetItem::Timers).of(BudgetItem::Timers), UNLIMITED);
         assert!(BUDGET_NAMES.iter().zip(BUDGET_ITEMS).all(|(name, kind)| BUDGET_NAMES[kind as usize] == *name));
     }
 

@@ -24,26 +24,32 @@ impl Symmetry {
     pub(super) fn fingerprint(&self, state: &SearchState, query: &SearchQuery, fifo: bool) -> u64 {
         let messages = QueuedMessages::of(state, query, fifo);
         let mut names: Vec<u64> = (0..).zip(self.kinds()).map(|(_, kind)| ANOTHER + u64::from(*kind)).collect();
-        for (place, name) in names.iter_mut().enumerate().filter(|(place, _)| !self.is_alike(*place)) {
-            *name = place as u64;
+        for (index, name) in names.iter_mut().enumerate().filter(|(index, _)| !self.is_interchangeable(*index)) {
+            *name = index as u64;
         }
         let mut colours = names.clone();
         for process in self.alike() {
-            let place = process.index();
-            let called = std::mem::replace(&mut names[place], MYSELF);
-            let own = state.world.process_fingerprint_renamed(process, Some(&names));
-            let about = messages.sum(&names, |message| message.id.from == process || message.id.to == process);
-            colours[place] = digest_of(&(called, own, about, state.world.surroundings_fingerprint_renamed(&names)));
-            names[place] = called;
+            let index = process.index();
+            let kind_name = std::mem::replace(&mut names[index], MYSELF);
+            let process_digest = state.world.process_fingerprint_renamed(process, Some(&names));
+            let messages_digest =
+                messages.fingerprint(&names, |message| message.id.from == process || message.id.to == process);
+            colours[index] = digest_of(&(
+                kind_name,
+                process_digest,
+                messages_digest,
+                state.world.surroundings_fingerprint_renamed(&names),
+            ));
+            names[index] = kind_name;
         }
         let mut least = u64::MAX;
-        each_order(&colours, &mut Vec::with_capacity(colours.len()), &mut |names| {
+        for_each_naming(&colours, &mut Vec::with_capacity(colours.len()), &mut |names| {
             let mut digest = Digest::new();
-            let whole = |process: ProcessId| {
+            let named_digest = |process: ProcessId| {
                 digest_of(&(names[process.index()], state.world.process_fingerprint_renamed(process, Some(names))))
             };
-            digest.mix(ProcessId::all(names.len() as u16).map(whole).fold(0, u64::wrapping_add));
-            digest.mix(messages.sum(names, |_| true));
+            digest.mix(ProcessId::all(names.len() as u16).map(named_digest).fold(0, u64::wrapping_add));
+            digest.mix(messages.fingerprint(names, |_| true));
             digest.mix(state.world.surroundings_fingerprint_renamed(names));
             digest.mix(digest_of(&state.budget));
             least = least.min(digest.value());
@@ -52,14 +58,14 @@ impl Symmetry {
     }
 }
 
-/// Calls `then` with all names in which processes of one colour have that colour and a number, in every order.
-fn each_order(colours: &[u64], names: &mut Vec<u64>, then: &mut dyn FnMut(&[u64])) {
-    let Some(colour) = colours.get(names.len()) else { return then(names) };
+/// Calls `visit` with all names in which processes of one colour have that colour and a number, in every order.
+fn for_each_naming(colours: &[u64], names: &mut Vec<u64>, visit: &mut dyn FnMut(&[u64])) {
+    let Some(colour) = colours.get(names.len()) else { return visit(names) };
     for nth in 0..colours.iter().filter(|other| *other == colour).count() as u64 {
         let name = colour.wrapping_add(nth);
         if !names.contains(&name) {
             names.push(name);
-            each_order(colours, names, then);
+            for_each_naming(colours, names, visit);
             names.pop();
         }
     }
@@ -76,9 +82,9 @@ impl QueuedMessages<'_> {
             let PendingEvent::Message(message) = &pending.what else { continue };
             let mut ahead = 0;
             if fifo || query.repeats {
-                let place = state.messages.iter().position(|named| named.serial == message.serial).unwrap_or(0);
-                let earlier = &state.messages[..place];
-                if query.repeats && earlier.iter().any(|named| named.name == state.messages[place].name) {
+                let index = state.messages.iter().position(|named| named.serial == message.serial).unwrap_or(0);
+                let earlier = &state.messages[..index];
+                if query.repeats && earlier.iter().any(|named| named.name == state.messages[index].name) {
                     continue;
                 }
                 let same_link =
@@ -90,9 +96,9 @@ impl QueuedMessages<'_> {
         QueuedMessages(messages)
     }
 
-    fn sum(&self, names: &[u64], about: impl Fn(&InFlight) -> bool) -> u64 {
-        let those = self.0.iter().filter(|(message, _)| about(message));
-        those.fold(0u64, |sum, (message, ahead)| {
+    fn fingerprint(&self, names: &[u64], include: impl Fn(&InFlight) -> bool) -> u64 {
+        let included = self.0.iter().filter(|(message, _)| include(message));
+        included.fold(0u64, |sum, (message, ahead)| {
             sum.wrapping_add(digest_of(&(message.fingerprint_renamed(names), *ahead)))
         })
     }

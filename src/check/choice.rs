@@ -63,9 +63,9 @@ impl ReplayStep {
 
 impl SearchChoice {
     /// Items of the budget that the choice takes.
-    pub(super) fn costs(self, pace: SchedulingMode) -> impl Iterator<Item = BudgetItem> {
+    pub(super) fn costs(self, mode: SchedulingMode) -> impl Iterator<Item = BudgetItem> {
         let handler = |handler: HandlerTrigger| match handler {
-            HandlerTrigger::Deliver(_) if pace == SchedulingMode::Clock => Some(BudgetItem::Early),
+            HandlerTrigger::Deliver(_) if mode == SchedulingMode::Clock => Some(BudgetItem::Early),
             HandlerTrigger::Clock | HandlerTrigger::Deliver(_) => None,
             HandlerTrigger::Fire { .. } => Some(BudgetItem::Timers),
             HandlerTrigger::Request(_) => Some(BudgetItem::Requests),

@@ -18,9 +18,9 @@ pub(super) const OPTIONAL: u64 = 0;
 pub(super) struct TransitionGraph {
     edges: Vec<Edge>,
     /// First edge of each state.
-    first: Vec<u32>,
+    first_edge: Vec<u32>,
     /// Properties that are open in each state, a bit for each.
-    open: Vec<u32>,
+    open_properties: Vec<u32>,
 }
 
 #[derive(Clone, Copy)]
@@ -32,20 +32,20 @@ struct Edge {
 }
 
 impl TransitionGraph {
-    pub fn enter(&mut self, number: u32, open: u32) {
-        debug_assert_eq!(self.open.len(), number as usize);
-        self.open.push(open);
+    pub fn add_state(&mut self, number: u32, open: u32) {
+        debug_assert_eq!(self.open_properties.len(), number as usize);
+        self.open_properties.push(open);
     }
 
-    pub fn link(&mut self, from: u32, to: u32, label: u64) {
-        while self.first.len() <= from as usize {
-            self.first.push(self.edges.len() as u32);
+    pub fn add_edge(&mut self, from: u32, to: u32, label: u64) {
+        while self.first_edge.len() <= from as usize {
+            self.first_edge.push(self.edges.len() as u32);
         }
         self.edges.push(Edge { to, label });
     }
 
     pub fn bytes(&self) -> usize {
-        self.edges.len() * size_of::<Edge>() + (self.first.len() + self.open.len()) * 4
+        self.edges.len() * size_of::<Edge>() + (self.first_edge.len() + self.open_properties.len()) * 4
     }
 
     /// States of a fair cycle in which this property is open all the time; the last is the first again.
@@ -56,20 +56,20 @@ impl TransitionGraph {
         let component = self.components(property);
         // What is reached first comes first, because the way to it is shortest.
         let mut seen = vec![false; component.len()];
-        (0..).zip(&component).find_map(|(number, &own)| {
-            let known = own == NOWHERE || std::mem::replace(&mut seen[own as usize], true);
-            if known { None } else { self.cycle_through(number, own, &component) }
+        (0..).zip(&component).find_map(|(number, &component_id)| {
+            let known = component_id == UNASSIGNED || std::mem::replace(&mut seen[component_id as usize], true);
+            if known { None } else { self.cycle_through(number, component_id, &component) }
         })
     }
 
     fn edges_of(&self, number: u32) -> &[Edge] {
-        let at = |number: usize| self.first.get(number).map_or(self.edges.len(), |&first| first as usize);
+        let at = |number: usize| self.first_edge.get(number).map_or(self.edges.len(), |&first| first as usize);
         &self.edges[at(number as usize)..at(number as usize + 1)]
     }
 
     /// Fair cycle from this state within its component, if there is one.
-    fn cycle_through(&self, from: u32, own: u32, component: &[u32]) -> Option<Vec<u32>> {
-        let inside = |number: u32| component[number as usize] == own;
+    fn cycle_through(&self, from: u32, component_id: u32, component: &[u32]) -> Option<Vec<u32>> {
+        let inside = |number: u32| component[number as usize] == component_id;
         let states = || (from..).take(component.len() - from as usize).filter(|&number| inside(number));
         // A state that is a component by itself must lead to itself.
         if !self.edges_of(from).iter().any(|edge| inside(edge.to)) {
@@ -81,12 +81,12 @@ impl TransitionGraph {
             let taken = |state: u32| self.edges_of(state).iter().find(|edge| edge.label == label && inside(edge.to));
             let here = *cycle.last()?;
             if let Some((state, edge)) = states().find_map(|state| Some((state, taken(state)?))) {
-                self.walk(here, state, own, component, &mut cycle)?;
+                self.append_path(here, state, component_id, component, &mut cycle)?;
                 cycle.push(edge.to);
             } else {
                 // Not taken: then it must be closed somewhere on the round.
                 let closed = states().find(|&state| self.edges_of(state).iter().all(|edge| edge.label != label))?;
-                self.walk(here, closed, own, component, &mut cycle)?;
+                self.append_path(here, closed, component_id, component, &mut cycle)?;
             }
         }
         let here = *cycle.last()?;
@@ -94,45 +94,52 @@ impl TransitionGraph {
             // Nothing is open in the first state but what goes round: one edge, then back.
             let edge = self.edges_of(from).iter().find(|edge| inside(edge.to))?;
             cycle.push(edge.to);
-            self.walk(edge.to, from, own, component, &mut cycle)?;
+            self.append_path(edge.to, from, component_id, component, &mut cycle)?;
         } else {
-            self.walk(here, from, own, component, &mut cycle)?;
+            self.append_path(here, from, component_id, component, &mut cycle)?;
         }
         Some(cycle)
     }
 
     /// Appends a shortest path between two states of a component, without the first of them.
-    fn walk(&self, from: u32, to: u32, own: u32, component: &[u32], cycle: &mut Vec<u32>) -> Option<()> {
+    fn append_path(
+        &self,
+        from: u32,
+        to: u32,
+        component_id: u32,
+        component: &[u32],
+        cycle: &mut Vec<u32>,
+    ) -> Option<()> {
         if from == to {
             return Some(());
         }
-        let mut before = vec![NOWHERE; component.len()];
-        before[from as usize] = from;
+        let mut parent = vec![UNASSIGNED; component.len()];
+        parent[from as usize] = from;
         let mut queue = VecDeque::from([from]);
         while let Some(state) = queue.pop_front() {
             for edge in self.edges_of(state) {
-                if component[edge.to as usize] == own && before[edge.to as usize] == NOWHERE {
-                    before[edge.to as usize] = state;
+                if component[edge.to as usize] == component_id && parent[edge.to as usize] == UNASSIGNED {
+                    parent[edge.to as usize] = state;
                     queue.push_back(edge.to);
                 }
             }
         }
         let (mut path, mut at) = (vec![to], to);
-        while before[at as usize] != from {
-            at = before.get(at as usize).copied().filter(|&at| at != NOWHERE)?;
+        while parent[at as usize] != from {
+            at = parent.get(at as usize).copied().filter(|&at| at != UNASSIGNED)?;
             path.push(at);
         }
         cycle.extend(path.iter().rev());
         Some(())
     }
 
-    /// Strongly connected component of every state in which the property is open ([`NOWHERE`] for the others), by
+    /// Strongly connected component of every state in which the property is open ([`UNASSIGNED`] for the others), by
     /// Tarjan's algorithm ("Depth-first search and linear graph algorithms", 1972), without recursion.
     fn components(&self, property: usize) -> Vec<u32> {
-        let count = self.open.len();
-        let open = |number: u32| self.open[number as usize] >> property & 1 == 1;
-        let (mut component, mut order, mut low) = (vec![NOWHERE; count], vec![0u32; count], vec![0u32; count]);
-        let (mut stack, mut calls, mut next, mut found) = (Vec::new(), Vec::new(), 1, 0);
+        let count = self.open_properties.len();
+        let open = |number: u32| self.open_properties[number as usize] >> property & 1 == 1;
+        let (mut component, mut order, mut low) = (vec![UNASSIGNED; count], vec![0u32; count], vec![0u32; count]);
+        let (mut stack, mut calls, mut next, mut component_count) = (Vec::new(), Vec::new(), 1, 0);
         for root in (0..count as u32).filter(|&root| open(root)) {
             if order[root as usize] == 0 {
                 calls.push((root, 0));
@@ -151,19 +158,19 @@ impl TransitionGraph {
                         _ if !open(to) => {}
                         0 => calls.push((to, 0)),
                         // Still on the stack: it belongs to the same component as all that lies between.
-                        _ if component[to as usize] == NOWHERE => low[at] = low[at].min(order[to as usize]),
+                        _ if component[to as usize] == UNASSIGNED => low[at] = low[at].min(order[to as usize]),
                         _ => {}
                     }
                     continue;
                 }
                 if low[at] == order[at] {
                     while let Some(member) = stack.pop() {
-                        component[member as usize] = found;
+                        component[member as usize] = component_count;
                         if member == state {
                             break;
                         }
                     }
-                    found += 1;
+                    component_count += 1;
                 }
                 if let Some(&(caller, _)) = calls.last() {
                     low[caller as usize] = low[caller as usize].min(low[at]);
@@ -174,7 +181,7 @@ impl TransitionGraph {
     }
 }
 
-const NOWHERE: u32 = u32::MAX;
+const UNASSIGNED: u32 = u32::MAX;
 
 #[cfg(test)]
 mod tests {
@@ -183,8 +190,8 @@ mod tests {
     /// Graph of states in which property 0 is open, except in those that are named.
     fn graph(edges: &[(u32, u32, u64)], states: u32, reached: &[u32]) -> TransitionGraph {
         let mut graph = TransitionGraph::default();
-        (0..states).for_each(|state| graph.enter(state, u32::from(!reached.contains(&state))));
-        edges.iter().for_each(|&(from, to, label)| graph.link(from, to, label));
+        (0..states).for_each(|state| graph.add_state(state, u32::from(!reached.contains(&state))));
+        edges.iter().for_each(|&(from, to, label)| graph.add_edge(from, to, label));
         graph
     }
 
@@ -238,8 +245,10 @@ mod tests {
     fn each_property_has_states_of_its_own_and_a_state_may_lead_nowhere() {
         let mut graph = TransitionGraph::default();
         // Property 1 is open in the last two states, property 0 everywhere but there; the second state leads nowhere.
-        [1, 1, 2, 2].iter().enumerate().for_each(|(state, open)| graph.enter(state as u32, *open));
-        [(0, 1, 1), (0, 2, 2), (2, 3, 3), (3, 2, 4)].iter().for_each(|&(from, to, label)| graph.link(from, to, label));
+        [1, 1, 2, 2].iter().enumerate().for_each(|(state, open)| graph.add_state(state as u32, *open));
+        [(0, 1, 1), (0, 2, 2), (2, 3, 3), (3, 2, 4)]
+            .iter()
+            .for_each(|&(from, to, label)| graph.add_edge(from, to, label));
         assert_eq!(graph.fair_cycle(0), None);
         assert_eq!(graph.fair_cycle(1), Some(vec![2, 3, 2]));
         assert_eq!(graph.fair_cycle(40), None);

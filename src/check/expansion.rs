@@ -1,9 +1,9 @@
 //! Expansion of states: breadth-first, by iterative deepening, or at random.
 
 use super::cycles::OPTIONAL;
-use super::search::{DepthLevel, QueuedState, Search};
+use super::search::{QueuedState, Search, StackFrame};
 use super::transition_system::TransitionSystem;
-use super::visited::{NONE, VisitedStates};
+use super::visited::{NO_PARENT, VisitedStates};
 use crate::model::digest_of;
 
 /// State after a choice.
@@ -16,13 +16,13 @@ impl<S: TransitionSystem> Search<S> {
     // Nearest first.
 
     pub(super) fn add_initial_states(&mut self) {
-        for start in 0..self.starts.len() {
-            let state = self.starts[start].clone();
+        for start in 0..self.initial_states.len() {
+            let state = self.initial_states[start].clone();
             self.generated += 1;
-            if let Ok(number) = self.visited.insert(self.system.fingerprint(&state), NONE) {
+            if let Ok(number) = self.visited.insert(self.system.fingerprint(&state), NO_PARENT) {
                 self.judge(number, &state);
                 let kept = self.system.keep(None, state);
-                self.queue.push_back(QueuedState { number, depth: 0, kept, sleep: Box::default() });
+                self.queue.push_back(QueuedState { number, depth: 0, kept, sleep_set: Box::default() });
             }
         }
     }
@@ -36,32 +36,32 @@ impl<S: TransitionSystem> Search<S> {
     /// was made in p because it came earlier, and if x was asleep in p by induction. So p after x is expanded
     /// earlier, and from there c was made or, again by induction, leads to what had been found.
     pub(super) fn expand_breadth_first(&mut self) -> bool {
-        let Some(QueuedState { number, depth, kept, sleep }) = self.queue.pop_front() else { return false };
-        if depth >= self.limits.depth && self.has_deeper_states && !self.open {
+        let Some(QueuedState { number, depth, kept, sleep_set: sleep }) = self.queue.pop_front() else { return false };
+        if depth >= self.limits.depth && self.has_deeper_states && !self.has_open_liveness {
             return true;
         }
         let state = self.system.wake(&kept);
         drop(kept);
-        let mut choices = std::mem::take(&mut self.choices);
+        let mut choices = std::mem::take(&mut self.choice_buffer);
         choices.clear();
         self.system.choices(&state, &mut choices);
         if depth >= self.limits.depth {
-            let mut moved = false;
+            let mut has_fair_step = false;
             for &choice in &choices {
-                let leads_on = self.system.after(&state, choice).is_some();
-                self.has_deeper_states |= leads_on;
-                moved |= leads_on && self.system.must(choice);
+                let has_successor = self.system.after(&state, choice).is_some();
+                self.has_deeper_states |= has_successor;
+                has_fair_step |= has_successor && self.system.must(choice);
             }
-            if !moved {
-                self.judge_end(number, &state);
+            if !has_fair_step {
+                self.judge_terminal(number, &state);
             }
-            self.choices = choices;
+            self.choice_buffer = choices;
             return true;
         }
-        let (mut moved, mut done) = (false, sleep.to_vec());
+        let (mut has_fair_step, mut explored) = (false, sleep.to_vec());
         for &choice in &choices {
             if sleep.contains(&choice) {
-                moved |= self.system.must(choice);
+                has_fair_step |= self.system.must(choice);
                 continue;
             }
             let (fingerprint, next): (u64, Successor<S>) = match self.system.predict(&state, choice) {
@@ -71,19 +71,19 @@ impl<S: TransitionSystem> Search<S> {
                     (self.system.fingerprint(&next), Successor::Computed(next))
                 }
             };
-            let must = self.system.must(choice);
-            moved |= must;
+            let is_required = self.system.must(choice);
+            has_fair_step |= is_required;
             self.generated += 1;
             if let Successor::Computed(next) = &next
                 && !self.system.counts(next)
             {
-                self.judge_outside(number, choice, next);
+                self.judge_unexplored(number, choice, next);
                 continue;
             }
             let reached = self.visited.insert(fingerprint, number);
             if let Some(graph) = &mut self.graph {
                 let (Ok(to) | Err(to)) = reached;
-                graph.link(number, to, if must { digest_of(&choice) | 1 } else { OPTIONAL });
+                graph.add_edge(number, to, if is_required { digest_of(&choice) | 1 } else { OPTIONAL });
             }
             if let Ok(new) = reached {
                 self.depth = self.depth.max(depth + 2);
@@ -97,17 +97,18 @@ impl<S: TransitionSystem> Search<S> {
                         self.system.keep(Some((&state, choice)), next)
                     }
                 };
-                let asleep = done.iter().copied().filter(|&other| self.system.commute(&state, other, choice)).collect();
-                self.queue.push_back(QueuedState { number: new, depth: depth + 1, kept, sleep: asleep });
+                let asleep =
+                    explored.iter().copied().filter(|&other| self.system.commute(&state, other, choice)).collect();
+                self.queue.push_back(QueuedState { number: new, depth: depth + 1, kept, sleep_set: asleep });
             }
             if self.limits.sleep {
-                done.push(choice);
+                explored.push(choice);
             }
         }
-        if !moved {
-            self.judge_end(number, &state);
+        if !has_fair_step {
+            self.judge_terminal(number, &state);
         }
-        self.choices = choices;
+        self.choice_buffer = choices;
         true
     }
 
@@ -116,8 +117,8 @@ impl<S: TransitionSystem> Search<S> {
     /// Takes one step of iterative deepening. Returns false when a round found no more than the one before.
     pub(super) fn expand_depth_first(&mut self) -> bool {
         let Some(level) = self.stack.last_mut() else {
-            if self.start < self.starts.len() && self.round > 0 {
-                self.descend_from(self.start);
+            if self.start_index < self.initial_states.len() && self.round > 0 {
+                self.descend_from(self.start_index);
                 return true;
             }
             if self.round > 0 {
@@ -131,27 +132,27 @@ impl<S: TransitionSystem> Search<S> {
                     return false;
                 }
             }
-            (self.round, self.start, self.has_deeper_states, self.generated) = (self.round + 1, 0, false, 0);
+            (self.round, self.start_index, self.has_deeper_states, self.generated) = (self.round + 1, 0, false, 0);
             self.visited = VisitedStates::default();
             return true;
         };
-        let Some(&choice) = level.choices.get(level.next) else {
+        let Some(&choice) = level.choices.get(level.next_choice) else {
             let level = self.stack.pop();
-            if let Some(level) = level.filter(|level| !level.moved) {
-                self.judge_end(NONE, &level.state);
+            if let Some(level) = level.filter(|level| !level.has_fair_step) {
+                self.judge_terminal(NO_PARENT, &level.state);
             }
             if self.stack.is_empty() {
-                self.start += 1;
+                self.start_index += 1;
             }
-            self.way.pop();
+            self.path.pop();
             return true;
         };
-        level.next += 1;
+        level.next_choice += 1;
         let Some(next) = self.system.after(&level.state, choice) else { return true };
-        level.moved |= self.system.must(choice);
+        level.has_fair_step |= self.system.must(choice);
         self.generated += 1;
         if !self.system.counts(&next) {
-            self.judge_outside(NONE, choice, &next);
+            self.judge_unexplored(NO_PARENT, choice, &next);
             return true;
         }
         let depth = self.stack.len() as u32;
@@ -159,18 +160,18 @@ impl<S: TransitionSystem> Search<S> {
             self.has_deeper_states = true;
             return true;
         }
-        self.way.push(choice);
+        self.path.push(choice);
         if !self.descend(next, depth) {
-            self.way.pop();
+            self.path.pop();
         }
         true
     }
 
     fn descend_from(&mut self, start: usize) {
-        let state = self.starts[start].clone();
+        let state = self.initial_states[start].clone();
         self.generated += 1;
         if !self.descend(state, 0) {
-            self.start += 1;
+            self.start_index += 1;
         }
     }
 
@@ -184,7 +185,7 @@ impl<S: TransitionSystem> Search<S> {
         }
         let mut choices = Vec::new();
         self.system.choices(&state, &mut choices);
-        self.stack.push(DepthLevel { state, choices, next: 0, moved: false });
+        self.stack.push(StackFrame { state, choices, next_choice: 0, has_fair_step: false });
         true
     }
 
@@ -192,49 +193,49 @@ impl<S: TransitionSystem> Search<S> {
 
     /// Takes one step of a random walk; at its end the next walk begins.
     pub(super) fn expand_randomly(&mut self, seed: u64) -> bool {
-        if self.starts.is_empty() {
+        if self.initial_states.is_empty() {
             return false;
         }
         let walk = self.round;
-        let drawn = |what: u32, of: usize| (digest_of(&(seed, walk, what)) % of as u64) as usize;
-        let Some(DepthLevel { state, mut choices, .. }) = self.stack.pop() else {
+        let random_index = |salt: u32, bound: usize| (digest_of(&(seed, walk, salt)) % bound as u64) as usize;
+        let Some(StackFrame { state, mut choices, .. }) = self.stack.pop() else {
             self.round += 1;
-            self.start = drawn(u32::MAX, self.starts.len());
-            self.way.clear();
-            let state = self.starts[self.start].clone();
+            self.start_index = random_index(u32::MAX, self.initial_states.len());
+            self.path.clear();
+            let state = self.initial_states[self.start_index].clone();
             self.walk_to(state);
             return true;
         };
-        let depth = self.way.len() as u32;
+        let depth = self.path.len() as u32;
         if depth >= self.limits.depth {
             return true;
         }
         let mut draw = 0;
         while !choices.is_empty() {
-            let choice = choices.swap_remove(drawn(depth << 8 | draw, choices.len()));
+            let choice = choices.swap_remove(random_index(depth << 8 | draw, choices.len()));
             draw = (draw + 1).min(255);
             if let Some(next) = self.system.after(&state, choice) {
                 if !self.system.counts(&next) {
-                    self.judge_outside(NONE, choice, &next);
+                    self.judge_unexplored(NO_PARENT, choice, &next);
                     continue;
                 }
-                self.way.push(choice);
+                self.path.push(choice);
                 self.walk_to(next);
                 return true;
             }
         }
-        self.judge_end(NONE, &state);
+        self.judge_terminal(NO_PARENT, &state);
         true
     }
 
     fn walk_to(&mut self, state: S::State) {
         self.generated += 1;
-        self.depth = self.depth.max(self.way.len() as u32 + 1);
-        if let Ok(number) = self.visited.insert(self.system.fingerprint(&state), NONE) {
+        self.depth = self.depth.max(self.path.len() as u32 + 1);
+        if let Ok(number) = self.visited.insert(self.system.fingerprint(&state), NO_PARENT) {
             self.judge(number, &state);
         }
         let mut choices = Vec::new();
         self.system.choices(&state, &mut choices);
-        self.stack.push(DepthLevel { state, choices, next: 0, moved: false });
+        self.stack.push(StackFrame { state, choices, next_choice: 0, has_fair_step: false });
     }
 }

@@ -15,7 +15,7 @@ use crate::model::{Digest, ProcessId};
 use crate::sim::{DynValue, Effect, EventKind, Host, flags};
 
 /// Number of places of each cache.
-const PLACES: usize = 1 << 14;
+const CACHE_SLOTS: usize = 1 << 14;
 
 /// Result of one call of a handler.
 pub struct LocalStep {
@@ -26,7 +26,7 @@ pub struct LocalStep {
     sent: Vec<NamedMessage>,
     indications: Vec<Rc<dyn DynValue>>,
     /// Number of effects between which the process may crash.
-    pub effects: usize,
+    pub effect_count: usize,
 }
 
 /// Direct-mapped cache by fingerprint: a new entry replaces the one at its place.
@@ -40,13 +40,13 @@ impl<T> Default for Cache<T> {
 
 impl<T: Clone> Cache<T> {
     fn get(&self, key: u64) -> Option<T> {
-        let (known, value) = self.0.get(key as usize % PLACES)?.as_ref()?;
+        let (known, value) = self.0.get(key as usize % CACHE_SLOTS)?.as_ref()?;
         (*known == key).then(|| value.clone())
     }
 
     fn insert(&mut self, key: u64, value: T) {
-        self.0.resize(PLACES, None);
-        self.0[key as usize % PLACES] = Some((key, value));
+        self.0.resize(CACHE_SLOTS, None);
+        self.0[key as usize % CACHE_SLOTS] = Some((key, value));
     }
 }
 
@@ -71,10 +71,10 @@ impl WorldSystem {
             HandlerTrigger::Clock => return None,
             HandlerTrigger::Deliver(name) => (receiver(state, choice)?, 0, name),
             HandlerTrigger::Fire { process, timer } => (process, 1, u64::from(timer)),
-            HandlerTrigger::Request(place) => (query.requests.get(usize::from(place))?.0, 2, u64::from(place)),
+            HandlerTrigger::Request(index) => (query.requests.get(usize::from(index))?.0, 2, u64::from(index)),
         };
         let mut key = Digest::new();
-        [state.processes[process.index()], u64::from(process.0) << 2 | kind, which]
+        [state.process_digests[process.index()], u64::from(process.0) << 2 | kind, which]
             .into_iter()
             .for_each(|part| key.mix(part));
         Some(key.value())
@@ -88,11 +88,11 @@ impl WorldSystem {
     /// Keeps the step that has just led from `state` to `next`, if it was that of a handler which ran to its end.
     pub(super) fn memoize(&mut self, state: &SearchState, choice: SearchChoice, next: &SearchState) {
         let Some(key) = self.memo_key(state, choice).filter(|key| self.memo.steps.get(*key).is_none()) else { return };
-        let (row, process) = (&self.step.row, self.step.row.process);
+        let (row, process) = (&self.last_step.row, self.last_step.row.process);
         if !matches!(row.kind, EventKind::Deliver | EventKind::Fire | EventKind::Request) || row.has(flags::CRASHED) {
             return;
         }
-        let effects = || self.step.effects.list.iter().map(|layered| &layered.effect);
+        let effects = || self.last_step.effects.list.iter().map(|layered| &layered.effect);
         let indications = effects().filter_map(|effect| match effect {
             Effect::Indicate { indication, .. } => Some(indication.clone()),
             _ => None,
@@ -100,10 +100,10 @@ impl WorldSystem {
         let step = LocalStep {
             process,
             host: next.world.hosts()[process.index()].clone(),
-            fingerprint: next.processes[process.index()],
+            fingerprint: next.process_digests[process.index()],
             sent: next.messages.iter().filter(|named| named.serial >= state.world.serials()).copied().collect(),
             indications: indications.collect(),
-            effects: effects().filter(|effect| effect.outlasts_crash()).count(),
+            effect_count: effects().filter(|effect| effect.outlasts_crash()).count(),
         };
         self.memo.steps.insert(key, Rc::new(step));
     }
@@ -112,22 +112,22 @@ impl WorldSystem {
     pub(super) fn memoized_fingerprint(&mut self, state: &SearchState, choice: SearchChoice) -> Option<u64> {
         let key = self.memo_key(state, choice)?;
         let step = self.memo.steps.get(key)?;
-        if step.sent.is_empty() && step.fingerprint == state.processes[step.process.index()] {
+        if step.sent.is_empty() && step.fingerprint == state.process_digests[step.process.index()] {
             return None;
         }
         let mut processes = Digest::new();
-        for (place, fingerprint) in state.processes.iter().enumerate() {
-            processes.mix(if place == step.process.index() { step.fingerprint } else { *fingerprint });
+        for (index, fingerprint) in state.process_digests.iter().enumerate() {
+            processes.mix(if index == step.process.index() { step.fingerprint } else { *fingerprint });
         }
         let mut observed = processes;
-        observed.mix(state.surroundings);
+        observed.mix(state.surroundings_digest);
         observed.mix(if step.indications.is_empty() { u64::from(step.process.0) } else { key });
         let surroundings = self.memo.surroundings.get(observed.value()).unwrap_or_else(|| {
             let surroundings = state.world.surroundings_fingerprint_after(step.process, &step.host, &step.indications);
             self.memo.surroundings.insert(observed.value(), surroundings);
             surroundings
         })?;
-        let budget = choice.costs(SchedulingMode::Free).fold(state.budget, Budget::spent);
+        let budget = choice.costs(SchedulingMode::Free).fold(state.budget, Budget::after_spending);
         Some(Self::combined_fingerprint(
             processes,
             surroundings,
@@ -141,13 +141,15 @@ impl WorldSystem {
         let delivered =
             state.messages.iter().find(|named| choice == SearchChoice::Run(HandlerTrigger::Deliver(named.name)));
         let staying = || state.messages.iter().filter(|named| delivered.is_none_or(|gone| gone.serial != named.serial));
-        let mut places = 0..;
+        let mut link_indices = 0..;
         let old = staying().map(|named| match delivered.is_some_and(|gone| gone.shares_link(named)) {
-            true => self.name(named, || places.next().unwrap_or_default()),
+            true => self.message_name(named, || link_indices.next().unwrap_or_default()),
             false => named.name,
         });
-        let new = sent.iter().enumerate().map(|(place, named)| {
-            self.name(named, || staying().chain(&sent[..place]).filter(|other| other.shares_link(named)).count())
+        let new = sent.iter().enumerate().map(|(index, named)| {
+            self.message_name(named, || {
+                staying().chain(&sent[..index]).filter(|other| other.shares_link(named)).count()
+            })
         });
         fingerprint_of_names(old.chain(new))
     }

@@ -15,9 +15,9 @@ impl WorldSystem {
     pub fn moves(&self, state: &SearchState, choice: SearchChoice) -> Option<Vec<ReplayStep>> {
         let message = |name: u64| state.messages.iter().find(|named| named.name == name).map(|named| named.id);
         let fault = match choice {
-            SearchChoice::Run(handler) => return self.run_moves(state, handler),
+            SearchChoice::Run(handler) => return self.trigger_steps(state, handler),
             SearchChoice::CrashAmid { process, after, handler } => {
-                let mut moves = self.run_moves(state, handler)?;
+                let mut moves = self.trigger_steps(state, handler)?;
                 let armed = Fault::CrashAfterEffects { process, count: u32::from(after), of: EffectFilter::All };
                 moves.insert(0, ReplayStep::Act(Action::Fault(armed)));
                 return Some(moves);
@@ -26,9 +26,9 @@ impl WorldSystem {
             SearchChoice::Recover(process) => Fault::Recover { process },
             SearchChoice::Drop(name) => Fault::Drop { message: message(name)? },
             SearchChoice::Duplicate(name) => Fault::Duplicate { message: message(name)? },
-            SearchChoice::Part(second) => {
+            SearchChoice::Part(second_group_bits) => {
                 let all = ProcessId::all(state.world.plan().processes);
-                let (two, one) = all.partition(|process| second >> process.0.min(63) & 1 == 1);
+                let (two, one) = all.partition(|process| second_group_bits >> process.0.min(63) & 1 == 1);
                 Fault::Partition { groups: vec![one, two], one_way: false, in_transit: CutPolicy::Lose }
             }
             SearchChoice::Heal => Fault::HealAll,
@@ -37,7 +37,7 @@ impl WorldSystem {
         Some(vec![ReplayStep::Act(Action::Fault(fault))])
     }
 
-    fn run_moves(&self, state: &SearchState, handler: HandlerTrigger) -> Option<Vec<ReplayStep>> {
+    fn trigger_steps(&self, state: &SearchState, handler: HandlerTrigger) -> Option<Vec<ReplayStep>> {
         let act = match handler {
             HandlerTrigger::Clock => return Some(vec![ReplayStep::Clock]),
             HandlerTrigger::Deliver(name) => {
@@ -47,8 +47,8 @@ impl WorldSystem {
                 return Some(if self.query.repeats { vec![copy(), deliver] } else { vec![deliver] });
             }
             HandlerTrigger::Fire { process, timer } => Action::Fire { process, timer },
-            HandlerTrigger::Request(place) => {
-                let &(process, offer, argument) = self.query.requests.get(usize::from(place))?;
+            HandlerTrigger::Request(index) => {
+                let &(process, offer, argument) = self.query.requests.get(usize::from(index))?;
                 Action::Request { process, offer, argument }
             }
         };
@@ -56,40 +56,40 @@ impl WorldSystem {
     }
 
     /// Adds the handlers that could run next.
-    pub(super) fn handlers(&self, state: &SearchState, choices: &mut Vec<SearchChoice>) {
+    pub(super) fn add_handler_choices(&self, state: &SearchState, choices: &mut Vec<SearchChoice>) {
         let (world, budget) = (&state.world, state.budget);
-        let free = self.query.pace == SchedulingMode::Free;
-        if !free {
+        let is_any_order = self.query.pace == SchedulingMode::Free;
+        if !is_any_order {
             choices.push(SearchChoice::Run(HandlerTrigger::Clock));
         }
-        if free || budget.allows(BudgetItem::Early) {
-            for (place, named) in state.messages.iter().enumerate() {
-                let seen = state.messages[..place].iter().any(|other| other.name == named.name);
-                if !seen && (free || self.can_arrive_early(state, named)) && self.can_arrive(state, named) {
+        if is_any_order || budget.allows(BudgetItem::Early) {
+            for (index, named) in state.messages.iter().enumerate() {
+                let seen = state.messages[..index].iter().any(|other| other.name == named.name);
+                if !seen && (is_any_order || self.can_arrive_early(state, named)) && self.can_arrive(state, named) {
                     choices.push(SearchChoice::Run(HandlerTrigger::Deliver(named.name)));
                 }
             }
         }
-        if free && budget.allows(BudgetItem::Timers) {
+        if is_any_order && budget.allows(BudgetItem::Timers) {
             for process in ProcessId::all(world.plan().processes) {
                 let host = world.host(process).filter(|host| host.state.is_some() && !host.paused);
                 let from = choices.len();
                 // In an order that does not depend on which was armed first.
                 for armed in host.iter().flat_map(|host| &host.timers) {
                     let earlier = |known: &SearchChoice| matches!(known, SearchChoice::Run(HandlerTrigger::Fire { timer, .. }) if *timer < armed.timer);
-                    let place = from + choices[from..].partition_point(earlier);
-                    choices.insert(place, SearchChoice::Run(HandlerTrigger::Fire { process, timer: armed.timer }));
+                    let index = from + choices[from..].partition_point(earlier);
+                    choices.insert(index, SearchChoice::Run(HandlerTrigger::Fire { process, timer: armed.timer }));
                 }
             }
         }
-        if free && !self.has_unfired_timer.get() && !self.query.budget.allows(BudgetItem::Timers) {
+        if is_any_order && !self.has_unfired_timer.get() && !self.query.budget.allows(BudgetItem::Timers) {
             self.has_unfired_timer
                 .set(world.hosts().iter().any(|host| host.state.is_some() && !host.timers.is_empty()));
         }
         if budget.allows(BudgetItem::Requests) {
-            for (place, &(process, offer, argument)) in (0..).zip(&self.query.requests) {
+            for (index, &(process, offer, argument)) in (0..).zip(&self.query.requests) {
                 if world.refusal(&Action::Request { process, offer, argument }).is_none() {
-                    choices.push(SearchChoice::Run(HandlerTrigger::Request(place)));
+                    choices.push(SearchChoice::Run(HandlerTrigger::Request(index)));
                 }
             }
         }
@@ -114,18 +114,18 @@ impl WorldSystem {
     }
 
     /// Adds the faults that the budget allows.
-    pub(super) fn faults(&mut self, state: &SearchState, choices: &mut Vec<SearchChoice>) {
+    pub(super) fn add_fault_choices(&mut self, state: &SearchState, choices: &mut Vec<SearchChoice>) {
         let (world, budget) = (&state.world, state.budget);
         let all = || ProcessId::all(world.plan().processes);
         let is_up = |process: &ProcessId| world.host(*process).is_some_and(|host| host.state.is_some());
         if budget.allows(BudgetItem::Crashes) {
-            self.crashes_amid(state, choices);
+            self.add_mid_handler_crashes(state, choices);
             choices.extend(all().filter(is_up).map(SearchChoice::Crash));
         }
         if budget.allows(BudgetItem::Recoveries) {
             choices.extend(all().filter(|process| !is_up(process)).map(SearchChoice::Recover));
         }
-        let mut each = |allowed: bool, choose: fn(u64) -> SearchChoice| {
+        let mut add_per_message = |allowed: bool, choose: fn(u64) -> SearchChoice| {
             for named in state.messages.iter().filter(|_| allowed) {
                 let choice = choose(named.name);
                 if !choices.contains(&choice) {
@@ -133,8 +133,8 @@ impl WorldSystem {
                 }
             }
         };
-        each(budget.allows(BudgetItem::Drops), SearchChoice::Drop);
-        each(budget.allows(BudgetItem::Duplicates), SearchChoice::Duplicate);
+        add_per_message(budget.allows(BudgetItem::Drops), SearchChoice::Drop);
+        add_per_message(budget.allows(BudgetItem::Duplicates), SearchChoice::Duplicate);
         if world.cuts().next().is_some() {
             choices.push(SearchChoice::Heal);
         } else if budget.allows(BudgetItem::Partitions) {
@@ -161,16 +161,16 @@ impl WorldSystem {
     /// Process of a handler and the number of its effects, which is known only after it has run.
     fn effects_of(&mut self, state: &SearchState, handler: HandlerTrigger) -> Option<(ProcessId, usize)> {
         if let Some(step) = self.memoized(state, SearchChoice::Run(handler)) {
-            return Some((step.process, step.effects));
+            return Some((step.process, step.effect_count));
         }
-        let moves = self.run_moves(state, handler)?;
-        let has_run = self.apply_steps(&mut state.world.clone(), &moves) && !self.step.row.kind.is_fault();
-        let process = self.step.row.at_process().filter(|_| has_run)?;
-        Some((process, self.step.effects.list.iter().filter(|layered| layered.effect.outlasts_crash()).count()))
+        let moves = self.trigger_steps(state, handler)?;
+        let has_run = self.apply_steps(&mut state.world.clone(), &moves) && !self.last_step.row.kind.is_fault();
+        let process = self.last_step.row.at_process().filter(|_| has_run)?;
+        Some((process, self.last_step.effects.list.iter().filter(|layered| layered.effect.outlasts_crash()).count()))
     }
 
     /// Adds crashes in the middle of the handlers that could run next.
-    fn crashes_amid(&mut self, state: &SearchState, choices: &mut Vec<SearchChoice>) {
+    fn add_mid_handler_crashes(&mut self, state: &SearchState, choices: &mut Vec<SearchChoice>) {
         for at in 0..choices.len() {
             let SearchChoice::Run(handler) = choices[at] else { continue };
             let Some((process, effects)) = self.effects_of(state, handler) else { continue };

@@ -51,40 +51,45 @@ pub struct SearchQuery {
 
 impl SearchQuery {
     /// Default query for a property of this world, in the scheduling mode that the property needs.
-    pub fn usual(world: &World, property: u8) -> SearchQuery {
+    pub fn for_property(world: &World, property: u8) -> SearchQuery {
         let infos = world.algorithm().properties();
         let timing = infos.get(usize::from(property)).map_or(Synchrony::Asynchronous, |info| info.timing);
         let is_eventual = infos.get(usize::from(property)).is_some_and(|info| info.kind != PropertyKind::Always);
         let timed = timing != Synchrony::Asynchronous || world.algorithm().reads_clock() || is_eventual;
         let pace = if timed { SchedulingMode::Clock } else { SchedulingMode::Free };
         let goals = vec![(property, SearchGoal::Violation)];
-        let (budget, requests) = (Budget::default(), requests(world));
+        let (budget, requests) = (Budget::default(), possible_requests(world));
         let query = SearchQuery { pace, repeats: false, elide: true, budget, requests, goals, symmetry: None };
-        query.at_pace(world, pace)
+        query.with_scheduling(world, pace)
     }
 
     /// The same query in another scheduling mode, with a budget for as many faults and requests as the plan's script
     /// has.
-    pub fn at_pace(self, world: &World, pace: SchedulingMode) -> SearchQuery {
+    pub fn with_scheduling(self, world: &World, pace: SchedulingMode) -> SearchQuery {
         let script = &world.plan().script;
-        let acts = |is: fn(&Fault) -> bool| {
-            let those = script.iter().filter(|entry| matches!(&entry.act, Action::Fault(fault) if is(fault)));
-            those.count().min(3) as u8
+        let count_faults = |is: fn(&Fault) -> bool| {
+            let matching = script.iter().filter(|entry| matches!(&entry.act, Action::Fault(fault) if is(fault)));
+            matching.count().min(3) as u8
         };
-        let asked = script.iter().filter(|entry| matches!(entry.act, Action::Request { .. })).count().min(3) as u8;
+        let request_count =
+            script.iter().filter(|entry| matches!(entry.act, Action::Request { .. })).count().min(3) as u8;
         let budget = match pace {
             // The script goes on by itself.
-            SchedulingMode::Clock => {
-                Budget::default().set(BudgetItem::Early, 1).set(BudgetItem::Requests, if asked == 0 { 2 } else { 0 })
-            }
+            SchedulingMode::Clock => Budget::default()
+                .set(BudgetItem::Early, 1)
+                .set(BudgetItem::Requests, if request_count == 0 { 2 } else { 0 }),
             SchedulingMode::Free => Budget::default()
-                .set(BudgetItem::Crashes, acts(|fault| fault.failure_model() == FailureModel::CrashStop))
-                .set(BudgetItem::Recoveries, acts(|fault| matches!(fault, Fault::Recover { .. })))
-                .set(BudgetItem::Duplicates, acts(|fault| matches!(fault, Fault::Duplicate { .. })))
+                .set(BudgetItem::Crashes, count_faults(|fault| fault.failure_model() == FailureModel::CrashStop))
+                .set(BudgetItem::Recoveries, count_faults(|fault| matches!(fault, Fault::Recover { .. })))
+                .set(BudgetItem::Duplicates, count_faults(|fault| matches!(fault, Fault::Duplicate { .. })))
                 .set(BudgetItem::Timers, 3)
                 .set(
                     BudgetItem::Requests,
-                    if asked == 0 || world.plan().program.is_some() { asked.max(2) } else { asked },
+                    if request_count == 0 || world.plan().program.is_some() {
+                        request_count.max(2)
+                    } else {
+                        request_count
+                    },
                 ),
         };
         SearchQuery { pace, budget, ..self }
@@ -92,7 +97,7 @@ impl SearchQuery {
 }
 
 /// Requests of the script, each once. If it has none, all requests that any process offers.
-fn requests(world: &World) -> Vec<(ProcessId, u8, u32)> {
+fn possible_requests(world: &World) -> Vec<(ProcessId, u8, u32)> {
     let mut requests = Vec::new();
     for entry in &world.plan().script {
         if let Action::Request { process, offer, argument } = entry.act

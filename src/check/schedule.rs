@@ -22,8 +22,8 @@ impl Schedule {
 
     /// Actions of the schedule, each with the number of steps before it. Between them the clock goes on by itself.
     pub fn acts(&self) -> Vec<(u32, Action)> {
-        let act = |(place, next): (u32, &ReplayStep)| match next {
-            ReplayStep::Act(action) => Some((place, action.clone())),
+        let act = |(index, next): (u32, &ReplayStep)| match next {
+            ReplayStep::Act(action) => Some((index, action.clone())),
             ReplayStep::Clock => None,
         };
         (0..).zip(self.moves()).filter_map(act).collect()
@@ -44,25 +44,26 @@ impl Schedule {
     /// the search; steps that are refused are skipped.
     pub fn replay_possible(&self, world: &World) -> (World, usize) {
         let (mut world, mut step) = (world.clone(), Step::default());
-        let made = self.moves().filter(|next| next.apply(&mut world, &mut step)).count();
-        (world, made)
+        let applied = self.moves().filter(|next| next.apply(&mut world, &mut step)).count();
+        (world, applied)
     }
 
     /// Reorders the steps so that consequences stand close behind their causes. It applies only where time stands
     /// still: elsewhere the order is given by time.
-    pub fn in_causal_order(self, world: &World, pace: SchedulingMode, property: u8, goal: SearchGoal) -> Schedule {
-        if pace == SchedulingMode::Clock || self.round.is_some() {
+    pub fn in_causal_order(self, world: &World, mode: SchedulingMode, property: u8, goal: SearchGoal) -> Schedule {
+        if mode == SchedulingMode::Clock || self.round.is_some() {
             return self;
         }
-        let Some(before) = self.dependencies(world) else { return self };
+        let Some(dependencies) = self.dependencies(world) else { return self };
         let count = self.choices.len();
         let (mut order, mut taken): (Vec<usize>, Vec<bool>) = (Vec::with_capacity(count), vec![false; count]);
         // The last step shows what was looked for, so it stays the last.
         while order.len() + 1 < count {
-            let open = |step: &usize| !taken[*step] && before[*step].iter().all(|&earlier| taken[earlier]);
-            let latest = |step: usize| before[step].iter().filter_map(|of| order.iter().position(|at| at == of)).max();
+            let is_ready = |step: &usize| !taken[*step] && dependencies[*step].iter().all(|&earlier| taken[earlier]);
+            let latest =
+                |step: usize| dependencies[step].iter().filter_map(|of| order.iter().position(|at| at == of)).max();
             let mut best: Option<(Option<usize>, usize)> = None;
-            for step in (0..count - 1).filter(open) {
+            for step in (0..count - 1).filter(is_ready) {
                 let cause = latest(step);
                 if best.is_none_or(|(known, _)| cause > known) {
                     best = Some((cause, step));
@@ -83,25 +84,25 @@ impl Schedule {
     fn dependencies(&self, world: &World) -> Option<Vec<Vec<usize>>> {
         let (mut world, mut step) = (world.clone(), Step::default());
         let mut sent_by: Vec<(u32, usize)> = Vec::new();
-        let mut at: Vec<(Option<ProcessId>, bool)> = Vec::new();
+        let mut scopes: Vec<(Option<ProcessId>, bool)> = Vec::new();
         let mut all = Vec::new();
-        for (place, moves) in self.choices.iter().enumerate() {
-            let (mut needs, mut process, mut everybody) = (Vec::new(), None, false);
+        for (index, moves) in self.choices.iter().enumerate() {
+            let (mut needs, mut process, mut is_global) = (Vec::new(), None, false);
             for next in moves {
                 let first = world.serials();
                 next.apply(&mut world, &mut step).then_some(())?;
-                sent_by.extend((first..world.serials()).map(|serial| (serial, place)));
+                sent_by.extend((first..world.serials()).map(|serial| (serial, index)));
                 let sender = sent_by.iter().find(|(serial, _)| *serial == step.row.message);
-                needs.extend(sender.map(|(_, sender)| *sender).filter(|sender| *sender != place));
-                everybody |= step.row.kind.is_fault() && step.row.at_process().is_none();
+                needs.extend(sender.map(|(_, sender)| *sender).filter(|sender| *sender != index));
+                is_global |= step.row.kind.is_fault() && step.row.at_process().is_none();
                 process = process.or(step.row.at_process());
             }
-            for (earlier, (other, all)) in at.iter().enumerate() {
-                if everybody || *all || (process.is_some() && process == *other) {
+            for (earlier, (other, all)) in scopes.iter().enumerate() {
+                if is_global || *all || (process.is_some() && process == *other) {
                     needs.push(earlier);
                 }
             }
-            at.push((process, everybody));
+            scopes.push((process, is_global));
             all.push(needs);
         }
         Some(all)
@@ -109,17 +110,17 @@ impl Schedule {
 
     /// Removes choices that are not needed. A random search finds long schedules.
     pub fn minimised(mut self, world: &World, property: u8, goal: SearchGoal) -> Schedule {
-        let mut place = self.choices.len();
-        while place > 0 && self.round.is_none() {
-            place -= 1;
-            if self.choices[place].iter().all(|next| *next == ReplayStep::Clock) {
+        let mut index = self.choices.len();
+        while index > 0 && self.round.is_none() {
+            index -= 1;
+            if self.choices[index].iter().all(|next| *next == ReplayStep::Clock) {
                 continue;
             }
             let mut shorter = self.clone();
-            shorter.choices.remove(place);
-            if let Some(shorter) = shorter.up_to(world, property, goal) {
+            shorter.choices.remove(index);
+            if let Some(shorter) = shorter.truncated_at_goal(world, property, goal) {
                 self = shorter;
-                place = place.min(self.choices.len());
+                index = index.min(self.choices.len());
             }
         }
         self
@@ -130,39 +131,39 @@ impl Schedule {
     pub fn with_fewest_faults(
         mut self,
         world: &World,
-        pace: SchedulingMode,
+        mode: SchedulingMode,
         property: u8,
         goal: SearchGoal,
     ) -> Schedule {
-        let mut place = self.choices.len();
-        while place > 0 && self.round.is_none() {
-            place -= 1;
-            if !self.choices[place].iter().any(is_fault) {
+        let mut index = self.choices.len();
+        while index > 0 && self.round.is_none() {
+            index -= 1;
+            if !self.choices[index].iter().any(is_fault) {
                 continue;
             }
             let mut milder = self.clone();
-            milder.choices[place].retain(|next| !is_fault(next));
-            if milder.choices[place].is_empty() {
-                milder.choices.remove(place);
-                milder.choices.extend((pace == SchedulingMode::Clock).then(|| vec![ReplayStep::Clock]));
+            milder.choices[index].retain(|next| !is_fault(next));
+            if milder.choices[index].is_empty() {
+                milder.choices.remove(index);
+                milder.choices.extend((mode == SchedulingMode::Clock).then(|| vec![ReplayStep::Clock]));
             }
-            if let Some(milder) = milder.up_to(world, property, goal) {
+            if let Some(milder) = milder.truncated_at_goal(world, property, goal) {
                 self = milder;
-                place = place.min(self.choices.len());
+                index = index.min(self.choices.len());
             }
         }
         self
     }
 
     /// Part of the schedule up to where it first shows its goal; `None` if it never does.
-    fn up_to(mut self, world: &World, property: u8, goal: SearchGoal) -> Option<Schedule> {
+    fn truncated_at_goal(mut self, world: &World, property: u8, goal: SearchGoal) -> Option<Schedule> {
         let (mut world, mut step) = (world.clone(), Step::default());
-        for (place, moves) in self.choices.iter().enumerate() {
+        for (index, moves) in self.choices.iter().enumerate() {
             if !moves.iter().all(|next| next.apply(&mut world, &mut step)) {
                 return None;
             }
-            if is_shown(&world, property, goal) {
-                self.choices.truncate(place + 1);
+            if shows_goal(&world, property, goal) {
+                self.choices.truncate(index + 1);
                 return Some(self);
             }
         }
@@ -171,7 +172,7 @@ impl Schedule {
 
     /// Whether the schedule ends in a world that shows its goal.
     pub fn shows(&self, world: &World, property: u8, goal: SearchGoal) -> bool {
-        self.replay(world).is_some_and(|world| is_shown(&world, property, goal))
+        self.replay(world).is_some_and(|world| shows_goal(&world, property, goal))
     }
 }
 
@@ -181,7 +182,7 @@ fn is_fault(next: &ReplayStep) -> bool {
 
 /// Whether a world shows that the property is violated, or reached. For a liveness property one world can show a
 /// violation only when nothing can happen any more, or its bound has passed.
-fn is_shown(world: &World, property: u8, goal: SearchGoal) -> bool {
+fn shows_goal(world: &World, property: u8, goal: SearchGoal) -> bool {
     match goal {
         SearchGoal::Witness => world.progress(property) == Some(LivenessProgress::Reached),
         SearchGoal::Violation => {

@@ -69,12 +69,12 @@ pub struct FoundPath<C> {
 }
 
 /// Place at which a property was found violated, or witnessed.
-enum Place<C> {
+enum FoundAt<C> {
     /// State with this number.
     State(u32),
     /// State after this choice in the state with this number. The search does not explore it.
     After(u32, C),
-    Way(FoundPath<C>),
+    Path(FoundPath<C>),
 }
 
 /// State that waits to be expanded.
@@ -84,16 +84,16 @@ pub(super) struct QueuedState<S: TransitionSystem> {
     pub kept: S::Kept,
     /// Sleep set: choices that need not be made here, because another order of the same choices leads to the same
     /// states.
-    pub sleep: Box<[S::Choice]>,
+    pub sleep_set: Box<[S::Choice]>,
 }
 
 /// State on the current path of a depth-first search.
-pub(super) struct DepthLevel<S: TransitionSystem> {
+pub(super) struct StackFrame<S: TransitionSystem> {
     pub state: S::State,
     pub choices: Vec<S::Choice>,
-    pub next: usize,
+    pub next_choice: usize,
     /// Whether a choice has led to another state.
-    pub moved: bool,
+    pub has_fair_step: bool,
 }
 
 /// Search of a transition system, in steps.
@@ -102,13 +102,13 @@ pub struct Search<S: TransitionSystem> {
     order: SearchOrder,
     pub(super) limits: SearchLimits,
     pub(super) visited: VisitedStates,
-    pub(super) starts: Vec<S::State>,
+    pub(super) initial_states: Vec<S::State>,
     pub(super) queue: VecDeque<QueuedState<S>>,
     pub(super) graph: Option<TransitionGraph>,
-    pub(super) stack: Vec<DepthLevel<S>>,
-    pub(super) way: Vec<S::Choice>,
+    pub(super) stack: Vec<StackFrame<S>>,
+    pub(super) path: Vec<S::Choice>,
     /// Index of the current initial state, in iterative deepening and random walks.
-    pub(super) start: usize,
+    pub(super) start_index: usize,
     /// Greatest number of states on a path in this round of iterative deepening, or the number of random walks so far.
     pub(super) round: u32,
     /// Number of states that the earlier rounds of iterative deepening have found.
@@ -118,16 +118,16 @@ pub struct Search<S: TransitionSystem> {
     /// Whether there are states beyond the limit of depth.
     pub(super) has_deeper_states: bool,
     /// Whether a liveness property is not reached in some state.
-    pub(super) open: bool,
+    pub(super) has_open_liveness: bool,
     stop: Option<StopReason>,
-    over: bool,
-    found: Vec<Option<Place<S::Choice>>>,
-    pub(super) choices: Vec<S::Choice>,
+    is_over: bool,
+    found: Vec<Option<FoundAt<S::Choice>>>,
+    pub(super) choice_buffer: Vec<S::Choice>,
 }
 
 impl<S: TransitionSystem> Search<S> {
     pub fn new(mut system: S, order: SearchOrder, limits: SearchLimits) -> Search<S> {
-        let starts = system.starts();
+        let initial_states = system.starts();
         // The fairness of a cycle can be judged only if all edges are kept.
         let limits = SearchLimits { sleep: limits.sleep && !limits.cycles, ..limits };
         let found = (0..system.properties()).map(|_| None).collect();
@@ -136,22 +136,22 @@ impl<S: TransitionSystem> Search<S> {
             order,
             limits,
             visited: VisitedStates::default(),
-            starts,
+            initial_states,
             queue: VecDeque::new(),
             graph: (limits.cycles && order == SearchOrder::Breadth).then(TransitionGraph::default),
             stack: Vec::new(),
-            way: Vec::new(),
-            start: 0,
+            path: Vec::new(),
+            start_index: 0,
             round: 0,
             states_of_last_round: 0,
             generated: 0,
             depth: 1,
             has_deeper_states: false,
-            open: false,
+            has_open_liveness: false,
             stop: None,
-            over: false,
+            is_over: false,
             found,
-            choices: Vec::new(),
+            choice_buffer: Vec::new(),
         };
         if order == SearchOrder::Breadth {
             search.add_initial_states();
@@ -162,7 +162,7 @@ impl<S: TransitionSystem> Search<S> {
     /// Expands at most `states` states. Returns whether the search is over.
     pub fn run_for(&mut self, states: u32) -> bool {
         for _ in 0..states {
-            if self.over {
+            if self.is_over {
                 break;
             }
             let goes_on = match self.order {
@@ -170,18 +170,18 @@ impl<S: TransitionSystem> Search<S> {
                 SearchOrder::Deepening => self.expand_depth_first(),
                 SearchOrder::Random { seed } => self.expand_randomly(seed),
             };
-            let all = !self.found.is_empty() && self.found.iter().all(Option::is_some);
-            self.stop = self.limit();
-            self.over = !goes_on || all || self.stop.is_some();
-            if self.over && !all {
+            let all_found = !self.found.is_empty() && self.found.iter().all(Option::is_some);
+            self.stop = self.exceeded_limit();
+            self.is_over = !goes_on || all_found || self.stop.is_some();
+            if self.is_over && !all_found {
                 self.look_for_cycles();
             }
         }
-        self.over
+        self.is_over
     }
 
     /// Progress of the search so far.
-    pub fn tally(&self) -> SearchProgress {
+    pub fn progress(&self) -> SearchProgress {
         let Search { generated, depth, .. } = *self;
         let waiting = self.queue.len() + self.stack.len();
         SearchProgress { states: self.visited.len(), generated, depth, waiting, bytes: self.bytes() }
@@ -194,11 +194,14 @@ impl<S: TransitionSystem> Search<S> {
 
     /// Whether every state within the limit of depth has been seen.
     pub fn is_finished(&self) -> bool {
-        self.over && self.queue.is_empty() && self.stack.is_empty() && !matches!(self.order, SearchOrder::Random { .. })
+        self.is_over
+            && self.queue.is_empty()
+            && self.stack.is_empty()
+            && !matches!(self.order, SearchOrder::Random { .. })
     }
 
     /// Limit that ended the search.
-    pub fn stop(&self) -> Option<StopReason> {
+    pub fn stop_reason(&self) -> Option<StopReason> {
         if self.is_finished() { self.has_deeper_states.then_some(StopReason::Depth) } else { self.stop }
     }
 
@@ -213,28 +216,28 @@ impl<S: TransitionSystem> Search<S> {
     }
 
     /// Path to the state in which this property is violated, or witnessed.
-    pub fn found(&mut self, property: usize) -> Option<FoundPath<S::Choice>> {
+    pub fn found_path(&mut self, property: usize) -> Option<FoundPath<S::Choice>> {
         match self.found.get(property)?.as_ref()? {
-            Place::State(number) => {
-                let (start, way) = self.path_to(*number)?;
-                Some(FoundPath { start, way, round: None })
+            FoundAt::State(number) => {
+                let (start, path) = self.path_to(*number)?;
+                Some(FoundPath { start, way: path, round: None })
             }
-            Place::After(number, choice) => {
+            FoundAt::After(number, choice) => {
                 let (number, choice) = (*number, *choice);
-                let (start, mut way) = self.path_to(number)?;
-                way.push(choice);
-                Some(FoundPath { start, way, round: None })
+                let (start, mut path) = self.path_to(number)?;
+                path.push(choice);
+                Some(FoundPath { start, way: path, round: None })
             }
-            Place::Way(found) => Some(found.clone()),
+            FoundAt::Path(found) => Some(found.clone()),
         }
     }
 
     /// Number of choices on that path.
-    pub fn steps(&self, property: usize) -> Option<usize> {
+    pub fn path_length(&self, property: usize) -> Option<usize> {
         Some(match self.found.get(property)?.as_ref()? {
-            Place::State(number) => self.visited.way(*number).len() - 1,
-            Place::After(number, _) => self.visited.way(*number).len(),
-            Place::Way(found) => found.way.len(),
+            FoundAt::State(number) => self.visited.path_to(*number).len() - 1,
+            FoundAt::After(number, _) => self.visited.path_to(*number).len(),
+            FoundAt::Path(found) => found.way.len(),
         })
     }
 
@@ -245,46 +248,47 @@ impl<S: TransitionSystem> Search<S> {
             match self.system.judge(property, state) {
                 PropertyInState::Holds => {}
                 PropertyInState::Open => open |= 1 << property.min(31),
-                PropertyInState::Found => self.note(property, number),
+                PropertyInState::Found => self.record_found(property, number),
             }
         }
-        self.open |= open != 0;
+        self.has_open_liveness |= open != 0;
         if let Some(graph) = &mut self.graph {
-            graph.enter(number, open);
+            graph.add_state(number, open);
         }
     }
 
     /// Judges the properties in a state that the search does not explore.
-    pub(super) fn judge_outside(&mut self, number: u32, choice: S::Choice, state: &S::State) {
+    pub(super) fn judge_unexplored(&mut self, number: u32, choice: S::Choice, state: &S::State) {
         for property in 0..self.found.len() {
             if self.found[property].is_none() && self.system.judge(property, state) == PropertyInState::Found {
                 self.found[property] = Some(if self.order == SearchOrder::Breadth {
-                    Place::After(number, choice)
+                    FoundAt::After(number, choice)
                 } else {
-                    let way = self.way.iter().copied().chain([choice]).collect();
-                    Place::Way(FoundPath { start: self.start, way, round: None })
+                    let path = self.path.iter().copied().chain([choice]).collect();
+                    FoundAt::Path(FoundPath { start: self.start_index, way: path, round: None })
                 });
             }
         }
     }
 
     /// Judges the liveness properties in a state in which nothing can happen any more.
-    pub(super) fn judge_end(&mut self, number: u32, state: &S::State) {
+    pub(super) fn judge_terminal(&mut self, number: u32, state: &S::State) {
         if self.system.ends(state) {
             for property in 0..self.found.len() {
                 if self.system.judge(property, state) == PropertyInState::Open {
-                    self.note(property, number);
+                    self.record_found(property, number);
                 }
             }
         }
     }
 
     /// Notes the first state in which a property was found. Later ones are not nearer.
-    fn note(&mut self, property: usize, number: u32) {
+    fn record_found(&mut self, property: usize, number: u32) {
         if self.found[property].is_none() {
-            self.depth = self.depth.max(self.way.len() as u32 + 1);
-            let way = || Place::Way(FoundPath { start: self.start, way: self.way.clone(), round: None });
-            self.found[property] = Some(if self.order == SearchOrder::Breadth { Place::State(number) } else { way() });
+            self.depth = self.depth.max(self.path.len() as u32 + 1);
+            let path = || FoundAt::Path(FoundPath { start: self.start_index, way: self.path.clone(), round: None });
+            self.found[property] =
+                Some(if self.order == SearchOrder::Breadth { FoundAt::State(number) } else { path() });
         }
     }
 
@@ -292,42 +296,43 @@ impl<S: TransitionSystem> Search<S> {
         let Some(graph) = self.graph.take() else { return };
         for property in 0..self.found.len() {
             if self.found[property].is_none()
-                && let Some(round) = graph.fair_cycle(property)
-                && let Some(found) = self.path_around(&round)
+                && let Some(cycle) = graph.fair_cycle(property)
+                && let Some(found) = self.lasso_path(&cycle)
             {
-                self.found[property] = Some(Place::Way(found));
+                self.found[property] = Some(FoundAt::Path(found));
             }
         }
     }
 
     /// Choices that lead through these states one after another. The first is reached on its shortest path.
-    fn path_around(&mut self, round: &[u32]) -> Option<FoundPath<S::Choice>> {
-        let (start, mut way) = self.path_to(*round.first()?)?;
-        let stem = way.len();
-        let mut state = self.starts[start].clone();
-        for &choice in &way {
+    fn lasso_path(&mut self, cycle: &[u32]) -> Option<FoundPath<S::Choice>> {
+        let (start, mut path) = self.path_to(*cycle.first()?)?;
+        let stem = path.len();
+        let mut state = self.initial_states[start].clone();
+        for &choice in &path {
             state = self.system.after(&state, choice)?;
         }
-        for &number in &round[1..] {
+        for &number in &cycle[1..] {
             let (choice, next) = self.step_to(&state, number)?;
-            way.push(choice);
+            path.push(choice);
             state = next;
         }
-        Some(FoundPath { start, way, round: Some(stem) })
+        Some(FoundPath { start, way: path, round: Some(stem) })
     }
 
     /// Initial state and choices that first led to a state.
     fn path_to(&mut self, number: u32) -> Option<(usize, Vec<S::Choice>)> {
-        let numbers = self.visited.way(number);
+        let numbers = self.visited.path_to(number);
         let fingerprint = self.visited.fingerprint(numbers[0]);
-        let start = (0..self.starts.len()).find(|&at| self.system.fingerprint(&self.starts[at]) == fingerprint)?;
-        let (mut state, mut way) = (self.starts[start].clone(), Vec::new());
+        let start = (0..self.initial_states.len())
+            .find(|&at| self.system.fingerprint(&self.initial_states[at]) == fingerprint)?;
+        let (mut state, mut path) = (self.initial_states[start].clone(), Vec::new());
         for &number in &numbers[1..] {
             let (choice, next) = self.step_to(&state, number)?;
-            way.push(choice);
+            path.push(choice);
             state = next;
         }
-        Some((start, way))
+        Some((start, path))
     }
 
     fn step_to(&mut self, state: &S::State, number: u32) -> Option<(S::Choice, S::State)> {
@@ -346,7 +351,7 @@ impl<S: TransitionSystem> Search<S> {
         self.visited.bytes() + waiting + graph
     }
 
-    fn limit(&self) -> Option<StopReason> {
+    fn exceeded_limit(&self) -> Option<StopReason> {
         if self.visited.len() >= self.limits.states {
             return Some(StopReason::States);
         }

@@ -11,7 +11,7 @@ use crate::sim::{Action, EventKind, Pending, PendingEvent, World, flags};
 
 /// Choice with the link over which its message comes.
 #[derive(Clone, Copy)]
-pub(super) struct PlacedChoice {
+pub(super) struct ChoiceOnLink {
     pub choice: SearchChoice,
     link: Option<(ProcessId, ProcessId)>,
 }
@@ -28,16 +28,16 @@ impl WorldSystem {
     /// Translates a replay into choices of this search, as far as there are such. Where every message may be late,
     /// pauses and cuts are not needed; but where links keep order, losses are, because they make way for later
     /// messages.
-    pub(super) fn choices_of_replay(&mut self, start: &World, moves: &[ReplayStep]) -> Vec<PlacedChoice> {
+    pub(super) fn choices_of_replay(&mut self, start: &World, moves: &[ReplayStep]) -> Vec<ChoiceOnLink> {
         let (mut world, mut state, mut path) = (start.clone(), self.start(), Vec::new());
         for next in moves {
             let before = world.clone();
-            if !next.apply(&mut world, &mut self.step) {
+            if !next.apply(&mut world, &mut self.last_step) {
                 break;
             }
             for choice in self.matching_choices(&before, &state) {
                 if let Some(next) = self.after(&state, choice) {
-                    path.push(PlacedChoice {
+                    path.push(ChoiceOnLink {
                         choice,
                         link: state.messages.iter().find(|named| is_about(choice, named)).map(link_of),
                     });
@@ -50,38 +50,40 @@ impl WorldSystem {
 
     /// Choices in this state that do the same as the last step in another world.
     fn matching_choices(&self, before: &World, state: &SearchState) -> Vec<SearchChoice> {
-        let (row, mut choices) = (&self.step.row, Vec::new());
+        let (row, mut choices) = (&self.last_step.row, Vec::new());
         let Some(process) = row.at_process() else { return choices };
         let handler = match row.kind {
             EventKind::Crash => return vec![SearchChoice::Crash(process)],
             EventKind::Recover => return vec![SearchChoice::Recover(process)],
             EventKind::Deliver => {
-                let is_it = |pending: &&Pending| matches!(&pending.what, PendingEvent::Message(message) if message.serial == row.message);
-                let Some(Pending { what: PendingEvent::Message(message), .. }) = before.pending().iter().find(is_it)
+                let is_delivered = |pending: &&Pending| matches!(&pending.what, PendingEvent::Message(message) if message.serial == row.message);
+                let Some(Pending { what: PendingEvent::Message(message), .. }) =
+                    before.pending().iter().find(is_delivered)
                 else {
                     return choices;
                 };
                 let fingerprint = message.fingerprint();
-                let first = |fingerprint: u64| if self.fifo { digest_of(&(fingerprint, 0u64)) } else { fingerprint };
+                let name_at_head =
+                    |fingerprint: u64| if self.fifo { digest_of(&(fingerprint, 0u64)) } else { fingerprint };
                 let ahead = state
                     .messages
                     .iter()
                     .filter(|named| self.fifo && link_of(named) == (message.id.from, message.id.to));
                 choices.extend(ahead.map_while(|named| {
-                    (named.fingerprint != fingerprint).then(|| SearchChoice::Drop(first(named.fingerprint)))
+                    (named.fingerprint != fingerprint).then(|| SearchChoice::Drop(name_at_head(named.fingerprint)))
                 }));
-                HandlerTrigger::Deliver(first(fingerprint))
+                HandlerTrigger::Deliver(name_at_head(fingerprint))
             }
             EventKind::Fire => HandlerTrigger::Fire { process, timer: row.timer },
             EventKind::Request => {
-                let Some(Action::Request { process, offer, argument }) = self.step.act else { return choices };
+                let Some(Action::Request { process, offer, argument }) = self.last_step.act else { return choices };
                 let known = self.query.requests.iter().position(|known| *known == (process, offer, argument));
-                let Some(place) = known else { return choices };
-                HandlerTrigger::Request(place as u16)
+                let Some(index) = known else { return choices };
+                HandlerTrigger::Request(index as u16)
             }
             _ => return choices,
         };
-        let done = &self.step.effects.list[..self.step.done.min(self.step.effects.list.len())];
+        let done = &self.last_step.effects.list[..self.last_step.done.min(self.last_step.effects.list.len())];
         let after = done.iter().filter(|layered| layered.effect.outlasts_crash()).count() as u16;
         choices.push(match after {
             _ if !row.has(flags::CRASHED) => SearchChoice::Run(handler),
@@ -93,9 +95,9 @@ impl WorldSystem {
 
     /// Choices among these that can be made one after the other, up to where the goal is reached. Where links keep
     /// order, a message may have another content than before.
-    fn playable(&mut self, path: &[PlacedChoice]) -> Option<Vec<PlacedChoice>> {
-        let (mut state, mut made) = (self.start(), Vec::new());
-        for &PlacedChoice { choice, link } in path {
+    fn replay_to_goal(&mut self, path: &[ChoiceOnLink]) -> Option<Vec<ChoiceOnLink>> {
+        let (mut state, mut played) = (self.start(), Vec::new());
+        for &ChoiceOnLink { choice, link } in path {
             if self.judge(0, &state) == PropertyInState::Found {
                 break;
             }
@@ -107,34 +109,34 @@ impl WorldSystem {
                 (SearchChoice::Drop(_), Some(named)) => SearchChoice::Drop(named.name),
                 _ => choice,
             };
-            if let Some(next) = self.open_after(&state, choice) {
-                made.push(PlacedChoice { choice, link });
+            if let Some(next) = self.after_if_enabled(&state, choice) {
+                played.push(ChoiceOnLink { choice, link });
                 state = next;
             }
         }
-        (self.judge(0, &state) == PropertyInState::Found).then_some(made)
+        (self.judge(0, &state) == PropertyInState::Found).then_some(played)
     }
 
-    fn open_after(&mut self, state: &Rc<SearchState>, choice: SearchChoice) -> Option<Rc<SearchState>> {
+    fn after_if_enabled(&mut self, state: &Rc<SearchState>, choice: SearchChoice) -> Option<Rc<SearchState>> {
         let mut choices = Vec::new();
         match choice {
-            SearchChoice::Run(_) => self.handlers(state, &mut choices),
+            SearchChoice::Run(_) => self.add_handler_choices(state, &mut choices),
             _ => self.choices(state, &mut choices),
         }
         if choices.contains(&choice) { self.after(state, choice) } else { None }
     }
 
     /// Removes all choices that are not needed: first long stretches, then shorter ones, at last single choices.
-    pub(super) fn minimised(&mut self, path: &[PlacedChoice]) -> Option<Vec<PlacedChoice>> {
-        let mut path = self.playable(path)?;
+    pub(super) fn minimise_path(&mut self, path: &[ChoiceOnLink]) -> Option<Vec<ChoiceOnLink>> {
+        let mut path = self.replay_to_goal(path)?;
         let mut stretch = path.len().div_ceil(2);
         while stretch > 0 {
             let (mut end, before) = (path.len(), path.len());
             while end > 0 {
                 let from = end.saturating_sub(stretch);
-                let rest: Vec<PlacedChoice> = path[..from].iter().chain(&path[end..]).copied().collect();
-                if let Some(made) = self.playable(&rest) {
-                    path = made;
+                let rest: Vec<ChoiceOnLink> = path[..from].iter().chain(&path[end..]).copied().collect();
+                if let Some(played) = self.replay_to_goal(&rest) {
+                    path = played;
                 }
                 end = from.min(path.len());
             }

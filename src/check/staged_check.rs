@@ -54,16 +54,16 @@ pub struct StagedCheck {
     world: World,
     request: CheckRequest,
     /// Least depth of a search by the clock.
-    clock_depth: u32,
+    min_clock_depth: u32,
     rounds: Vec<Round>,
-    round: usize,
+    round_index: usize,
     search: Search<WorldSystem>,
     found: Vec<Option<Counterexample>>,
     /// Whether each goal is settled: its last round was searched completely, or found the nearest counterexample.
     settled: Vec<bool>,
     /// Coverage of the last round that searched for each goal.
-    searched: Vec<Option<SearchCoverage>>,
-    waits: Vec<Option<String>>,
+    coverage: Vec<Option<SearchCoverage>>,
+    wait_reasons: Vec<Option<String>>,
     /// Number of states that may still be searched for each goal.
     states_left: Vec<u32>,
     stop: Option<StopReason>,
@@ -121,14 +121,14 @@ pub struct SearchCoverage {
     /// Whether there are requests, but none could be made.
     has_unmade_request: bool,
     /// Whether no later round remains that would allow more.
-    last: bool,
+    is_last_round: bool,
 }
 
 impl SearchCoverage {
     /// Parts of the algorithm that the budget left no room for, in words.
-    pub fn silences(&self) -> Vec<&'static str> {
-        let words = [(self.has_unfired_timer, "no timer fires"), (self.has_unmade_request, "nothing is requested")];
-        words.into_iter().filter_map(|(is_so, words)| is_so.then_some(words)).collect()
+    pub fn coverage_gaps(&self) -> Vec<&'static str> {
+        let gaps = [(self.has_unfired_timer, "no timer fires"), (self.has_unmade_request, "nothing is requested")];
+        gaps.into_iter().filter_map(|(is_so, gaps)| is_so.then_some(gaps)).collect()
     }
 }
 
@@ -152,19 +152,19 @@ pub enum PropertyResult {
 impl StagedCheck {
     /// Begins a search. By the clock, where there are few choices and many steps, it goes deeper than the request says.
     pub fn new(world: World, request: CheckRequest) -> StagedCheck {
-        StagedCheck::to_depth(world, request, CLOCK_DEPTH)
+        StagedCheck::with_min_clock_depth(world, request, MIN_CLOCK_DEPTH)
     }
 
     /// Begins a search in which no path has more steps than the request says.
-    pub fn no_deeper(world: World, request: CheckRequest) -> StagedCheck {
-        StagedCheck::to_depth(world, request, 0)
+    pub fn with_strict_depth(world: World, request: CheckRequest) -> StagedCheck {
+        StagedCheck::with_min_clock_depth(world, request, 0)
     }
 
-    fn to_depth(world: World, request: CheckRequest, clock_depth: u32) -> StagedCheck {
-        let mut rounds = rounds(&world, &request);
+    fn with_min_clock_depth(world: World, request: CheckRequest, min_clock_depth: u32) -> StagedCheck {
+        let mut rounds = plan_rounds(&world, &request);
         // Where nothing is to be found, the first state is enough.
         let states = if request.goals.is_empty() { 1 } else { request.limits.states };
-        let search = begin(&world, &mut rounds[0], &request, clock_depth, states, None);
+        let search = begin_round(&world, &mut rounds[0], &request, min_clock_depth, states, None);
         let count = request.goals.len();
         let (found, settled, searched) = (vec![None; count], vec![false; count], vec![None; count]);
         let (states, transitions, depth, bytes) = (0, 0, 0, 0);
@@ -172,14 +172,14 @@ impl StagedCheck {
         StagedCheck {
             world,
             request,
-            clock_depth,
+            min_clock_depth,
             rounds,
-            round: 0,
+            round_index: 0,
             search,
             found,
             settled,
-            searched,
-            waits: vec![None; count],
+            coverage: searched,
+            wait_reasons: vec![None; count],
             states_left,
             stop,
             states,
@@ -194,13 +194,13 @@ impl StagedCheck {
         if !self.search.run_for(states) {
             return false;
         }
-        self.conclude();
+        self.record_round();
         self.add_shortening_rounds();
-        let progress = self.search.tally();
-        for &goal in &self.rounds[self.round].goals {
+        let progress = self.search.progress();
+        for &goal in &self.rounds[self.round_index].goals {
             self.states_left[goal] = self.states_left[goal].saturating_sub(progress.states);
         }
-        let next = (self.round + 1..self.rounds.len())
+        let next = (self.round_index + 1..self.rounds.len())
             .find(|&round| self.rounds[round].goals.iter().any(|&goal| self.is_open(goal, round)));
         let Some(next) = next else { return true };
         self.stop = self.stop();
@@ -218,8 +218,9 @@ impl StagedCheck {
         let round = &mut self.rounds[next];
         round.query.goals = goals.iter().map(|&goal| self.request.goals[goal]).collect();
         round.goals = goals;
-        self.round = next;
-        self.search = begin(&self.world, &mut self.rounds[next], &self.request, self.clock_depth, states, bound);
+        self.round_index = next;
+        self.search =
+            begin_round(&self.world, &mut self.rounds[next], &self.request, self.min_clock_depth, states, bound);
         false
     }
 
@@ -227,20 +228,20 @@ impl StagedCheck {
     /// shorter one remain.
     fn is_open(&self, goal: usize, round: usize) -> bool {
         let open = !self.settled[goal] && self.states_left[goal] > 0;
-        open && (self.is_last(goal, round)
+        open && (self.is_last_round(goal, round)
             || self.found[goal].is_none()
             || self.rounds[round].purpose == RoundPurpose::Shorten)
     }
 
     /// Whether no later round searches for this goal.
-    fn is_last(&self, goal: usize, round: usize) -> bool {
+    fn is_last_round(&self, goal: usize, round: usize) -> bool {
         self.rounds[round + 1..].iter().all(|later| !later.goals.contains(&goal))
     }
 
     /// Shortens the counterexamples that the plan alone has shown, and adds rounds that look for shorter ones within
     /// the same budget.
     fn add_shortening_rounds(&mut self) {
-        let Round { goals, purpose, .. } = self.rounds[self.round].clone();
+        let Round { goals, purpose, .. } = self.rounds[self.round_index].clone();
         if purpose != RoundPurpose::Plan || self.request.budget.is_some() {
             return;
         }
@@ -262,39 +263,39 @@ impl StagedCheck {
             };
             let moves: Vec<ReplayStep> = counterexample.schedule.moves().cloned().collect();
             let mut system = WorldSystem::new(self.world.clone(), query.clone());
-            let way = system.choices_of_replay(&self.world, &moves);
-            let Some(way) = system.minimised(&way) else { continue };
-            let way: Vec<SearchChoice> = way.iter().map(|placed| placed.choice).collect();
-            let Some(schedule) = self.rebuilt(&query, &way, None) else { continue };
+            let path = system.choices_of_replay(&self.world, &moves);
+            let Some(path) = system.minimise_path(&path) else { continue };
+            let path: Vec<SearchChoice> = path.iter().map(|on_link| on_link.choice).collect();
+            let Some(schedule) = self.schedule_of_path(&query, &path, None) else { continue };
             let schedule = schedule.with_fewest_faults(&self.world, SchedulingMode::Free, property, wanted);
-            if self.clock_depth == 0 && schedule.choices.len() as u64 > u64::from(self.request.limits.depth) {
+            if self.min_clock_depth == 0 && schedule.choices.len() as u64 > u64::from(self.request.limits.depth) {
                 continue;
             }
-            let used = used(&way, SchedulingMode::Free);
+            let used = budget_used(&path, SchedulingMode::Free);
             // The shortening round allows no more faults than the usual round.
-            let own = BUDGET_FAULTS
-                .iter()
-                .fold(used, |own, &kind| own.set(kind, own.of(kind).min(usual.query.budget.of(kind))));
+            let shortening = BUDGET_FAULTS.iter().fold(used, |shortening, &kind| {
+                shortening.set(kind, shortening.of(kind).min(usual.query.budget.of(kind)))
+            });
             self.found[goal] =
                 Some(Counterexample { schedule, pace: SchedulingMode::Free, used, shortest: None, minimal: true });
-            let own = Round {
-                query: SearchQuery { budget: own, ..query },
+            let shortening = Round {
+                query: SearchQuery { budget: shortening, ..query },
                 goals: vec![goal],
                 purpose: RoundPurpose::Shorten,
             };
-            self.rounds.insert(self.round + 1, own);
+            self.rounds.insert(self.round_index + 1, shortening);
         }
     }
 
     /// Reason why this request has nothing to search for; `None` if it has.
-    pub fn pointless(world: &World, request: &CheckRequest) -> Option<NothingPromised> {
+    pub fn no_goal_error(world: &World, request: &CheckRequest) -> Option<NothingPromised> {
         let algorithm = interned(world.algorithm().card().name);
         request.goals.is_empty().then_some(NothingPromised { algorithm })
     }
 
     /// Reason why no round of this search can use symmetry reduction; `None` if one can.
-    pub fn unalike(world: &World, request: &CheckRequest) -> Option<SymmetryError> {
-        let rounds = rounds(world, request);
+    pub fn symmetry_error(world: &World, request: &CheckRequest) -> Option<SymmetryError> {
+        let rounds = plan_rounds(world, request);
         let mut timeless = rounds
             .iter()
             .filter(|round| round.query.pace == SchedulingMode::Free && !seeks_cycles(world, round, request));
@@ -303,24 +304,24 @@ impl StagedCheck {
 
     /// Number of the current round, from 1, and number of all rounds.
     pub fn round(&self) -> (usize, usize) {
-        (self.round + 1, self.rounds.len())
+        (self.round_index + 1, self.rounds.len())
     }
 
     /// Query of the current round.
-    pub fn question(&self) -> &SearchQuery {
-        &self.rounds[self.round].query
+    pub fn query(&self) -> &SearchQuery {
+        &self.rounds[self.round_index].query
     }
 
     /// Progress of the current round.
-    pub fn tally(&self) -> SearchProgress {
-        self.search.tally()
+    pub fn progress(&self) -> SearchProgress {
+        self.search.progress()
     }
 
     /// Totals over all rounds: distinct states, transitions, the greatest depth and the most bytes of memory.
     pub fn totals(&self) -> (u64, u64, u32, usize) {
-        let SearchProgress { states, generated, depth, bytes, .. } = self.search.tally();
-        let (all, made) = (self.states + u64::from(states), self.transitions + generated);
-        (all, made, self.depth.max(depth), self.bytes.max(bytes))
+        let SearchProgress { states, generated, depth, bytes, .. } = self.search.progress();
+        let (total_states, transitions) = (self.states + u64::from(states), self.transitions + generated);
+        (total_states, transitions, self.depth.max(depth), self.bytes.max(bytes))
     }
 
     /// Limit that ended a round.
@@ -331,51 +332,51 @@ impl StagedCheck {
     /// Limit that ended the current round. The limit of depth does not count if a counterexample is known for every
     /// goal.
     fn round_stop(&self) -> Option<StopReason> {
-        let known = self.rounds[self.round].goals.iter().all(|&goal| self.found[goal].is_some());
-        self.search.stop().filter(|stop| *stop != StopReason::Depth || !known)
+        let known = self.rounds[self.round_index].goals.iter().all(|&goal| self.found[goal].is_some());
+        self.search.stop_reason().filter(|stop| *stop != StopReason::Depth || !known)
     }
 
     /// Counterexample for this goal that an earlier round has found, while others look for one with fewer steps.
-    pub fn known(&self, goal: usize) -> Option<&Counterexample> {
+    pub fn best_counterexample(&self, goal: usize) -> Option<&Counterexample> {
         self.found.get(goal)?.as_ref()
     }
 
     /// Result for this goal so far. It is valid also if the search is stopped early.
     pub fn answer(&mut self, goal: usize) -> PropertyResult {
-        self.conclude();
-        let searched = self.searched.get(goal).copied().flatten();
+        self.record_round();
+        let searched = self.coverage.get(goal).copied().flatten();
         match (self.found.get(goal).cloned().flatten(), searched) {
             (Some(counterexample), _) => PropertyResult::Found(counterexample),
-            (None, Some(searched)) if searched.whole && searched.last => PropertyResult::Nothing(searched),
+            (None, Some(searched)) if searched.whole && searched.is_last_round => PropertyResult::Nothing(searched),
             (None, searched) => PropertyResult::Unknown(searched),
         }
     }
 
     /// Reason why a liveness property may wait for ever without being violated, because the assumptions allow it;
     /// `None` where no such state was seen.
-    pub fn waits(&self, goal: usize) -> Option<&str> {
-        self.waits.get(goal)?.as_deref()
+    pub fn wait_reason(&self, goal: usize) -> Option<&str> {
+        self.wait_reasons.get(goal)?.as_deref()
     }
 
     /// Records the results of the current round.
-    fn conclude(&mut self) {
-        let Round { query, goals, purpose } = self.rounds[self.round].clone();
-        let SearchProgress { states, depth, .. } = self.search.tally();
+    fn record_round(&mut self) {
+        let Round { query, goals, purpose } = self.rounds[self.round_index].clone();
+        let SearchProgress { states, depth, .. } = self.search.progress();
         let whole = self.search.is_exhausted();
         let has_unfired_timer = self.search.system.has_unfired_timer.get();
         let scripted =
             |world: &World| world.plan().script.iter().any(|entry| matches!(entry.act, Action::Request { .. }));
-        let asks = query.budget.allows(Budgeted::Requests)
+        let covers_requests = query.budget.allows(Budgeted::Requests)
             || query.requests.is_empty()
             || (query.pace == SchedulingMode::Clock && scripted(&self.world));
-        let in_order = purpose != RoundPurpose::Plan && !matches!(self.request.order, SearchOrder::Random { .. });
-        for (place, &goal) in goals.iter().enumerate() {
-            let waits = self.search.system.waits.borrow().get(place).cloned().flatten();
-            self.waits[goal] = self.waits[goal].take().or(waits);
-            let last = self.is_last(goal, self.round);
+        let finds_shortest = purpose != RoundPurpose::Plan && !matches!(self.request.order, SearchOrder::Random { .. });
+        for (index, &goal) in goals.iter().enumerate() {
+            let waits = self.search.system.wait_reasons.borrow().get(index).cloned().flatten();
+            self.wait_reasons[goal] = self.wait_reasons[goal].take().or(waits);
+            let last = self.is_last_round(goal, self.round_index);
             let SearchQuery { pace, budget, .. } = query;
-            let stop = self.search.stop();
-            self.searched[goal] = Some(SearchCoverage {
+            let stop = self.search.stop_reason();
+            self.coverage[goal] = Some(SearchCoverage {
                 pace,
                 budget,
                 states,
@@ -383,20 +384,20 @@ impl StagedCheck {
                 whole,
                 stop,
                 has_unfired_timer,
-                has_unmade_request: !asks,
-                last,
+                has_unmade_request: !covers_requests,
+                is_last_round: last,
             });
             if self.settled[goal] {
                 continue;
             }
             // Of runs that never end, the first that is found need not be the one with the fewest steps.
             let endless = query.pace == SchedulingMode::Free && is_eventual(&self.world, self.request.goals[goal]);
-            let within = (in_order && !endless).then_some(query.budget);
-            if let Some((schedule, used)) = self.schedule(&query, place) {
+            let within = (finds_shortest && !endless).then_some(query.budget);
+            if let Some((schedule, used)) = self.found_schedule(&query, index) {
                 let at_start = schedule.choices.is_empty();
                 let shortest = if at_start { Some(query.budget) } else { within };
                 self.found[goal] = Some(Counterexample { schedule, pace: query.pace, used, shortest, minimal: false });
-                self.settled[goal] = at_start || (in_order && purpose == RoundPurpose::Search);
+                self.settled[goal] = at_start || (finds_shortest && purpose == RoundPurpose::Search);
             } else if self.search.is_finished()
                 && let Some(counterexample) = &mut self.found[goal]
             {
@@ -409,23 +410,23 @@ impl StagedCheck {
         }
     }
 
-    fn schedule(&mut self, query: &SearchQuery, place: usize) -> Option<(Schedule, Budget)> {
-        let found = self.search.found(place)?;
-        let mut schedule = self.rebuilt(query, &found.way, found.round)?;
-        let (property, wanted) = query.goals[place];
+    fn found_schedule(&mut self, query: &SearchQuery, index: usize) -> Option<(Schedule, Budget)> {
+        let found = self.search.found_path(index)?;
+        let mut schedule = self.schedule_of_path(query, &found.way, found.round)?;
+        let (property, wanted) = query.goals[index];
         if matches!(self.request.order, SearchOrder::Random { .. }) || query.pace == SchedulingMode::Clock {
             schedule = schedule.minimised(&self.world, property, wanted);
         }
         schedule = schedule.with_fewest_faults(&self.world, query.pace, property, wanted);
         let schedule = schedule.in_causal_order(&self.world, query.pace, property, wanted);
-        Some((schedule, used(&found.way, query.pace)))
+        Some((schedule, budget_used(&found.way, query.pace)))
     }
 
     /// Schedule for the choices of a path from the start.
-    fn rebuilt(&self, query: &SearchQuery, way: &[SearchChoice], round: Option<usize>) -> Option<Schedule> {
+    fn schedule_of_path(&self, query: &SearchQuery, path: &[SearchChoice], round: Option<usize>) -> Option<Schedule> {
         let mut system = WorldSystem::new(self.world.clone(), query.clone());
         let (mut choices, mut state) = (Vec::new(), system.start());
-        for &choice in way {
+        for &choice in path {
             choices.push(system.moves(&state, choice)?);
             state = system.after(&state, choice)?;
         }
@@ -433,42 +434,42 @@ impl StagedCheck {
     }
 }
 
-fn used(way: &[SearchChoice], pace: SchedulingMode) -> Budget {
-    let kinds = way.iter().flat_map(|choice| choice.costs(pace));
+fn budget_used(path: &[SearchChoice], pace: SchedulingMode) -> Budget {
+    let kinds = path.iter().flat_map(|choice| choice.costs(pace));
     kinds.fold(Budget::default(), |used, kind| used.set(kind, used.of(kind).saturating_add(1)))
 }
 
 /// Rounds of a search, in order. There is at least one, also if there is no goal.
-fn rounds(world: &World, request: &CheckRequest) -> Vec<Round> {
+fn plan_rounds(world: &World, request: &CheckRequest) -> Vec<Round> {
     let mut rounds: Vec<Round> = Vec::new();
     if request.goals.is_empty() {
-        let query = SearchQuery { goals: Vec::new(), ..SearchQuery::usual(world, 0) };
+        let query = SearchQuery { goals: Vec::new(), ..SearchQuery::for_property(world, 0) };
         rounds.push(Round { query, goals: Vec::new(), purpose: RoundPurpose::Search });
     }
     for (goal, &(property, _)) in request.goals.iter().enumerate() {
-        let mut full = SearchQuery::usual(world, property);
+        let mut full = SearchQuery::for_property(world, property);
         full.repeats = request.repeats;
         if let Some(pace) = request.pace.filter(|pace| *pace != full.pace) {
-            full = full.at_pace(world, pace);
+            full = full.with_scheduling(world, pace);
         }
-        let mut questions = Vec::new();
+        let mut queries = Vec::new();
         match request.budget {
-            Some(budget) => questions.push((SearchQuery { budget, ..full }, RoundPurpose::Search)),
+            Some(budget) => queries.push((SearchQuery { budget, ..full }, RoundPurpose::Search)),
             None => {
                 // The plan is not followed where somebody asks for another way to search.
                 let follows =
                     request.pace != Some(SchedulingMode::Free) && !matches!(request.order, SearchOrder::Random { .. });
                 let plan = SearchQuery { pace: SchedulingMode::Clock, budget: Budget::default(), ..full.clone() };
-                questions.extend(follows.then_some((plan, RoundPurpose::Plan)));
+                queries.extend(follows.then_some((plan, RoundPurpose::Plan)));
                 let without_faults = BUDGET_FAULTS.iter().fold(full.budget, |budget, kind| budget.set(*kind, 0));
-                questions.extend(
+                queries.extend(
                     (without_faults != full.budget)
                         .then(|| (SearchQuery { budget: without_faults, ..full.clone() }, RoundPurpose::Search)),
                 );
-                questions.push((full, RoundPurpose::Search));
+                queries.push((full, RoundPurpose::Search));
             }
         }
-        for (query, purpose) in questions {
+        for (query, purpose) in queries {
             let same = |round: &&mut Round| {
                 round.purpose == purpose && (round.query.pace, round.query.budget) == (query.pace, query.budget)
             };
@@ -497,18 +498,18 @@ fn seeks_cycles(world: &World, round: &Round, request: &CheckRequest) -> bool {
 }
 
 /// Begins a round. `bound` is the length of a known counterexample: nothing longer is searched.
-fn begin(
+fn begin_round(
     world: &World,
     round: &mut Round,
     request: &CheckRequest,
-    clock_depth: u32,
+    min_clock_depth: u32,
     states: u32,
     bound: Option<u32>,
 ) -> Search<WorldSystem> {
     let mut limits = SearchLimits { states, ..request.limits };
     // Where the clock decides there are few choices and many steps.
     if round.query.pace == SchedulingMode::Clock {
-        limits.depth = limits.depth.max(clock_depth);
+        limits.depth = limits.depth.max(min_clock_depth);
         limits.sleep = false;
     }
     limits.depth = bound.map_or(limits.depth, |bound| limits.depth.min(bound));
@@ -527,4 +528,4 @@ fn is_eventual(world: &World, (property, goal): (u8, SearchGoal)) -> bool {
 }
 
 /// Least depth of a search by the clock, in events.
-const CLOCK_DEPTH: u32 = 5_000;
+const MIN_CLOCK_DEPTH: u32 = 5_000;

@@ -12,9 +12,9 @@ use crate::sim::World;
 pub struct SearchState {
     pub world: World,
     pub budget: Budget,
-    pub(super) processes: Vec<u64>,
+    pub(super) process_digests: Vec<u64>,
     pub(super) messages: Vec<NamedMessage>,
-    pub(super) surroundings: u64,
+    pub(super) surroundings_digest: u64,
 }
 
 /// Message in flight, with its name in the search. Messages stand in the order of sending.

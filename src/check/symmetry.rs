@@ -13,7 +13,7 @@ use crate::model::{ProcessId, interned};
 use crate::sim::{Step, World};
 
 /// Greatest number of orders that are tried: those of six processes.
-const MOST_ORDERS: u64 = 720;
+const MAX_PERMUTATIONS: u64 = 720;
 
 /// Interchangeable processes.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -33,7 +33,7 @@ pub enum SymmetryError {
     Chance,
     #[error("symmetry: offered from the start of a run only, before anybody was asked for anything")]
     Later,
-    #[error("symmetry: {orders} orders of {count} processes are more than {MOST_ORDERS}; try fewer processes")]
+    #[error("symmetry: {orders} orders of {count} processes are more than {MAX_PERMUTATIONS}; try fewer processes")]
     Many { orders: u64, count: usize },
     #[error(
         "symmetry: offered where any order of events is searched for what must always hold, not by the clock or for what must come about some day"
@@ -45,24 +45,24 @@ impl Symmetry {
     /// Finds the processes of this world that are interchangeable under these requests.
     pub fn of(world: &World, requests: &[(ProcessId, u8, u32)]) -> Result<Symmetry, SymmetryError> {
         let algorithm = world.algorithm();
-        let asked = |process: ProcessId| {
-            let of = requests.iter().filter(move |request| request.0 == process);
-            of.map(|(_, offer, number)| (*offer, *number))
+        let requests_of = |process: ProcessId| {
+            let own = requests.iter().filter(move |request| request.0 == process);
+            own.map(|(_, offer, number)| (*offer, *number))
         };
-        let same = |one: ProcessId, other: ProcessId| {
-            let within = |one, other| asked(one).all(|request| asked(other).any(|known| known == request));
+        let same_requests = |one: ProcessId, other: ProcessId| {
+            let within = |one, other| requests_of(one).all(|request| requests_of(other).any(|known| known == request));
             within(one, other) && within(other, one)
         };
-        let takes_part = |process| algorithm.is_interchangeable(process, asked(process).next().is_some());
+        let takes_part = |process| algorithm.is_interchangeable(process, requests_of(process).next().is_some());
         let all = || ProcessId::all(world.plan().processes);
         let kind = |process: ProcessId| {
             let mut earlier = all().take(process.index()).filter(|_| takes_part(process));
-            earlier.find(|&other| takes_part(other) && same(process, other)).unwrap_or(process).0
+            earlier.find(|&other| takes_part(other) && same_requests(process, other)).unwrap_or(process).0
         };
         let symmetry = Symmetry { kinds: all().map(kind).collect() };
         let (count, mut orders) = (symmetry.alike().count(), 1u64);
-        for (place, kind) in symmetry.kinds.iter().enumerate() {
-            let nth = symmetry.kinds[..=place].iter().filter(|other| *other == kind).count();
+        for (index, kind) in symmetry.kinds.iter().enumerate() {
+            let nth = symmetry.kinds[..=index].iter().filter(|other| *other == kind).count();
             orders = orders.saturating_mul(nth as u64);
         }
         let mut fresh = World::new(algorithm.clone(), world.plan().clone(), &mut Step::default());
@@ -71,14 +71,16 @@ impl Symmetry {
             1 => Err(SymmetryError::Names(interned(algorithm.card().name))),
             _ if world.uses_randomness() || algorithm.random_reaches_state() => Err(SymmetryError::Chance),
             _ if fresh.digest() != world.digest() => Err(SymmetryError::Later),
-            2..=MOST_ORDERS => Ok(symmetry),
+            2..=MAX_PERMUTATIONS => Ok(symmetry),
             _ => Err(SymmetryError::Many { orders, count }),
         }
     }
 
     /// Processes that are interchangeable with another one.
     pub fn alike(&self) -> impl Iterator<Item = ProcessId> + '_ {
-        (0..self.kinds.len()).filter(|&process| self.is_alike(process)).map(|process| ProcessId(process as u16))
+        (0..self.kinds.len())
+            .filter(|&process| self.is_interchangeable(process))
+            .map(|process| ProcessId(process as u16))
     }
 
     /// Names of those processes.
@@ -97,7 +99,7 @@ impl Symmetry {
     }
 
     /// Whether the process is interchangeable with another one.
-    pub(super) fn is_alike(&self, process: usize) -> bool {
+    pub(super) fn is_interchangeable(&self, process: usize) -> bool {
         self.kinds.iter().filter(|kind| **kind == self.kinds[process]).count() > 1
     }
 }

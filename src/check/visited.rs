@@ -1,7 +1,7 @@
 //! Visited states: their fingerprints, and the state from which each was first reached.
 
 /// Number of entries that are allocated together. Growing never copies them, so memory is never held twice.
-const CHUNK: usize = 1 << 16;
+const CHUNK_LEN: usize = 1 << 16;
 
 /// Set of visited states, numbered in the order of finding. It takes at most 28 bytes a state: 12 for fingerprint and
 /// parent, and a table entry of 8 in a table that is half to three quarters full.
@@ -14,7 +14,7 @@ pub struct VisitedStates {
 }
 
 /// Parent of an initial state.
-pub const NONE: u32 = u32::MAX;
+pub const NO_PARENT: u32 = u32::MAX;
 
 impl Default for VisitedStates {
     fn default() -> Self {
@@ -31,14 +31,14 @@ impl VisitedStates {
             Err(free) => free,
         };
         let number = self.len;
-        if number.is_multiple_of(CHUNK as u32) {
-            self.fingerprints.push(vec![0; CHUNK].into_boxed_slice());
-            self.parents.push(vec![0; CHUNK].into_boxed_slice());
+        if number.is_multiple_of(CHUNK_LEN as u32) {
+            self.fingerprints.push(vec![0; CHUNK_LEN].into_boxed_slice());
+            self.parents.push(vec![0; CHUNK_LEN].into_boxed_slice());
         }
-        self.fingerprints[number as usize / CHUNK][number as usize % CHUNK] = fingerprint;
+        self.fingerprints[number as usize / CHUNK_LEN][number as usize % CHUNK_LEN] = fingerprint;
         self.set_parent(number, parent);
         self.len += 1;
-        self.table[free] = entry(fingerprint, number);
+        self.table[free] = table_entry(fingerprint, number);
         if self.len as usize * 4 > self.table.len() * 3 {
             self.grow();
         }
@@ -50,40 +50,40 @@ impl VisitedStates {
     }
 
     pub fn fingerprint(&self, number: u32) -> u64 {
-        self.fingerprints[number as usize / CHUNK][number as usize % CHUNK]
+        self.fingerprints[number as usize / CHUNK_LEN][number as usize % CHUNK_LEN]
     }
 
-    /// State from which this one was first reached; [`NONE`] for an initial state.
+    /// State from which this one was first reached; [`NO_PARENT`] for an initial state.
     pub fn parent(&self, number: u32) -> u32 {
-        self.parents[number as usize / CHUNK][number as usize % CHUNK]
+        self.parents[number as usize / CHUNK_LEN][number as usize % CHUNK_LEN]
     }
 
     pub fn set_parent(&mut self, number: u32, parent: u32) {
-        self.parents[number as usize / CHUNK][number as usize % CHUNK] = parent;
+        self.parents[number as usize / CHUNK_LEN][number as usize % CHUNK_LEN] = parent;
     }
 
     /// Numbers of the states on the path to this one, an initial state first.
-    pub fn way(&self, mut number: u32) -> Vec<u32> {
-        let mut way = vec![number];
-        while self.parent(number) != NONE {
+    pub fn path_to(&self, mut number: u32) -> Vec<u32> {
+        let mut path = vec![number];
+        while self.parent(number) != NO_PARENT {
             number = self.parent(number);
-            way.push(number);
+            path.push(number);
         }
-        way.reverse();
-        way
+        path.reverse();
+        path
     }
 
     /// Memory in use, in bytes.
     pub fn bytes(&self) -> usize {
-        self.table.len() * 8 + self.fingerprints.len() * CHUNK * 12
+        self.table.len() * 8 + self.fingerprints.len() * CHUNK_LEN * 12
     }
 
     /// Number of the state with this fingerprint, or as an error the place in the table where it belongs.
     fn find(&self, fingerprint: u64) -> Result<u32, usize> {
-        let mut place = self.place(fingerprint);
+        let mut slot = self.home_slot(fingerprint);
         loop {
-            match self.table[place] {
-                0 => return Err(place),
+            match self.table[slot] {
+                0 => return Err(slot),
                 found if found >> 32 == fingerprint & 0xFFFF_FFFF => {
                     let number = found as u32 - 1;
                     if self.fingerprint(number) == fingerprint {
@@ -92,16 +92,16 @@ impl VisitedStates {
                 }
                 _ => {}
             }
-            place += 1;
-            if place == self.table.len() {
-                place = 0;
+            slot += 1;
+            if slot == self.table.len() {
+                slot = 0;
             }
         }
     }
 
     /// Place in the table where the search for a fingerprint begins. It depends on the upper half, so the table may
     /// have any length.
-    fn place(&self, fingerprint: u64) -> usize {
+    fn home_slot(&self, fingerprint: u64) -> usize {
         (((fingerprint >> 32) * self.table.len() as u64) >> 32) as usize
     }
 
@@ -112,16 +112,16 @@ impl VisitedStates {
         self.table = vec![0; longer];
         for number in 0..self.len {
             let fingerprint = self.fingerprint(number);
-            let mut place = self.place(fingerprint);
-            while self.table[place] != 0 {
-                place = if place + 1 == self.table.len() { 0 } else { place + 1 };
+            let mut slot = self.home_slot(fingerprint);
+            while self.table[slot] != 0 {
+                slot = if slot + 1 == self.table.len() { 0 } else { slot + 1 };
             }
-            self.table[place] = entry(fingerprint, number);
+            self.table[slot] = table_entry(fingerprint, number);
         }
     }
 }
 
-fn entry(fingerprint: u64, number: u32) -> u64 {
+fn table_entry(fingerprint: u64, number: u32) -> u64 {
     fingerprint << 32 | u64::from(number + 1)
 }
 
@@ -134,12 +134,12 @@ mod tests {
     fn every_state_is_found_again_and_knows_its_way() {
         let mut visited = VisitedStates::default();
         for n in 0..200_000u32 {
-            assert_eq!(visited.insert(digest_of(&n), n.checked_sub(1).unwrap_or(NONE)), Ok(n));
+            assert_eq!(visited.insert(digest_of(&n), n.checked_sub(1).unwrap_or(NO_PARENT)), Ok(n));
         }
         for n in 0..200_000u32 {
             assert_eq!(visited.insert(digest_of(&n), 7), Err(n));
         }
-        assert_eq!(visited.way(99).len(), 100);
+        assert_eq!(visited.path_to(99).len(), 100);
         assert!(visited.bytes() <= 32 * 200_000, "{} bytes", visited.bytes());
     }
 
@@ -149,8 +149,10 @@ mod tests {
         let mut visited = VisitedStates::default();
         let fingerprints = [5, 1 << 32 | 5, 5 << 32, 5 << 32 | 5, u64::MAX, u64::MAX << 32];
         for (number, fingerprint) in (0..).zip(fingerprints) {
-            assert_eq!(visited.insert(fingerprint, NONE), Ok(number));
+            assert_eq!(visited.insert(fingerprint, NO_PARENT), Ok(number));
         }
-        assert!((0..).zip(fingerprints).all(|(number, fingerprint)| visited.insert(fingerprint, NONE) == Err(number)));
+        assert!(
+            (0..).zip(fingerprints).all(|(number, fingerprint)| visited.insert(fingerprint, NO_PARENT) == Err(number))
+        );
     }
 }

@@ -24,13 +24,13 @@ pub struct WorldSystem {
     /// Shortest delay of a message in microseconds, where time matters.
     pub(super) shortest_delay: u64,
     pub(super) fifo: bool,
-    pub(super) step: Step,
+    pub(super) last_step: Step,
     /// Whether a timer was set and the budget allows none to fire.
     pub(super) has_unfired_timer: Cell<bool>,
     /// Reason, for each goal, why the property may wait for ever as the assumptions allow, where that was seen.
-    pub(super) waits: RefCell<Vec<Option<String>>>,
+    pub(super) wait_reasons: RefCell<Vec<Option<String>>>,
     /// Cache for the current state: whether each choice leaves the observers alone.
-    unobserved: (Option<Rc<SearchState>>, Vec<(SearchChoice, bool)>),
+    unobserved_cache: (Option<Rc<SearchState>>, Vec<(SearchChoice, bool)>),
     pub(super) memo: Memo,
 }
 
@@ -42,25 +42,31 @@ impl WorldSystem {
         let processes = all.map(|process| world.process_fingerprint(process)).collect();
         let surroundings = world.surroundings_fingerprint();
         let (budget, messages) = (query.budget, Vec::new());
-        let start = Rc::new(SearchState { world, budget, processes, messages, surroundings });
+        let start = Rc::new(SearchState {
+            world,
+            budget,
+            process_digests: processes,
+            messages,
+            surroundings_digest: surroundings,
+        });
         let (step, has_unfired_timer, unobserved) = (Step::default(), Cell::new(false), (None, Vec::new()));
         let waits = RefCell::new(vec![None; query.goals.len()]);
-        let mut worlds = WorldSystem {
+        let mut system = WorldSystem {
             start,
             query,
             shortest_delay,
             fifo,
-            step,
+            last_step: step,
             has_unfired_timer,
-            waits,
-            unobserved,
+            wait_reasons: waits,
+            unobserved_cache: unobserved,
             memo: Memo::default(),
         };
-        let messages = worlds.with_names(messages_of(&worlds.start.world, 0).collect());
-        if let Some(start) = Rc::get_mut(&mut worlds.start) {
+        let messages = system.with_names(messages_of(&system.start.world, 0).collect());
+        if let Some(start) = Rc::get_mut(&mut system.start) {
             start.messages = messages;
         }
-        worlds
+        system
     }
 
     pub fn start(&self) -> Rc<SearchState> {
@@ -69,13 +75,13 @@ impl WorldSystem {
 
     /// Applies these steps. Returns whether all of them could happen.
     pub(super) fn apply_steps(&mut self, world: &mut World, moves: &[ReplayStep]) -> bool {
-        moves.iter().all(|next| next.apply(world, &mut self.step))
+        moves.iter().all(|next| next.apply(world, &mut self.last_step))
     }
 
     /// Notes why a liveness property waits, if no message in flight could end the wait.
     fn note_wait(&self, goal: usize, state: &SearchState, why: String) {
         if state.messages.is_empty()
-            && let Some(known) = self.waits.borrow_mut().get_mut(goal)
+            && let Some(known) = self.wait_reasons.borrow_mut().get_mut(goal)
         {
             known.get_or_insert(why);
         }
@@ -83,23 +89,24 @@ impl WorldSystem {
 
     /// Whether this choice leaves the observers alone.
     fn is_unobserved(&mut self, state: &Rc<SearchState>, choice: SearchChoice) -> bool {
-        if !self.unobserved.0.as_ref().is_some_and(|known| Rc::ptr_eq(known, state)) {
-            self.unobserved = (Some(state.clone()), Vec::new());
+        if !self.unobserved_cache.0.as_ref().is_some_and(|known| Rc::ptr_eq(known, state)) {
+            self.unobserved_cache = (Some(state.clone()), Vec::new());
         }
-        if let Some((_, unobserved)) = self.unobserved.1.iter().find(|(known, _)| *known == choice) {
+        if let Some((_, unobserved)) = self.unobserved_cache.1.iter().find(|(known, _)| *known == choice) {
             return *unobserved;
         }
         // An indication that leaves the observers unchanged here may change them after another choice.
-        let unseen = self.after(state, choice).is_some_and(|next| next.surroundings == state.surroundings);
-        let tells = |layered: &LayeredEffect| matches!(layered.effect, Effect::Indicate { .. });
-        let unobserved = unseen && !self.step.effects.list.iter().any(tells);
-        self.unobserved.1.push((choice, unobserved));
+        let unseen =
+            self.after(state, choice).is_some_and(|next| next.surroundings_digest == state.surroundings_digest);
+        let is_indication = |layered: &LayeredEffect| matches!(layered.effect, Effect::Indicate { .. });
+        let unobserved = unseen && !self.last_step.effects.list.iter().any(is_indication);
+        self.unobserved_cache.1.push((choice, unobserved));
         unobserved
     }
 
     /// Messages in flight after the last step. Those whose fate it decided are left out.
     fn messages_after(&self, from: &SearchState, world: &World) -> Vec<NamedMessage> {
-        let Step { fates, forged, .. } = &self.step;
+        let Step { fates, forged, .. } = &self.last_step;
         let mut messages: Vec<NamedMessage> = Vec::with_capacity(from.messages.len() + 4);
         if fates.is_empty() {
             messages.extend(&from.messages);
@@ -125,25 +132,25 @@ impl WorldSystem {
     /// Names the messages by their content. Equal messages are one choice, except at different places of a link that
     /// keeps order.
     fn with_names(&self, mut messages: Vec<NamedMessage>) -> Vec<NamedMessage> {
-        for place in 0..messages.len() {
-            let named = messages[place];
-            messages[place].name =
-                self.name(&named, || messages[..place].iter().filter(|other| other.shares_link(&named)).count());
+        for index in 0..messages.len() {
+            let named = messages[index];
+            messages[index].name = self
+                .message_name(&named, || messages[..index].iter().filter(|other| other.shares_link(&named)).count());
         }
         messages
     }
 
     /// Name of a message. `ahead` counts those before it on its link.
-    pub(super) fn name(&self, named: &NamedMessage, ahead: impl FnOnce() -> usize) -> u64 {
+    pub(super) fn message_name(&self, named: &NamedMessage, ahead: impl FnOnce() -> usize) -> u64 {
         if self.fifo { digest_of(&(named.fingerprint, ahead() as u64)) } else { named.fingerprint }
     }
 
     /// Fingerprint of the messages in flight. Equal ones count once each, or once in all where they can arrive again.
     fn messages_fingerprint(&self, messages: &[NamedMessage]) -> u64 {
-        let is_repeated = |place: usize| {
-            self.query.repeats && messages[..place].iter().any(|other| other.name == messages[place].name)
+        let is_repeated = |index: usize| {
+            self.query.repeats && messages[..index].iter().any(|other| other.name == messages[index].name)
         };
-        fingerprint_of_names((0..messages.len()).filter(|place| !is_repeated(*place)).map(|place| messages[place].name))
+        fingerprint_of_names((0..messages.len()).filter(|index| !is_repeated(*index)).map(|index| messages[index].name))
     }
 
     /// Fingerprint of a state from its parts.
@@ -179,8 +186,8 @@ fn messages_of(world: &World, from: u32) -> impl Iterator<Item = NamedMessage> {
         {
             let fingerprint = message.fingerprint();
             let named = NamedMessage { fingerprint, name: fingerprint, serial: message.serial, id: message.id };
-            let place = messages.partition_point(|other| other.serial < named.serial);
-            messages.insert(place, named);
+            let index = messages.partition_point(|other| other.serial < named.serial);
+            messages.insert(index, named);
         }
     }
     messages.into_iter()
@@ -204,12 +211,12 @@ impl TransitionSystem for WorldSystem {
             return symmetry.fingerprint(state, &self.query, self.fifo);
         }
         let mut digest = Digest::new();
-        state.processes.iter().for_each(|&process| digest.mix(process));
+        state.process_digests.iter().for_each(|&process| digest.mix(process));
         let pending = match self.query.pace {
             SchedulingMode::Free => self.messages_fingerprint(&state.messages),
             SchedulingMode::Clock => state.world.time_fingerprint(),
         };
-        Self::combined_fingerprint(digest, state.surroundings, state.budget, pending)
+        Self::combined_fingerprint(digest, state.surroundings_digest, state.budget, pending)
     }
 
     /// Predicts a successor from memoized steps, if all goals are about safety. Other goals need the whole world.
@@ -224,8 +231,8 @@ impl TransitionSystem for WorldSystem {
     }
 
     fn choices(&mut self, state: &Rc<SearchState>, choices: &mut Vec<SearchChoice>) {
-        self.handlers(state, choices);
-        self.faults(state, choices);
+        self.add_handler_choices(state, choices);
+        self.add_fault_choices(state, choices);
     }
 
     fn after(&mut self, state: &Rc<SearchState>, choice: SearchChoice) -> Option<Rc<SearchState>> {
@@ -234,15 +241,15 @@ impl TransitionSystem for WorldSystem {
         if !self.apply_steps(&mut world, &moves) {
             return None;
         }
-        let mut processes = state.processes.clone();
-        let everywhere = world.uses_randomness() != state.world.uses_randomness();
-        for (place, (now, before)) in world.hosts().iter().zip(state.world.hosts()).enumerate() {
-            if everywhere || !Rc::ptr_eq(now, before) {
-                processes[place] = world.process_fingerprint(ProcessId(place as u16));
+        let mut processes = state.process_digests.clone();
+        let rehash_all = world.uses_randomness() != state.world.uses_randomness();
+        for (index, (now, before)) in world.hosts().iter().zip(state.world.hosts()).enumerate() {
+            if rehash_all || !Rc::ptr_eq(now, before) {
+                processes[index] = world.process_fingerprint(ProcessId(index as u16));
             }
         }
         let surroundings = world.surroundings_fingerprint();
-        let changes = processes != state.processes || surroundings != state.surroundings;
+        let changes = processes != state.process_digests || surroundings != state.surroundings_digest;
         let sends = world.serials() > state.world.serials();
         if self.query.elide
             && !changes
@@ -259,8 +266,14 @@ impl TransitionSystem for WorldSystem {
             _ => messages_of(&world, 0).collect(),
         };
         let messages = self.with_names(messages);
-        let budget = choice.costs(self.query.pace).fold(state.budget, Budget::spent);
-        let next = Rc::new(SearchState { world, budget, processes, messages, surroundings });
+        let budget = choice.costs(self.query.pace).fold(state.budget, Budget::after_spending);
+        let next = Rc::new(SearchState {
+            world,
+            budget,
+            process_digests: processes,
+            messages,
+            surroundings_digest: surroundings,
+        });
         self.memoize(state, choice, &next);
         Some(next)
     }
@@ -283,8 +296,8 @@ impl TransitionSystem for WorldSystem {
         self.query.goals.len()
     }
 
-    fn judge(&self, place: usize, state: &Rc<SearchState>) -> PropertyInState {
-        let (property, goal) = self.query.goals[place];
+    fn judge(&self, goal_index: usize, state: &Rc<SearchState>) -> PropertyInState {
+        let (property, goal) = self.query.goals[goal_index];
         let world = &state.world;
         let kind = world.algorithm().properties().get(usize::from(property)).map(|info| info.kind);
         match (goal, kind) {
@@ -298,7 +311,7 @@ impl TransitionSystem for WorldSystem {
                 SchedulingMode::Free => match world.progress(property) {
                     Some(LivenessProgress::NotYet(_)) => PropertyInState::Open,
                     Some(LivenessProgress::Blocked(why)) => {
-                        self.note_wait(place, state, why);
+                        self.note_wait(goal_index, state, why);
                         PropertyInState::Holds
                     }
                     _ => PropertyInState::Holds,
@@ -306,7 +319,7 @@ impl TransitionSystem for WorldSystem {
                 SchedulingMode::Clock => match world.property_status_without_excuse(property) {
                     PropertyStatus::Broken { .. } => PropertyInState::Found,
                     PropertyStatus::Blocked(why) => {
-                        self.note_wait(place, state, why);
+                        self.note_wait(goal_index, state, why);
                         PropertyInState::Holds
                     }
                     _ => PropertyInState::Holds,

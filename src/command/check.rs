@@ -101,7 +101,14 @@ impl Extent {
             StopReason::Bytes => "memory",
             StopReason::Depth => "depth",
         };
-        Extent { budget: budget.write(), states, depth, whole, limit: stop.map(limit), silences: searched.silences() }
+        Extent {
+            budget: budget.write(),
+            states,
+            depth,
+            whole,
+            limit: stop.map(limit),
+            silences: searched.coverage_gaps(),
+        }
     }
 }
 
@@ -144,13 +151,13 @@ pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutco
     let CheckArguments { pace, budget, order, .. } = *options;
     let symmetry = matches!(options.reduce, Reduction::Symmetry | Reduction::All);
     let request = CheckRequest { goals: goals.clone(), pace, budget, repeats, symmetry, order, limits };
-    if let Some(why) = StagedCheck::pointless(&world, &request) {
+    if let Some(why) = StagedCheck::no_goal_error(&world, &request) {
         return Err(why.into());
     }
-    if let Some(why) = StagedCheck::unalike(&world, &request).filter(|_| symmetry) {
+    if let Some(why) = StagedCheck::symmetry_error(&world, &request).filter(|_| symmetry) {
         return Err(why.into());
     }
-    let begin = if options.depth.is_some() { StagedCheck::no_deeper } else { StagedCheck::new };
+    let begin = if options.depth.is_some() { StagedCheck::with_strict_depth } else { StagedCheck::new };
     let mut staged_check = begin(world.clone(), request);
     let most = options.seconds.unwrap_or(DEFAULT_SECONDS);
     let mut progress = Progress::begin();
@@ -279,7 +286,7 @@ fn report(
 ) -> Report {
     let infos = world.algorithm().properties();
     let (states, transitions, depth, peak_bytes) = staged_check.totals();
-    let usual = staged_check.question().pace;
+    let usual = staged_check.query().pace;
     let one = |(place, (&(property, goal), answer)): (usize, (&(u8, SearchGoal), &PropertyResult))| {
         let (verdict, pace, counterexample) = match answer {
             PropertyResult::Found(counterexample) if goal == SearchGoal::Witness => {
@@ -313,7 +320,7 @@ fn report(
             not_promised: counterexample
                 .filter(|_| goal == SearchGoal::Violation)
                 .map_or(Vec::new(), |counterexample| not_promised(world, counterexample, property)),
-            waits: staged_check.waits(place).filter(|_| counterexample.is_none()).map(str::to_owned),
+            waits: staged_check.wait_reason(place).filter(|_| counterexample.is_none()).map(str::to_owned),
             searched: match answer {
                 PropertyResult::Nothing(searched) | PropertyResult::Unknown(Some(searched)) => {
                     Some(Extent::of(searched))
@@ -342,7 +349,7 @@ fn report(
         states_per_second: (states as f64 / seconds.max(1e-6)) as u64,
         peak_bytes,
         unmet_assumptions: missing.map(|missing| format!("{} {missing}", world.algorithm().card().name)).collect(),
-        alike: staged_check.question().symmetry.as_ref().map(Symmetry::names),
+        alike: staged_check.query().symmetry.as_ref().map(Symmetry::names),
         schedule: best.map(|(_, counterexample)| {
             let one = |next: &ReplayStep| match next {
                 ReplayStep::Act(action) => ScheduleStep::Act(action.clone()),
@@ -410,7 +417,7 @@ fn answer(property: &OneProperty, timed_out: bool) -> String {
 /// What a search has found while it looks for something shorter: “atomicity” is violated in 9 steps.
 fn found_so_far(staged_check: &StagedCheck, infos: &[PropertyInfo<&str>], goals: &[(u8, SearchGoal)]) -> String {
     let one = |(place, (property, goal)): (usize, &(u8, SearchGoal))| {
-        let steps = staged_check.known(place)?.schedule.choices.len();
+        let steps = staged_check.best_counterexample(place)?.schedule.choices.len();
         let what = if *goal == SearchGoal::Witness { "comes about" } else { "is violated" };
         Some(format!("“{}” {what} in {steps} steps", infos[usize::from(*property)].name))
     };
@@ -442,7 +449,7 @@ fn conclude(
     if let Some(seconds) = ended {
         writeln!(out, "             ended after {seconds} s; --seconds sets another limit")?;
     }
-    let question = staged_check.question();
+    let question = staged_check.query();
     if let Some(alike) = &report.alike {
         let once =
             if question.budget.allows(Budgeted::Crashes) { ", as soon as nobody may crash any more" } else { "" };

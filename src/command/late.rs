@@ -9,7 +9,7 @@ use super::error::CommandError;
 use super::outcome::ExitOutcome;
 use super::source;
 use crate::scene::words::telling;
-use crate::sweep::{LateCurve, Lateness, point};
+use crate::sweep::{Lateness, TooLateCurve, sample_point};
 
 /// Point as JSON. These names are public: add, never rename.
 #[derive(Serialize)]
@@ -30,25 +30,25 @@ pub fn late(options: &SweepArguments, out: &mut impl Write) -> Result<ExitOutcom
     let Some(broken) = recording.head().violations().first().cloned() else {
         return Err(CommandError::NothingViolated);
     };
-    let events = LateCurve::horizon(broken.event);
+    let events = TooLateCurve::event_limit(broken.event);
     let name = recording.algorithm().properties()[usize::from(broken.property)].name.to_owned();
     let runs = u32::try_from(options.seeds.1 - options.seeds.0 + 1).unwrap_or(u32::MAX);
-    let mut curve = LateCurve { runs, points: Vec::new() };
+    let mut curve = TooLateCurve { runs, points: Vec::new() };
     if !options.json {
         writeln!(out, "{name}: of {runs} runs that are the same up to an event, so many violate it")?;
     }
     for event in 0..=broken.event {
-        let found = point(event, &recording.world_at(event), options.seeds, broken.property, events);
+        let found = sample_point(event, &recording.world_at(event), options.seeds, broken.property, events);
         let told = telling::told(recording, event);
         let at = recording.row(event).map_or(0, |row| row.at.0);
         if options.json {
             serde_json::to_writer(
                 &mut *out,
-                &Point { n: event, at_us: at, runs, violated: found.broke, event: &told },
+                &Point { n: event, at_us: at, runs, violated: found.violations, event: &told },
             )?;
             writeln!(out)?;
         } else {
-            writeln!(out, "{event:>5} {:>7} {told}", found.broke)?;
+            writeln!(out, "{event:>5} {:>7} {told}", found.violations)?;
         }
         curve.points.push(found);
     }
@@ -56,7 +56,7 @@ pub fn late(options: &SweepArguments, out: &mut impl Write) -> Result<ExitOutcom
         let said = match curve.lateness() {
             Lateness::Always => "every run ends like this".to_owned(),
             Lateness::FromStart => "it was likely from the start: look at the rules".to_owned(),
-            Lateness::Never { most } => format!("it was never likely: at most {most} of {runs}"),
+            Lateness::Never { max_violations: most } => format!("it was never likely: at most {most} of {runs}"),
             Lateness::From(event) => format!("it was too late after event {event}"),
         };
         writeln!(out, "{said}")?;

@@ -4,7 +4,7 @@ use std::fs;
 use std::io::Write;
 
 use crate::paint::colours::Colours;
-use crate::paint::letters::missing;
+use crate::paint::letters::missing_letters;
 use crate::paint::pdf::pdf;
 use crate::paint::png::png;
 use crate::paint::svg::{SvgOptions, svg_in};
@@ -64,7 +64,7 @@ impl FinishedPicture<'_> {
             }
             Format::Pdf => pdf(self.list, self.colours, self.ground, self.title),
         };
-        let missing_letters = missing(self.list);
+        let missing_letters = missing_letters(self.list);
         if format != Format::Svg && !missing_letters.is_empty() {
             let named: Vec<String> = missing_letters.iter().take(5).map(char::to_string).collect();
             let more = if missing_letters.len() > named.len() { " and others" } else { "" };

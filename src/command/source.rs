@@ -7,7 +7,7 @@ use crate::document::{
 };
 use crate::links::{Network, PRESETS};
 use crate::model::{name_processes, strip_bom};
-use crate::program::{Mistake, Place, is_program};
+use crate::program::{Mistake, SourceLocation, is_program};
 use crate::recorded::{READABLE, RecordInput, RecordedError};
 use crate::sim::{CURRENT_RULES, Plan, PlanError};
 use crate::trace::Recording;
@@ -204,7 +204,7 @@ const SHOWN: usize = 200;
 
 /// A mistake in a sentence, then its line with marks under the word.
 fn mistake_lines(path: &str, text: &str, mistake: &Mistake) -> Vec<String> {
-    let Place { line, column, length } = mistake.place;
+    let SourceLocation { line, column, length } = mistake.place;
     let sentence = format!("orrery: {path}: {mistake}");
     let written = usize::from(line).checked_sub(1).and_then(|before| text.lines().nth(before));
     let written: String = written.unwrap_or_default().replace('\t', " ").chars().take(SHOWN).collect();

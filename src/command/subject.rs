@@ -1,7 +1,7 @@
 //! Subject of a command: the word that names an algorithm, a file or a link.
 
 use crate::catalog;
-use crate::program::nearest;
+use crate::program::nearest_name;
 
 pub fn is_link(subject: &str) -> bool {
     ["s=", "json="].iter().any(|start| subject.starts_with(start) || subject.contains(&format!("#{start}")))
@@ -12,7 +12,7 @@ pub fn did_you_mean(name: &str) -> String {
     let ids = catalog::listed().map(|entry| (entry.card.id, entry.card.id));
     let others = catalog::OTHER_NAMES.iter().flat_map(|(id, names)| names.split(';').map(|name| (name.trim(), *id)));
     let known: Vec<(&str, &str)> = ids.chain(others).collect();
-    let near = nearest(name, known.iter().map(|(name, _)| *name));
+    let near = nearest_name(name, known.iter().map(|(name, _)| *name));
     let begun = known.iter().map(|(known, _)| *known).find(|known| known.split('-').next() == Some(name));
     let id = near.as_deref().or(begun).and_then(|near| known.iter().find(|(name, _)| *name == near).map(|(_, id)| *id));
     id.map_or_else(String::new, |id| format!(" (did you mean {id}?)"))

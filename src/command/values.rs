@@ -5,7 +5,7 @@ use std::str::FromStr;
 use crate::catalog;
 use crate::check::{Budget, SearchOrder};
 use crate::document::MAX_EVENTS;
-use crate::history::{Datum, value};
+use crate::history::{Datum, parse_value};
 use crate::links::{PRESETS, TimingModel};
 use crate::model::{SECOND, Set, Time};
 use crate::recorded::{CountingRule, LogicalClock};
@@ -198,7 +198,7 @@ pub fn budget(given: &str) -> Result<Budget, ValueError> {
 }
 
 pub fn datum(given: &str) -> Result<Datum, ValueError> {
-    value(given).map_err(|_| bad(given, "a value such as 0, nil or a word"))
+    parse_value(given).map_err(|_| bad(given, "a value such as 0, nil or a word"))
 }
 
 /// `asynchronous`, `synchronous:50ms`, `partially-synchronous:2s:50ms`

@@ -6,7 +6,7 @@
 //!
 //! Source: L. Lamport, "Specifying Systems", Addison-Wesley 2002, section 14.3.
 
-use super::model::{Model, scatter};
+use super::model::{Model, splitmix64};
 
 pub struct AlternatingBit;
 
@@ -31,7 +31,7 @@ struct Link {
     bits: u8,
 }
 
-const MOST: u8 = 2;
+const MAX_LINK_LEN: u8 = 2;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Choice {
@@ -51,14 +51,14 @@ impl Link {
         self.len += 1;
     }
 
-    fn take(&mut self, place: u8) -> u8 {
-        let (low, message) = (self.bits & ((1 << (2 * place)) - 1), self.bits >> (2 * place) & 3);
-        self.bits = self.bits >> (2 * place + 2) << (2 * place) | low;
+    fn take(&mut self, index: u8) -> u8 {
+        let (low, message) = (self.bits & ((1 << (2 * index)) - 1), self.bits >> (2 * index) & 3);
+        self.bits = self.bits >> (2 * index + 2) << (2 * index) | low;
         self.len -= 1;
         message
     }
 
-    fn code(self) -> u64 {
+    fn encode(self) -> u64 {
         u64::from(self.len) << 4 | u64::from(self.bits)
     }
 }
@@ -83,7 +83,7 @@ impl Model for AlternatingBit {
     fn fingerprint(&self, state: &State) -> u64 {
         let State { bit, acknowledged, received_bit, sent, received, messages, answers } = *state;
         let bits = u64::from(bit | acknowledged << 1 | received_bit << 2 | sent << 3 | received << 4);
-        scatter(bits | messages.code() << 5 | answers.code() << 11)
+        splitmix64(bits | messages.encode() << 5 | answers.encode() << 11)
     }
 
     fn choices(&self, state: &State, choices: &mut Vec<Choice>) {
@@ -114,14 +114,14 @@ impl Model for AlternatingBit {
                 (next.received_bit, next.received) = (message >> 1, message & 1);
             }
             Choice::Answer => next.answers.push(state.received_bit),
-            Choice::LoseMessage(place) => drop(next.messages.take(place)),
-            Choice::LoseAnswer(place) => drop(next.answers.take(place)),
+            Choice::LoseMessage(index) => drop(next.messages.take(index)),
+            Choice::LoseAnswer(index) => drop(next.answers.take(index)),
         }
         Some(next)
     }
 
     fn counts(&self, state: &State) -> bool {
-        state.messages.len <= MOST && state.answers.len <= MOST
+        state.messages.len <= MAX_LINK_LEN && state.answers.len <= MAX_LINK_LEN
     }
 
     /// Once the receiver has the bit of the value under way, it has the value.

@@ -6,9 +6,9 @@
 //! Source: E. Chang, R. Roberts, "An Improved Algorithm for Decentralized Extrema-Finding in Circular Configurations of
 //! Processes", Communications of the ACM 22(5), 1979.
 
-use super::model::{Model, members, scatter};
+use super::model::{Model, bit_indices, splitmix64};
 
-pub const MOST: u32 = 8;
+pub const MAX_PROCESSES: u32 = 8;
 
 /// The identifiers are 0, 1 and so on along the ring.
 pub struct ChangRoberts {
@@ -23,7 +23,7 @@ pub struct State {
     lost: u8,
     won: u8,
     /// By process: a bit for each identifier on its way to it.
-    inboxes: [u8; MOST as usize],
+    inboxes: [u8; MAX_PROCESSES as usize],
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -34,7 +34,7 @@ pub enum Choice {
 }
 
 impl ChangRoberts {
-    fn next(&self, process: u8) -> usize {
+    fn successor(&self, process: u8) -> usize {
         usize::from((process + 1) % self.processes)
     }
 }
@@ -50,7 +50,7 @@ impl Model for ChangRoberts {
 
     fn fingerprint(&self, state: &State) -> u64 {
         let processes = u32::from_le_bytes([state.initiators, state.started, state.lost, state.won]);
-        scatter(u64::from_le_bytes(state.inboxes)).wrapping_add(scatter(!u64::from(processes)))
+        splitmix64(u64::from_le_bytes(state.inboxes)).wrapping_add(splitmix64(!u64::from(processes)))
     }
 
     fn choices(&self, state: &State, choices: &mut Vec<Choice>) {
@@ -59,7 +59,7 @@ impl Model for ChangRoberts {
                 choices.push(Choice::Start(process));
             } else {
                 let inbox = state.inboxes[usize::from(process)];
-                choices.extend(members(inbox.into()).map(|id| Choice::Receive(process, id)));
+                choices.extend(bit_indices(inbox.into()).map(|id| Choice::Receive(process, id)));
             }
         }
     }
@@ -70,7 +70,7 @@ impl Model for ChangRoberts {
             Choice::Start(process) => {
                 next.started |= 1 << process;
                 if state.initiators >> process & 1 == 1 {
-                    next.inboxes[self.next(process)] |= 1 << process;
+                    next.inboxes[self.successor(process)] |= 1 << process;
                 }
             }
             Choice::Receive(process, id) => {
@@ -78,7 +78,7 @@ impl Model for ChangRoberts {
                 let me = 1 << process;
                 if state.lost & me != 0 || id < process {
                     next.lost |= me;
-                    next.inboxes[self.next(process)] |= 1 << id;
+                    next.inboxes[self.successor(process)] |= 1 << id;
                 } else if id == process {
                     next.won |= me;
                 }
@@ -89,7 +89,7 @@ impl Model for ChangRoberts {
 
     /// Only the initiator with the smallest identifier wins.
     fn holds(&self, state: &State) -> bool {
-        let smallest = members(state.initiators.into()).next();
+        let smallest = bit_indices(state.initiators.into()).next();
         state.won & !smallest.map_or(0, |process| 1 << process) == 0
     }
 
@@ -97,13 +97,13 @@ impl Model for ChangRoberts {
     /// so then the order decides whether the message is left in it.
     fn commute(&self, _: &State, one: Choice, other: Choice) -> bool {
         let (a, b) = (one.process(), other.process());
-        let meets = |one: Choice, other: Choice| match (one, other) {
+        let sends_to = |one: Choice, other: Choice| match (one, other) {
             (Choice::Start(from) | Choice::Receive(_, from), Choice::Receive(to, id)) => {
-                from == id && self.next(one.process()) == usize::from(to)
+                from == id && self.successor(one.process()) == usize::from(to)
             }
             _ => false,
         };
-        a != b && !meets(one, other) && !meets(other, one)
+        a != b && !sends_to(one, other) && !sends_to(other, one)
     }
 }
 

@@ -8,10 +8,10 @@
 
 use std::hash::Hash;
 
-use super::model::{Model, members};
+use super::model::{Model, bit_indices};
 use crate::model::digest_of;
 
-pub const MOST: u32 = 6;
+pub const MAX_PROCESSES: u32 = 6;
 
 pub struct Echo {
     pub processes: u8,
@@ -19,7 +19,7 @@ pub struct Echo {
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct State {
-    nodes: [Node; MOST as usize],
+    nodes: [Node; MAX_PROCESSES as usize],
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -50,7 +50,7 @@ pub enum Choice {
     StopListening(u8),
     Report(u8),
     /// Idle step at the end: all processes are done, and nothing changes.
-    Rest,
+    Stutter,
 }
 
 const WAVE: u8 = 0;
@@ -62,9 +62,9 @@ impl Echo {
         state.nodes[..usize::from(self.processes)].iter().all(|node| node.step == Step::Done)
     }
 
-    fn wave(&self, state: &mut State, from: u8, but: u8) {
+    fn send_wave(&self, state: &mut State, from: u8, except: u8) {
         for (to, node) in (0..self.processes).zip(&mut state.nodes) {
-            if to != from && to != but {
+            if to != from && to != except {
                 node.inbox[usize::from(WAVE)] |= 1 << from;
             }
         }
@@ -90,7 +90,7 @@ impl Model for Echo {
                 Step::Listen if node.received + 1 == self.processes => choices.push(Choice::StopListening(me)),
                 Step::Listen => {
                     for kind in [WAVE, ECHO] {
-                        let senders = members(node.inbox[usize::from(kind)].into());
+                        let senders = bit_indices(node.inbox[usize::from(kind)].into());
                         choices.extend(senders.map(|from| Choice::Receive(me, kind, from)));
                     }
                 }
@@ -98,7 +98,7 @@ impl Model for Echo {
                 Step::Done => {}
             }
         }
-        choices.extend(self.is_over(state).then_some(Choice::Rest));
+        choices.extend(self.is_over(state).then_some(Choice::Stutter));
     }
 
     fn after(&self, state: &State, choice: Choice) -> Option<State> {
@@ -107,7 +107,7 @@ impl Model for Echo {
             Choice::Begin(me) => {
                 next.nodes[usize::from(me)].step = Step::Listen;
                 if me == INITIATOR {
-                    self.wave(&mut next, me, me);
+                    self.send_wave(&mut next, me, me);
                 }
             }
             Choice::Receive(me, kind, from) => {
@@ -119,7 +119,7 @@ impl Model for Echo {
                 }
                 if me != INITIATOR && node.received == 1 {
                     node.parent = from + 1;
-                    self.wave(&mut next, me, from);
+                    self.send_wave(&mut next, me, from);
                 }
             }
             Choice::StopListening(me) => next.nodes[usize::from(me)].step = Step::Report,
@@ -130,7 +130,7 @@ impl Model for Echo {
                     next.nodes[usize::from(parent)].inbox[usize::from(ECHO)] |= 1 << me;
                 }
             }
-            Choice::Rest => {}
+            Choice::Stutter => {}
         }
         Some(next)
     }
@@ -139,20 +139,21 @@ impl Model for Echo {
     /// knows all its children, and in the end no chain of parents is a cycle.
     fn holds(&self, state: &State) -> bool {
         let nodes = &state.nodes[..usize::from(self.processes)];
-        let parent = |of: u8| nodes[usize::from(of)].parent.checked_sub(1);
-        let kept = (0..self.processes).zip(nodes).all(|(me, node)| {
-            let own =
-                (0..self.processes).filter(|child| parent(*child) == Some(me)).fold(0, |own, child| own | 1 << child);
-            node.children & !own == 0 && (node.step != Step::Done || node.children == own)
+        let parent = |process: u8| nodes[usize::from(process)].parent.checked_sub(1);
+        let children_match = (0..self.processes).zip(nodes).all(|(me, node)| {
+            let children = (0..self.processes)
+                .filter(|child| parent(*child) == Some(me))
+                .fold(0, |children, child| children | 1 << child);
+            node.children & !children == 0 && (node.step != Step::Done || node.children == children)
         });
-        let rooted = |of: u8| (0..self.processes).try_fold(of, |at, _| parent(at)).is_none();
-        kept && (!self.is_over(state) || (0..self.processes).all(rooted))
+        let rooted = |process: u8| (0..self.processes).try_fold(process, |at, _| parent(at)).is_none();
+        children_match && (!self.is_over(state) || (0..self.processes).all(rooted))
     }
 
     /// Choices of different processes commute, unless one sends the message that the other receives. An inbox is a set,
     /// so then the order decides whether the message is left in it.
     fn commute(&self, state: &State, one: Choice, other: Choice) -> bool {
-        let sends_what = |sender: Choice, receiver: Choice| match (sender, receiver) {
+        let sends_to = |sender: Choice, receiver: Choice| match (sender, receiver) {
             (Choice::Report(from), Choice::Receive(to, ECHO, sent)) => {
                 from == sent && state.nodes[usize::from(from)].parent == to + 1
             }
@@ -160,7 +161,7 @@ impl Model for Echo {
             _ => false,
         };
         let different = matches!((one.process(), other.process()), (Some(one), Some(other)) if one != other);
-        different && !sends_what(one, other) && !sends_what(other, one)
+        different && !sends_to(one, other) && !sends_to(other, one)
     }
 }
 
@@ -168,7 +169,7 @@ impl Choice {
     fn process(self) -> Option<u8> {
         match self {
             Choice::Begin(me) | Choice::Receive(me, ..) | Choice::StopListening(me) | Choice::Report(me) => Some(me),
-            Choice::Rest => None,
+            Choice::Stutter => None,
         }
     }
 }

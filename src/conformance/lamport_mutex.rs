@@ -7,28 +7,28 @@
 
 use std::hash::Hash;
 
-use super::model::{Model, members};
+use super::model::{Model, bit_indices};
 use crate::model::digest_of;
 
-pub const MOST: u32 = 4;
-pub const MOST_CLOCK: u32 = 24;
+pub const MAX_PROCESSES: u32 = 4;
+pub const MAX_CLOCK: u32 = 24;
 
 pub struct LamportMutex {
     pub processes: u8,
-    pub most_clock: u8,
+    pub max_clock: u8,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct State {
-    clocks: [u8; MOST as usize],
+    clocks: [u8; MAX_PROCESSES as usize],
     /// By process: the stamps of the requests it knows, by who requests; 0 is none.
-    requests: [[u8; MOST as usize]; MOST as usize],
+    requests: [[u8; MAX_PROCESSES as usize]; MAX_PROCESSES as usize],
     /// By process: a bit for each that has acknowledged its request, itself included.
-    acknowledged: [u8; MOST as usize],
+    acknowledged: [u8; MAX_PROCESSES as usize],
     /// A bit for each process in the critical section.
-    inside: u8,
+    in_critical_section: u8,
     /// By receiver, by sender: the messages, five bits each, the first in the lowest.
-    links: [[u32; MOST as usize]; MOST as usize],
+    links: [[u32; MAX_PROCESSES as usize]; MAX_PROCESSES as usize],
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -53,13 +53,13 @@ impl LamportMutex {
     /// Whether the process may enter: all have acknowledged, and of the requests that it knows its own has the smallest
     /// stamp.
     fn may_enter(&self, state: &State, me: u8) -> bool {
-        let own = usize::from(me);
-        let requests = &state.requests[own];
-        let first = |other: u8| {
-            requests[usize::from(other)] == 0 || (requests[own], me) < (requests[usize::from(other)], other)
+        let my_index = usize::from(me);
+        let requests = &state.requests[my_index];
+        let goes_before = |other: u8| {
+            requests[usize::from(other)] == 0 || (requests[my_index], me) < (requests[usize::from(other)], other)
         };
-        members(u64::from(state.acknowledged[own])).count() == usize::from(self.processes)
-            && (0..self.processes).all(|other| other == me || first(other))
+        bit_indices(u64::from(state.acknowledged[my_index])).count() == usize::from(self.processes)
+            && (0..self.processes).all(|other| other == me || goes_before(other))
     }
 }
 
@@ -75,15 +75,15 @@ impl Model for LamportMutex {
     type Choice = Choice;
 
     fn starts(&self) -> Vec<State> {
-        let mut clocks = [0; MOST as usize];
+        let mut clocks = [0; MAX_PROCESSES as usize];
         clocks[..usize::from(self.processes)].fill(1);
-        let none = [0; MOST as usize];
+        let none = [0; MAX_PROCESSES as usize];
         vec![State {
             clocks,
-            requests: [none; MOST as usize],
+            requests: [none; MAX_PROCESSES as usize],
             acknowledged: none,
-            inside: 0,
-            links: [[0; MOST as usize]; MOST as usize],
+            in_critical_section: 0,
+            links: [[0; MAX_PROCESSES as usize]; MAX_PROCESSES as usize],
         }]
     }
 
@@ -93,12 +93,12 @@ impl Model for LamportMutex {
 
     fn choices(&self, state: &State, choices: &mut Vec<Choice>) {
         for me in 0..self.processes {
-            let own = usize::from(me);
-            choices.extend((state.requests[own][own] == 0).then_some(Choice::Request(me)));
+            let my_index = usize::from(me);
+            choices.extend((state.requests[my_index][my_index] == 0).then_some(Choice::Request(me)));
             // Whoever is inside may enter again, which changes nothing.
             choices.extend(self.may_enter(state, me).then_some(Choice::Enter(me)));
-            choices.extend((state.inside >> me & 1 == 1).then_some(Choice::Leave(me)));
-            let senders = (0..self.processes).filter(|from| state.links[own][usize::from(*from)] != 0);
+            choices.extend((state.in_critical_section >> me & 1 == 1).then_some(Choice::Leave(me)));
+            let senders = (0..self.processes).filter(|from| state.links[my_index][usize::from(*from)] != 0);
             choices.extend(senders.map(|from| Choice::Receive(me, from)));
         }
     }
@@ -107,30 +107,30 @@ impl Model for LamportMutex {
         let mut next = *state;
         match choice {
             Choice::Request(me) => {
-                let own = usize::from(me);
-                next.requests[own][own] = state.clocks[own];
-                next.acknowledged[own] = 1 << me;
-                self.broadcast(&mut next, me, REQUEST + u32::from(state.clocks[own]));
+                let my_index = usize::from(me);
+                next.requests[my_index][my_index] = state.clocks[my_index];
+                next.acknowledged[my_index] = 1 << me;
+                self.broadcast(&mut next, me, REQUEST + u32::from(state.clocks[my_index]));
             }
-            Choice::Enter(me) => next.inside |= 1 << me,
+            Choice::Enter(me) => next.in_critical_section |= 1 << me,
             Choice::Leave(me) => {
-                let own = usize::from(me);
-                next.inside &= !(1 << me);
-                next.requests[own][own] = 0;
-                next.acknowledged[own] = 0;
+                let my_index = usize::from(me);
+                next.in_critical_section &= !(1 << me);
+                next.requests[my_index][my_index] = 0;
+                next.acknowledged[my_index] = 0;
                 self.broadcast(&mut next, me, RELEASE);
             }
             Choice::Receive(me, from) => {
-                let (own, other) = (usize::from(me), usize::from(from));
-                let message = state.links[own][other] & 31;
-                next.links[own][other] >>= 5;
+                let (my_index, other) = (usize::from(me), usize::from(from));
+                let message = state.links[my_index][other] & 31;
+                next.links[my_index][other] >>= 5;
                 match message {
-                    ACKNOWLEDGE => next.acknowledged[own] |= 1 << from,
-                    RELEASE => next.requests[own][other] = 0,
+                    ACKNOWLEDGE => next.acknowledged[my_index] |= 1 << from,
+                    RELEASE => next.requests[my_index][other] = 0,
                     request => {
                         let stamp = (request - REQUEST) as u8;
-                        next.requests[own][other] = stamp;
-                        next.clocks[own] = state.clocks[own].max(stamp) + 1;
+                        next.requests[my_index][other] = stamp;
+                        next.clocks[my_index] = state.clocks[my_index].max(stamp) + 1;
                         send(&mut next, me, from, ACKNOWLEDGE);
                     }
                 }
@@ -140,11 +140,11 @@ impl Model for LamportMutex {
     }
 
     fn counts(&self, state: &State) -> bool {
-        state.clocks.iter().all(|clock| *clock <= self.most_clock)
+        state.clocks.iter().all(|clock| *clock <= self.max_clock)
     }
 
     fn holds(&self, state: &State) -> bool {
-        state.inside.count_ones() <= 1
+        state.in_critical_section.count_ones() <= 1
     }
 
     /// Choices of different processes commute: a send appends to a link, and a receipt takes from its front.

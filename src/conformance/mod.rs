@@ -51,27 +51,27 @@ pub enum ModelVerdict {
 }
 
 /// Searches a model: its name, its sizes, and options `name=value`, of the model and of the search.
-pub fn run(words: &[&str]) -> Result<ModelReport, ModelRequestError> {
-    let (order, limits) = words::search_options(words)?;
-    open(words, Exploration { order, limits })
+pub fn run(args: &[&str]) -> Result<ModelReport, ModelRequestError> {
+    let (order, limits) = words::search_options(args)?;
+    open(args, Exploration { order, limits })
 }
 
 /// Hands the model that the words name to the visitor. Options of the search are not looked at.
-pub fn open<V: ModelVisitor>(words: &[&str], visitor: V) -> Result<V::Output, ModelRequestError> {
-    let words = words::read(words)?;
-    let [one, two] = words.sizes;
+pub fn open<V: ModelVisitor>(args: &[&str], visitor: V) -> Result<V::Output, ModelRequestError> {
+    let args = words::parse_request(args)?;
+    let [first_size, second_size] = args.sizes;
     let search_options = || RegisterOptions {
-        elide: words.option("elision") != Some("no"),
-        repeats: words.option("network") == Some("duplicating"),
-        accepts_any_answer: words.option("stale") == Some("accepted"),
+        skips_ignored: args.option("elision") != Some("no"),
+        redelivers: args.option("network") == Some("duplicating"),
+        accepts_any_answer: args.option("stale") == Some("accepted"),
     };
-    Ok(match words.model {
+    Ok(match args.model {
         "two-phase-commit" => {
-            let symmetry = words.option("symmetry") == Some("yes");
-            visitor.visit(two_phase_commit::TwoPhaseCommit::new(one, symmetry))
+            let symmetry = args.option("symmetry") == Some("yes");
+            visitor.visit(two_phase_commit::TwoPhaseCommit::new(first_size, symmetry))
         }
         "single-copy-register" => {
-            let (clients, servers) = (one as u8, two as u8);
+            let (clients, servers) = (first_size as u8, second_size as u8);
             let service = single_copy::SingleCopy { servers };
             visitor.visit(single_copy::SingleCopyRegister {
                 service,
@@ -81,15 +81,15 @@ pub fn open<V: ModelVisitor>(words: &[&str], visitor: V) -> Result<V::Output, Mo
             })
         }
         "abd" => {
-            if !abd::fits(one, two) {
-                return Err(ModelRequestError::Together { model: "abd", one, two });
+            if !abd::fits_network(first_size, second_size) {
+                return Err(ModelRequestError::Together { model: "abd", one: first_size, two: second_size });
             }
-            let (clients, servers) = (one as u8, two as u8);
+            let (clients, servers) = (first_size as u8, second_size as u8);
             let service = abd::Abd { servers };
             visitor.visit(abd::AbdRegister { service, servers, clients, search_options: search_options() })
         }
         "paxos" => {
-            let (clients, servers) = (one as u8, paxos::SERVERS);
+            let (clients, servers) = (first_size as u8, paxos::SERVERS);
             visitor.visit(paxos::PaxosRegister {
                 service: paxos::Paxos,
                 servers,
@@ -98,13 +98,15 @@ pub fn open<V: ModelVisitor>(words: &[&str], visitor: V) -> Result<V::Output, Mo
             })
         }
         "ping-pong" => {
-            let loss = words.option("loss") != Some("no");
-            visitor.visit(ping_pong::PingPong { most: one as u8, loss })
+            let is_lossy = args.option("loss") != Some("no");
+            visitor.visit(ping_pong::PingPong { max_count: first_size as u8, is_lossy })
         }
-        "chang-roberts" => visitor.visit(chang_roberts::ChangRoberts { processes: one as u8 }),
-        "lamport-mutex" => visitor.visit(lamport_mutex::LamportMutex { processes: one as u8, most_clock: two as u8 }),
+        "chang-roberts" => visitor.visit(chang_roberts::ChangRoberts { processes: first_size as u8 }),
+        "lamport-mutex" => {
+            visitor.visit(lamport_mutex::LamportMutex { processes: first_size as u8, max_clock: second_size as u8 })
+        }
         "alternating-bit" => visitor.visit(alternating_bit::AlternatingBit),
-        _ => visitor.visit(echo::Echo { processes: one as u8 }),
+        _ => visitor.visit(echo::Echo { processes: first_size as u8 }),
     })
 }
 
@@ -119,11 +121,11 @@ impl ModelVisitor for Exploration {
     fn visit<M: Model>(self, model: M) -> ModelReport {
         let mut search = Search::new(ModelSystem(&model), self.order, self.limits);
         while !search.run_for(1_000_000) {}
-        let verdict = match search.steps(0) {
+        let verdict = match search.path_length(0) {
             Some(steps) => ModelVerdict::Violated { steps },
             None if search.is_exhausted() => ModelVerdict::Holds,
-            None => ModelVerdict::Unknown(search.stop()),
+            None => ModelVerdict::Unknown(search.stop_reason()),
         };
-        ModelReport { tally: search.tally(), verdict }
+        ModelReport { tally: search.progress(), verdict }
     }
 }

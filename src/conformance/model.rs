@@ -83,18 +83,18 @@ impl<M: Model> TransitionSystem for ModelSystem<'_, M> {
 
 /// A fingerprint of a state that fits into 64 bits: different states never have the same (the finalizer of SplitMix64,
 /// every step of which can be undone).
-pub fn scatter(bits: u64) -> u64 {
-    let mut print = bits.wrapping_add(0x9E37_79B9_7F4A_7C15);
-    print = (print ^ print >> 30).wrapping_mul(0xBF58_476D_1CE4_E5B9);
-    print = (print ^ print >> 27).wrapping_mul(0x94D0_49BB_1331_11EB);
-    print ^ print >> 31
+pub fn splitmix64(bits: u64) -> u64 {
+    let mut hash = bits.wrapping_add(0x9E37_79B9_7F4A_7C15);
+    hash = (hash ^ hash >> 30).wrapping_mul(0xBF58_476D_1CE4_E5B9);
+    hash = (hash ^ hash >> 27).wrapping_mul(0x94D0_49BB_1331_11EB);
+    hash ^ hash >> 31
 }
 
 /// The places of the bits that are set, in ascending order.
-pub fn members(mut set: u64) -> impl Iterator<Item = u8> {
+pub fn bit_indices(mut set: u64) -> impl Iterator<Item = u8> {
     std::iter::from_fn(move || {
-        let place = (set != 0).then(|| set.trailing_zeros() as u8)?;
+        let index = (set != 0).then(|| set.trailing_zeros() as u8)?;
         set &= set - 1;
-        Some(place)
+        Some(index)
     })
 }

@@ -5,7 +5,9 @@
 //!
 //! Source: L. Lamport, "Paxos Made Simple", ACM SIGACT News 32(4), 2001.
 
-use super::register::{Envelope, GET, GET_OK, INTERNAL, Outbox, PUT, PUT_OK, Register, RegisterService, own_value};
+use super::register::{
+    Envelope, FIRST_INTERNAL_KIND, GET, GET_OK, Outbox, PUT, PUT_OK, Register, RegisterService, value_of_client,
+};
 
 pub const SERVERS: u8 = 3;
 const MAJORITY: u32 = 2;
@@ -15,11 +17,11 @@ pub type PaxosRegister = Register<Paxos, { SERVERS as usize }, 28>;
 
 pub struct Paxos;
 
-const PREPARE: u8 = INTERNAL;
-const PREPARED: u8 = INTERNAL + 1;
-const ACCEPT: u8 = INTERNAL + 2;
-const ACCEPTED: u8 = INTERNAL + 3;
-const DECIDED: u8 = INTERNAL + 4;
+const PREPARE: u8 = FIRST_INTERNAL_KIND;
+const PREPARED: u8 = FIRST_INTERNAL_KIND + 1;
+const ACCEPT: u8 = FIRST_INTERNAL_KIND + 2;
+const ACCEPTED: u8 = FIRST_INTERNAL_KIND + 3;
+const DECIDED: u8 = FIRST_INTERNAL_KIND + 4;
 
 /// Ballots and what was accepted are numbers that compare as the pairs do for which they stand; 0 is none.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, PartialOrd, Ord)]
@@ -40,18 +42,18 @@ pub struct Server {
 impl RegisterService for Paxos {
     type Server = Server;
 
-    fn upon(&self, me: u8, server: &mut Server, letter: Envelope, out: &mut Outbox) {
-        let (from, content) = (letter.from(), letter.content());
+    fn upon_message(&self, me: u8, server: &mut Server, envelope: Envelope, out: &mut Outbox) {
+        let (from, content) = (envelope.from(), envelope.content());
         if server.decided {
-            if letter.kind() == GET {
+            if envelope.kind() == GET {
                 out.send(Envelope::new(me, from, GET_OK, u32::from(server.accepted & 15)));
             }
             return;
         }
         let (ballot, rest) = ((content & 0xFF) as u8, content >> 8);
-        match letter.kind() {
+        match envelope.kind() {
             PUT if server.proposal == 0 => {
-                server.proposal = own_value(from, SERVERS);
+                server.proposal = value_of_client(from, SERVERS);
                 server.ballot = ((server.ballot >> 2) + 1) << 2 | me;
                 server.promises = [0; SERVERS as usize];
                 server.promises[usize::from(me)] = server.accepted + 1;
@@ -73,7 +75,7 @@ impl RegisterService for Paxos {
                     }
                     server.accepted = u16::from(ballot) << 4 | u16::from(server.proposal);
                     server.accepts = 1 << me;
-                    out.send_to_others(me, SERVERS, ACCEPT, server.proposed());
+                    out.send_to_others(me, SERVERS, ACCEPT, server.proposal_content());
                 }
             }
             ACCEPT if server.ballot <= ballot => {
@@ -85,7 +87,7 @@ impl RegisterService for Paxos {
                 server.accepts |= 1 << from;
                 if server.accepts.count_ones() == MAJORITY {
                     server.decided = true;
-                    out.send_to_others(me, SERVERS, DECIDED, server.proposed());
+                    out.send_to_others(me, SERVERS, DECIDED, server.proposal_content());
                     out.send(Envelope::new(me, server.proposal - 1 + SERVERS, PUT_OK, 0));
                 }
             }
@@ -101,7 +103,7 @@ impl RegisterService for Paxos {
 
 impl Server {
     /// The ballot and the proposal as a message says them.
-    fn proposed(&self) -> u32 {
+    fn proposal_content(&self) -> u32 {
         u32::from(self.ballot) | u32::from(self.proposal) << 8
     }
 }

@@ -3,14 +3,14 @@
 //! What was sent can arrive again at any time, until it is lost. Which message arrived last is part of the state. A message
 //! that changes nothing does not arrive. States in which somebody has counted too far are not counted.
 
-use super::model::{Model, members, scatter};
+use super::model::{Model, bit_indices, splitmix64};
 
 /// Greatest count for which counts and messages fit into one word of the fingerprint.
-pub const MOST: u32 = 20;
+pub const MAX_COUNT: u32 = 20;
 
 pub struct PingPong {
-    pub most: u8,
-    pub loss: bool,
+    pub max_count: u8,
+    pub is_lossy: bool,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -18,7 +18,7 @@ pub struct State {
     counts: [u8; 2],
     /// By receiver: a bit for each number on its way.
     inboxes: [u32; 2],
-    last: Option<(u8, u8)>,
+    last_delivered: Option<(u8, u8)>,
 }
 
 /// The receiver and the number of a message.
@@ -40,16 +40,16 @@ impl Model for PingPong {
     }
 
     fn fingerprint(&self, state: &State) -> u64 {
-        let last = state.last.map_or(0, |(to, number)| u64::from(number) << 1 | u64::from(to) | 1 << 6);
+        let last = state.last_delivered.map_or(0, |(to, number)| u64::from(number) << 1 | u64::from(to) | 1 << 6);
         let inboxes = u64::from(state.inboxes[0]) << 17 | u64::from(state.inboxes[1]) << 38;
-        scatter(u64::from(state.counts[0]) | u64::from(state.counts[1]) << 5 | last << 10 | inboxes)
+        splitmix64(u64::from(state.counts[0]) | u64::from(state.counts[1]) << 5 | last << 10 | inboxes)
     }
 
     fn choices(&self, state: &State, choices: &mut Vec<Choice>) {
         for to in [PING, PONG] {
-            for number in members(state.inboxes[usize::from(to)].into()) {
+            for number in bit_indices(state.inboxes[usize::from(to)].into()) {
                 choices.push(Choice::Deliver(to, number));
-                choices.extend(self.loss.then_some(Choice::Lose(to, number)));
+                choices.extend(self.is_lossy.then_some(Choice::Lose(to, number)));
             }
         }
     }
@@ -67,14 +67,14 @@ impl Model for PingPong {
                 // The one who pings goes on to the next number, the other answers with the same.
                 let answer = if to == PING { number + 1 } else { number };
                 next.inboxes[usize::from(1 - to)] |= 1 << answer;
-                next.last = Some((to, number));
+                next.last_delivered = Some((to, number));
             }
         }
         Some(next)
     }
 
     fn counts(&self, state: &State) -> bool {
-        state.counts.iter().all(|count| *count <= self.most)
+        state.counts.iter().all(|count| *count <= self.max_count)
     }
 
     /// The counts differ by one at most.

@@ -10,29 +10,29 @@ use std::hash::{Hash, Hasher};
 use super::model::Model;
 use crate::model::StateHasher;
 
-pub const MOST_CLIENTS: usize = 6;
+pub const MAX_CLIENTS: usize = 6;
 
 /// Protocol of a register's servers.
 pub trait RegisterService {
     type Server: Copy + Ord + Debug + Default + Hash;
 
-    fn upon(&self, me: u8, server: &mut Self::Server, letter: Envelope, out: &mut Outbox);
+    fn upon_message(&self, me: u8, server: &mut Self::Server, envelope: Envelope, out: &mut Outbox);
 }
 
 /// A message: sender, receiver, kind and what it says. It is its own name.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct Envelope(u32);
 
-/// The kinds that clients know; a service's own begin at [`INTERNAL`].
+/// The kinds that clients know; a service's own begin at [`FIRST_INTERNAL_KIND`].
 pub const PUT: u8 = 0;
 pub const GET: u8 = 1;
 pub const PUT_OK: u8 = 2;
 /// Answer to a read, with the value.
 pub const GET_OK: u8 = 3;
-pub const INTERNAL: u8 = 4;
+pub const FIRST_INTERNAL_KIND: u8 = 4;
 
 /// Initial value of a register.
-pub const NOTHING: u8 = 0;
+pub const INITIAL_VALUE: u8 = 0;
 
 impl Envelope {
     /// `content` has 20 bits.
@@ -61,13 +61,13 @@ impl Envelope {
 /// Messages that one step sends.
 #[derive(Default)]
 pub struct Outbox {
-    letters: [Envelope; 8],
+    envelopes: [Envelope; 8],
     len: u8,
 }
 
 impl Outbox {
-    pub fn send(&mut self, letter: Envelope) {
-        self.letters[usize::from(self.len)] = letter;
+    pub fn send(&mut self, envelope: Envelope) {
+        self.envelopes[usize::from(self.len)] = envelope;
         self.len += 1;
     }
 
@@ -81,27 +81,27 @@ impl Outbox {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct Envelopes<const ROOM: usize> {
     len: u8,
-    letters: [Envelope; ROOM],
+    envelopes: [Envelope; ROOM],
 }
 
 impl<const ROOM: usize> Envelopes<ROOM> {
-    fn all(&self) -> &[Envelope] {
-        &self.letters[..usize::from(self.len)]
+    fn as_slice(&self) -> &[Envelope] {
+        &self.envelopes[..usize::from(self.len)]
     }
 
-    fn insert(&mut self, letter: Envelope) {
+    fn insert(&mut self, envelope: Envelope) {
         let len = usize::from(self.len);
-        let place = self.all().partition_point(|other| *other < letter);
-        self.letters.copy_within(place..len, place + 1);
-        self.letters[place] = letter;
+        let index = self.as_slice().partition_point(|other| *other < envelope);
+        self.envelopes.copy_within(index..len, index + 1);
+        self.envelopes[index] = envelope;
         self.len += 1;
     }
 
-    fn remove(&mut self, letter: Envelope) {
+    fn remove(&mut self, envelope: Envelope) {
         let len = usize::from(self.len);
-        if let Ok(place) = self.all().binary_search(&letter) {
-            self.letters.copy_within(place + 1..len, place);
-            self.letters[len - 1] = Envelope::default();
+        if let Ok(index) = self.as_slice().binary_search(&envelope) {
+            self.envelopes.copy_within(index + 1..len, index);
+            self.envelopes[len - 1] = Envelope::default();
             self.len -= 1;
         }
     }
@@ -113,16 +113,16 @@ struct Client {
     /// Operations completed, of two: the write, then the read.
     completed: u8,
     /// Value that the client has read.
-    read: u8,
+    read_value: u8,
     /// For every other client, two bits: how many operations it had completed when this one began to read.
-    seen: u16,
+    others_completed: u16,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct State<T, const SERVERS: usize, const ROOM: usize> {
     servers: [T; SERVERS],
-    clients: [Client; MOST_CLIENTS],
-    letters: Envelopes<ROOM>,
+    clients: [Client; MAX_CLIENTS],
+    in_flight: Envelopes<ROOM>,
     /// Whether no order explains what the clients saw. Worked out only where that changes.
     is_not_linearizable: bool,
 }
@@ -138,33 +138,40 @@ pub struct Register<S, const SERVERS: usize, const ROOM: usize> {
 #[derive(Clone, Copy, Debug)]
 pub struct RegisterOptions {
     /// A message that changes nothing and is not answered stays where it is, and that is no transition. Else it is consumed.
-    pub elide: bool,
+    pub skips_ignored: bool,
     /// A message that arrived can arrive again.
-    pub repeats: bool,
+    pub redelivers: bool,
     /// Whether clients take an answer without checking which request it belongs to.
     pub accepts_any_answer: bool,
 }
 
 impl Default for RegisterOptions {
     fn default() -> RegisterOptions {
-        RegisterOptions { elide: true, repeats: false, accepts_any_answer: false }
+        RegisterOptions { skips_ignored: true, redelivers: false, accepts_any_answer: false }
     }
 }
 
 impl<S: RegisterService, const SERVERS: usize, const ROOM: usize> Register<S, SERVERS, ROOM> {
-    fn client_upon(&self, place: usize, state: &State<S::Server, SERVERS, ROOM>, letter: Envelope) -> (Client, Outbox) {
-        let (mut client, mut out) = (state.clients[place], Outbox::default());
-        let answers = if self.search_options.accepts_any_answer { client.completed } else { letter.kind() - PUT_OK };
-        match (client.completed, answers) {
+    fn deliver_to_client(
+        &self,
+        index: usize,
+        state: &State<S::Server, SERVERS, ROOM>,
+        envelope: Envelope,
+    ) -> (Client, Outbox) {
+        let (mut client, mut out) = (state.clients[index], Outbox::default());
+        let answered_operation =
+            if self.search_options.accepts_any_answer { client.completed } else { envelope.kind() - PUT_OK };
+        match (client.completed, answered_operation) {
             (0, 0) => {
                 client.completed = 1;
-                let others = (0..).zip(&state.clients).filter(|(other, _)| *other != place);
-                client.seen = others.map(|(other, client)| u16::from(client.completed) << (2 * other)).sum();
-                out.send(Envelope::new(letter.to(), (place as u8 + 1) % self.servers, GET, 0));
+                let others = (0..).zip(&state.clients).filter(|(other, _)| *other != index);
+                client.others_completed =
+                    others.map(|(other, client)| u16::from(client.completed) << (2 * other)).sum();
+                out.send(Envelope::new(envelope.to(), (index as u8 + 1) % self.servers, GET, 0));
             }
             (1, 1) => {
                 client.completed = 2;
-                client.read = letter.content() as u8;
+                client.read_value = envelope.content() as u8;
             }
             _ => {}
         }
@@ -177,66 +184,71 @@ impl<S: RegisterService, const SERVERS: usize, const ROOM: usize> Model for Regi
     type Choice = Envelope;
 
     fn starts(&self) -> Vec<Self::State> {
-        let mut letters = Envelopes { len: 0, letters: [Envelope::default(); ROOM] };
+        let mut in_flight = Envelopes { len: 0, envelopes: [Envelope::default(); ROOM] };
         for client in 0..self.clients {
-            letters.insert(Envelope::new(self.servers + client, client % self.servers, PUT, 0));
+            in_flight.insert(Envelope::new(self.servers + client, client % self.servers, PUT, 0));
         }
-        let (servers, clients) = ([S::Server::default(); SERVERS], [Client::default(); MOST_CLIENTS]);
-        vec![State { servers, clients, letters, is_not_linearizable: false }]
+        let (servers, clients) = ([S::Server::default(); SERVERS], [Client::default(); MAX_CLIENTS]);
+        vec![State { servers, clients, in_flight, is_not_linearizable: false }]
     }
 
     fn fingerprint(&self, state: &Self::State) -> u64 {
         let mut digest = StateHasher::new(None);
         state.servers[..usize::from(self.servers)].iter().for_each(|server| server.hash(&mut digest));
-        for Client { completed, read, seen } in &state.clients[..usize::from(self.clients)] {
+        for Client { completed, read_value: read, others_completed: seen } in
+            &state.clients[..usize::from(self.clients)]
+        {
             digest.mix(u64::from(*completed) | u64::from(*read) << 8 | u64::from(*seen) << 16);
         }
-        digest.mix(u64::from(state.letters.len));
-        for pair in state.letters.all().chunks(2) {
-            digest.mix(pair.iter().fold(0, |word, letter| word << 32 | u64::from(letter.0)));
+        digest.mix(u64::from(state.in_flight.len));
+        for pair in state.in_flight.as_slice().chunks(2) {
+            digest.mix(pair.iter().fold(0, |word, envelope| word << 32 | u64::from(envelope.0)));
         }
         digest.finish()
     }
 
     fn choices(&self, state: &Self::State, choices: &mut Vec<Envelope>) {
-        let letters = state.letters.all();
+        let in_flight = state.in_flight.as_slice();
         // Copies stand side by side, and are one choice.
         choices.extend(
-            (0..).zip(letters).filter(|(at, _)| *at == 0 || letters[at - 1] != letters[*at]).map(|(_, letter)| letter),
+            (0..)
+                .zip(in_flight)
+                .filter(|(at, _)| *at == 0 || in_flight[at - 1] != in_flight[*at])
+                .map(|(_, envelope)| envelope),
         );
     }
 
-    fn after(&self, state: &Self::State, letter: Envelope) -> Option<Self::State> {
-        let to = usize::from(letter.to());
+    fn after(&self, state: &Self::State, envelope: Envelope) -> Option<Self::State> {
+        let to = usize::from(envelope.to());
         let mut next;
-        let out = if letter.to() < self.servers {
+        let out = if envelope.to() < self.servers {
             let (mut server, mut out) = (state.servers[to], Outbox::default());
-            self.service.upon(letter.to(), &mut server, letter, &mut out);
-            if self.search_options.elide && out.len == 0 && server == state.servers[to] {
+            self.service.upon_message(envelope.to(), &mut server, envelope, &mut out);
+            if self.search_options.skips_ignored && out.len == 0 && server == state.servers[to] {
                 return None;
             }
             next = *state;
             next.servers[to] = server;
             out
         } else {
-            let place = to - usize::from(self.servers);
-            let (client, out) = self.client_upon(place, state, letter);
-            if self.search_options.elide && client == state.clients[place] {
+            let index = to - usize::from(self.servers);
+            let (client, out) = self.deliver_to_client(index, state, envelope);
+            if self.search_options.skips_ignored && client == state.clients[index] {
                 return None;
             }
             next = *state;
-            next.clients[place] = client;
-            if client.completed == 2 && state.clients[place].completed == 1 {
+            next.clients[index] = client;
+            if client.completed == 2 && state.clients[index].completed == 1 {
                 next.is_not_linearizable = !is_linearizable(&next.clients[..usize::from(self.clients)]);
             }
             out
         };
-        if !self.search_options.repeats {
-            next.letters.remove(letter);
+        if !self.search_options.redelivers {
+            next.in_flight.remove(envelope);
         }
-        for sent in &out.letters[..usize::from(out.len)] {
-            if !self.search_options.repeats || next.letters.all().binary_search(sent).is_err() {
-                next.letters.insert(*sent);
+        for sent in &out.envelopes[..usize::from(out.len)] {
+            if !self.search_options.redelivers || next.in_flight.as_slice().binary_search(sent).is_err() {
+                next.in_flight.insert(*sent);
             }
         }
         Some(next)
@@ -254,7 +266,7 @@ impl<S: RegisterService, const SERVERS: usize, const ROOM: usize> Model for Regi
 }
 
 /// The value that a client writes.
-pub fn own_value(client: u8, servers: u8) -> u8 {
+pub fn value_of_client(client: u8, servers: u8) -> u8 {
     client - servers + 1
 }
 
@@ -262,31 +274,39 @@ pub fn own_value(client: u8, servers: u8) -> u8 {
 /// written.
 fn is_linearizable(clients: &[Client]) -> bool {
     // Two bits for each client: its write, its read. Writes all begin at once, so nothing need come before them.
-    let write = |place: usize| 1u16 << (2 * place);
-    let (mut due, mut before) = (0, [0u16; MOST_CLIENTS]);
-    for (place, client) in (0..).zip(clients) {
-        due |= [0, 1, 3][usize::from(client.completed)] << (2 * place);
-        let both =
-            (0..clients.len()).map(|other| [0, 1, 3][usize::from(client.seen >> (2 * other) & 3)] << (2 * other));
-        before[place] = both.sum::<u16>() | write(place);
+    let write = |index: usize| 1u16 << (2 * index);
+    let (mut required, mut predecessors) = (0, [0u16; MAX_CLIENTS]);
+    for (index, client) in (0..).zip(clients) {
+        required |= [0, 1, 3][usize::from(client.completed)] << (2 * index);
+        let both = (0..clients.len())
+            .map(|other| [0, 1, 3][usize::from(client.others_completed >> (2 * other) & 3)] << (2 * other));
+        predecessors[index] = both.sum::<u16>() | write(index);
     }
-    explains(clients, &before, due, 0, NOTHING)
+    can_extend_order(clients, &predecessors, required, 0, INITIAL_VALUE)
 }
 
-fn explains(clients: &[Client], before: &[u16; MOST_CLIENTS], due: u16, mut done: u16, value: u8) -> bool {
+fn can_extend_order(
+    clients: &[Client],
+    predecessors: &[u16; MAX_CLIENTS],
+    required: u16,
+    mut done: u16,
+    value: u8,
+) -> bool {
     // A read that fits here changes nothing: it may as well come now. Another may wait for just that.
     let reads = |done: u16| {
-        let fits = |place: usize| {
-            due & !done & 2 << (2 * place) != 0 && clients[place].read == value && before[place] & !done == 0
+        let fits = |index: usize| {
+            required & !done & 2 << (2 * index) != 0
+                && clients[index].read_value == value
+                && predecessors[index] & !done == 0
         };
-        (0..clients.len()).filter(|place| fits(*place)).fold(0, |reads, place| reads | 2u16 << (2 * place))
+        (0..clients.len()).filter(|index| fits(*index)).fold(0, |reads, index| reads | 2u16 << (2 * index))
     };
     while reads(done) != 0 {
         done |= reads(done);
     }
-    due & !done == 0
-        || (0..clients.len()).any(|place| {
-            let write = 1u16 << (2 * place);
-            done & write == 0 && explains(clients, before, due, done | write, place as u8 + 1)
+    required & !done == 0
+        || (0..clients.len()).any(|index| {
+            let write = 1u16 << (2 * index);
+            done & write == 0 && can_extend_order(clients, predecessors, required, done | write, index as u8 + 1)
         })
 }

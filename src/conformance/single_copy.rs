@@ -1,11 +1,11 @@
 //! A register of which every server has a copy of its own: correct with one server, and with no more.
 
-use super::register::{Envelope, GET, GET_OK, Outbox, PUT, PUT_OK, Register, RegisterService, own_value};
+use super::register::{Envelope, GET, GET_OK, Outbox, PUT, PUT_OK, Register, RegisterService, value_of_client};
 
-pub const MOST_SERVERS: usize = 4;
+pub const MAX_SERVERS: usize = 4;
 
 /// Four messages of a client that are all kept where they can arrive again, and a read's answer has up to seven values.
-pub type SingleCopyRegister = Register<SingleCopy, MOST_SERVERS, 64>;
+pub type SingleCopyRegister = Register<SingleCopy, MAX_SERVERS, 64>;
 
 pub struct SingleCopy {
     pub servers: u8,
@@ -15,13 +15,13 @@ impl RegisterService for SingleCopy {
     /// The value.
     type Server = u8;
 
-    fn upon(&self, me: u8, value: &mut u8, letter: Envelope, out: &mut Outbox) {
-        match letter.kind() {
+    fn upon_message(&self, me: u8, value: &mut u8, envelope: Envelope, out: &mut Outbox) {
+        match envelope.kind() {
             PUT => {
-                *value = own_value(letter.from(), self.servers);
-                out.send(Envelope::new(me, letter.from(), PUT_OK, 0));
+                *value = value_of_client(envelope.from(), self.servers);
+                out.send(Envelope::new(me, envelope.from(), PUT_OK, 0));
             }
-            GET => out.send(Envelope::new(me, letter.from(), GET_OK, u32::from(*value))),
+            GET => out.send(Envelope::new(me, envelope.from(), GET_OK, u32::from(*value))),
             _ => {}
         }
     }

@@ -6,10 +6,10 @@
 //!
 //! Source: J. Gray and L. Lamport, "Consensus on Transaction Commit", ACM Transactions on Database Systems 31(1), 2006.
 
-use super::model::{Model, members, scatter};
+use super::model::{Model, bit_indices, splitmix64};
 
 /// Greatest number of resource managers that fit into one word of the fingerprint.
-pub const MOST: u32 = 15;
+pub const MAX_MANAGERS: u32 = 15;
 
 pub struct TwoPhaseCommit {
     managers: u8,
@@ -24,9 +24,9 @@ pub struct State {
     committed: u16,
     aborted: u16,
     /// "Prepared" was sent.
-    sent: u16,
+    prepared_sent: u16,
     /// "Prepared" was received.
-    noted: u16,
+    prepared_received: u16,
     decision: Decision,
 }
 
@@ -42,9 +42,9 @@ pub enum Decision {
 pub enum Choice {
     Commit,
     Abort,
-    Note(u8),
+    ReceivePrepared(u8),
     Prepare(u8),
-    GiveUp(u8),
+    ChooseToAbort(u8),
     LearnCommit(u8),
     LearnAbort(u8),
 }
@@ -54,7 +54,7 @@ impl TwoPhaseCommit {
         TwoPhaseCommit { managers: managers as u8, symmetry }
     }
 
-    fn all(&self) -> u16 {
+    fn all_managers(&self) -> u16 {
         (1 << self.managers) - 1
     }
 }
@@ -66,8 +66,8 @@ impl State {
         let (low, high) = (self.prepared | self.aborted, self.committed | self.aborted);
         u64::from(low)
             | u64::from(high) << 15
-            | u64::from(self.sent) << 30
-            | u64::from(self.noted) << 45
+            | u64::from(self.prepared_sent) << 30
+            | u64::from(self.prepared_received) << 45
             | (self.decision as u64) << 60
     }
 
@@ -77,13 +77,14 @@ impl State {
         let bits = self.bits();
         let mut counts = [0u8; 16];
         for manager in 0..managers {
-            let own = bits >> manager;
-            counts[(own & 1 | own >> 14 & 2 | own >> 28 & 4 | own >> 42 & 8) as usize] += 1;
+            let manager_bits = bits >> manager;
+            counts[(manager_bits & 1 | manager_bits >> 14 & 2 | manager_bits >> 28 & 4 | manager_bits >> 42 & 8)
+                as usize] += 1;
         }
         let mut sorted = self.decision as u64;
-        for (own, count) in (0..).zip(counts) {
+        for (manager_bits, count) in (0..).zip(counts) {
             for _ in 0..count {
-                sorted = sorted << 4 | own;
+                sorted = sorted << 4 | manager_bits;
             }
         }
         sorted
@@ -99,21 +100,23 @@ impl Model for TwoPhaseCommit {
     }
 
     fn fingerprint(&self, state: &State) -> u64 {
-        scatter(if self.symmetry { state.sorted_bits(self.managers) } else { state.bits() })
+        splitmix64(if self.symmetry { state.sorted_bits(self.managers) } else { state.bits() })
     }
 
     fn choices(&self, state: &State, choices: &mut Vec<Choice>) {
-        let working = self.all() & !(state.prepared | state.committed | state.aborted);
+        let working = self.all_managers() & !(state.prepared | state.committed | state.aborted);
         match state.decision {
             Decision::None => {
-                choices.extend((state.noted == self.all()).then_some(Choice::Commit));
+                choices.extend((state.prepared_received == self.all_managers()).then_some(Choice::Commit));
                 choices.push(Choice::Abort);
-                choices.extend(members(state.sent.into()).map(Choice::Note));
+                choices.extend(bit_indices(state.prepared_sent.into()).map(Choice::ReceivePrepared));
             }
             Decision::Commit => choices.extend((0..self.managers).map(Choice::LearnCommit)),
             Decision::Abort => choices.extend((0..self.managers).map(Choice::LearnAbort)),
         }
-        choices.extend(members(working.into()).flat_map(|own| [Choice::Prepare(own), Choice::GiveUp(own)]));
+        choices.extend(
+            bit_indices(working.into()).flat_map(|manager| [Choice::Prepare(manager), Choice::ChooseToAbort(manager)]),
+        );
     }
 
     fn after(&self, state: &State, choice: Choice) -> Option<State> {
@@ -121,19 +124,19 @@ impl Model for TwoPhaseCommit {
         match choice {
             Choice::Commit => next.decision = Decision::Commit,
             Choice::Abort => next.decision = Decision::Abort,
-            Choice::Note(own) => next.noted |= 1 << own,
-            Choice::Prepare(own) => {
-                next.prepared |= 1 << own;
-                next.sent |= 1 << own;
+            Choice::ReceivePrepared(manager) => next.prepared_received |= 1 << manager,
+            Choice::Prepare(manager) => {
+                next.prepared |= 1 << manager;
+                next.prepared_sent |= 1 << manager;
             }
-            Choice::GiveUp(own) => next.aborted |= 1 << own,
-            Choice::LearnCommit(own) => {
-                next.committed |= 1 << own;
+            Choice::ChooseToAbort(manager) => next.aborted |= 1 << manager,
+            Choice::LearnCommit(manager) => {
+                next.committed |= 1 << manager;
                 next.prepared &= !next.committed;
                 next.aborted &= !next.committed;
             }
-            Choice::LearnAbort(own) => {
-                next.aborted |= 1 << own;
+            Choice::LearnAbort(manager) => {
+                next.aborted |= 1 << manager;
                 next.prepared &= !next.aborted;
                 next.committed &= !next.aborted;
             }
@@ -149,7 +152,7 @@ impl Model for TwoPhaseCommit {
     fn commute(&self, _: &State, one: Choice, other: Choice) -> bool {
         match (one.manager(), other.manager()) {
             (Some(one), Some(other)) => one != other,
-            (None, None) => matches!((one, other), (Choice::Note(_), Choice::Note(_))),
+            (None, None) => matches!((one, other), (Choice::ReceivePrepared(_), Choice::ReceivePrepared(_))),
             _ => true,
         }
     }
@@ -159,10 +162,11 @@ impl Choice {
     /// Resource manager that makes the choice; `None` for the transaction manager.
     fn manager(self) -> Option<u8> {
         match self {
-            Choice::Commit | Choice::Abort | Choice::Note(_) => None,
-            Choice::Prepare(own) | Choice::GiveUp(own) | Choice::LearnCommit(own) | Choice::LearnAbort(own) => {
-                Some(own)
-            }
+            Choice::Commit | Choice::Abort | Choice::ReceivePrepared(_) => None,
+            Choice::Prepare(manager)
+            | Choice::ChooseToAbort(manager)
+            | Choice::LearnCommit(manager)
+            | Choice::LearnAbort(manager) => Some(manager),
         }
     }
 }

@@ -16,39 +16,42 @@ pub struct ModelListing {
     pub options: &'static [(&'static str, &'static [&'static str])],
 }
 
-const CLIENTS: (&str, RangeInclusive<u32>, Option<u32>) = ("clients", 1..=register::MOST_CLIENTS as u32, None);
+const CLIENTS: (&str, RangeInclusive<u32>, Option<u32>) = ("clients", 1..=register::MAX_CLIENTS as u32, None);
 const ELISION: (&str, &[&str]) = ("elision", &["yes", "no"]);
 
 pub const MODELS: [ModelListing; 9] = [
     ModelListing {
         id: "two-phase-commit",
-        sizes: &[("resource managers", 1..=two_phase_commit::MOST, None)],
+        sizes: &[("resource managers", 1..=two_phase_commit::MAX_MANAGERS, None)],
         options: &[("symmetry", &["no", "yes"])],
     },
     ModelListing {
         id: "single-copy-register",
-        sizes: &[CLIENTS, ("servers", 1..=single_copy::MOST_SERVERS as u32, Some(1))],
+        sizes: &[CLIENTS, ("servers", 1..=single_copy::MAX_SERVERS as u32, Some(1))],
         options: &[ELISION, ("network", &["unordered", "duplicating"]), ("stale", &["refused", "accepted"])],
     },
-    ModelListing { id: "abd", sizes: &[CLIENTS, ("servers", 2..=abd::MOST_SERVERS as u32, None)], options: &[ELISION] },
+    ModelListing { id: "abd", sizes: &[CLIENTS, ("servers", 2..=abd::MAX_SERVERS as u32, None)], options: &[ELISION] },
     ModelListing { id: "paxos", sizes: &[CLIENTS], options: &[ELISION] },
     ModelListing {
         id: "ping-pong",
-        sizes: &[("highest count", 1..=ping_pong::MOST, None)],
+        sizes: &[("highest count", 1..=ping_pong::MAX_COUNT, None)],
         options: &[("loss", &["yes", "no"])],
     },
-    ModelListing { id: "chang-roberts", sizes: &[("processes", 1..=chang_roberts::MOST, None)], options: &[] },
+    ModelListing { id: "chang-roberts", sizes: &[("processes", 1..=chang_roberts::MAX_PROCESSES, None)], options: &[] },
     ModelListing {
         id: "lamport-mutex",
-        sizes: &[("processes", 1..=lamport_mutex::MOST, None), ("highest clock", 1..=lamport_mutex::MOST_CLOCK, None)],
+        sizes: &[
+            ("processes", 1..=lamport_mutex::MAX_PROCESSES, None),
+            ("highest clock", 1..=lamport_mutex::MAX_CLOCK, None),
+        ],
         options: &[],
     },
     ModelListing { id: "alternating-bit", sizes: &[], options: &[] },
-    ModelListing { id: "echo", sizes: &[("processes", 2..=echo::MOST, None)], options: &[] },
+    ModelListing { id: "echo", sizes: &[("processes", 2..=echo::MAX_PROCESSES, None)], options: &[] },
 ];
 
 /// The options of the search itself.
-const SEARCH: &[&str] = &["order", "sleep", "depth", "states", "megabytes"];
+const SEARCH_OPTIONS: &[&str] = &["order", "sleep", "depth", "states", "megabytes"];
 
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum ModelRequestError {
@@ -62,16 +65,16 @@ pub enum ModelRequestError {
     TooMany { model: &'static str, given: String },
     #[error("{model}: {one} clients with {two} servers send more messages than a state has room for")]
     Together { model: &'static str, one: u32, two: u32 },
-    #[error("{model}: there is no option “{given}”; there are {}", known(model))]
+    #[error("{model}: there is no option “{given}”; there are {}", option_names(model))]
     Option { model: &'static str, given: String },
     #[error("{option} is {known}, not “{given}”")]
     Value { option: String, known: String, given: String },
 }
 
-fn known(model: &str) -> String {
-    let offer = MODELS.iter().find(|offer| offer.id == model);
-    let own = offer.into_iter().flat_map(|offer| offer.options).map(|(name, _)| *name);
-    own.chain(SEARCH.iter().copied()).collect::<Vec<_>>().join(", ")
+fn option_names(model: &str) -> String {
+    let listing = MODELS.iter().find(|listing| listing.id == model);
+    let own = listing.into_iter().flat_map(|listing| listing.options).map(|(name, _)| *name);
+    own.chain(SEARCH_OPTIONS.iter().copied()).collect::<Vec<_>>().join(", ")
 }
 
 /// A model as it was asked for.
@@ -89,39 +92,39 @@ impl ModelRequest<'_> {
     }
 }
 
-pub fn read<'a>(words: &[&'a str]) -> Result<ModelRequest<'a>, ModelRequestError> {
-    let name = words.first().copied().unwrap_or_default();
-    let offer = MODELS
+pub fn parse_request<'a>(args: &[&'a str]) -> Result<ModelRequest<'a>, ModelRequestError> {
+    let name = args.first().copied().unwrap_or_default();
+    let listing = MODELS
         .iter()
-        .find(|offer| offer.id == name)
+        .find(|listing| listing.id == name)
         .ok_or_else(|| ModelRequestError::Model { given: name.to_owned() })?;
-    let model = offer.id;
+    let model = listing.id;
     let (mut sizes, mut options, mut given) = ([1; 2], Vec::new(), Vec::new());
-    for &word in words.iter().skip(1) {
+    for &word in args.iter().skip(1) {
         match word.split_once('=') {
             Some(option) => options.push(option),
             None => given.push(word),
         }
     }
-    for (place, (size, range, usual)) in offer.sizes.iter().enumerate() {
+    for (index, (size, range, default)) in listing.sizes.iter().enumerate() {
         let (least, most) = (*range.start(), *range.end());
-        sizes[place] = match given.get(place) {
+        sizes[index] = match given.get(index) {
             Some(given) => given
                 .parse()
                 .ok()
                 .filter(|number| range.contains(number))
                 .ok_or_else(|| ModelRequestError::Size { model, size, least, most, given: (*given).to_owned() })?,
-            None => usual.ok_or(ModelRequestError::Missing { model, size })?,
+            None => default.ok_or(ModelRequestError::Missing { model, size })?,
         };
     }
-    if let Some(&given) = given.get(offer.sizes.len()) {
+    if let Some(&given) = given.get(listing.sizes.len()) {
         return Err(ModelRequestError::TooMany { model, given: given.to_owned() });
     }
     for (option, value) in &options {
-        let values = offer.options.iter().find(|(name, _)| name == option).map(|(_, values)| values);
+        let values = listing.options.iter().find(|(name, _)| name == option).map(|(_, values)| values);
         match values {
-            Some(values) if !values.contains(value) => return Err(refused(option, &values.join(" or "), value)),
-            None if !SEARCH.contains(option) => {
+            Some(values) if !values.contains(value) => return Err(invalid_value(option, &values.join(" or "), value)),
+            None if !SEARCH_OPTIONS.contains(option) => {
                 return Err(ModelRequestError::Option { model, given: (*option).to_owned() });
             }
             _ => {}
@@ -131,25 +134,25 @@ pub fn read<'a>(words: &[&'a str]) -> Result<ModelRequest<'a>, ModelRequestError
 }
 
 /// Order and limits of the search.
-pub fn search_options(words: &[&str]) -> Result<(SearchOrder, SearchLimits), ModelRequestError> {
-    let words = read(words)?;
-    let number = |option: &str, usual: u32, most: u32| match words.option(option) {
-        None => Ok(usual),
+pub fn search_options(args: &[&str]) -> Result<(SearchOrder, SearchLimits), ModelRequestError> {
+    let args = parse_request(args)?;
+    let number = |option: &str, default: u32, most: u32| match args.option(option) {
+        None => Ok(default),
         Some(given) => given
             .parse()
             .ok()
             .filter(|number| (1..=most).contains(number))
-            .ok_or_else(|| refused(option, &format!("a number from 1 to {most}"), given)),
+            .ok_or_else(|| invalid_value(option, &format!("a number from 1 to {most}"), given)),
     };
-    let order = match words.option("order") {
+    let order = match args.option("order") {
         None | Some("breadth") => SearchOrder::Breadth,
         Some("deepening") => SearchOrder::Deepening,
-        Some(given) => return Err(refused("order", "breadth or deepening", given)),
+        Some(given) => return Err(invalid_value("order", "breadth or deepening", given)),
     };
-    let sleep = match words.option("sleep") {
+    let sleep = match args.option("sleep") {
         None | Some("no") => false,
         Some("yes") => true,
-        Some(given) => return Err(refused("sleep", "yes or no", given)),
+        Some(given) => return Err(invalid_value("sleep", "yes or no", given)),
     };
     let megabytes = number("megabytes", 2_000, 1_000_000)? as usize;
     let limits = SearchLimits {
@@ -162,6 +165,6 @@ pub fn search_options(words: &[&str]) -> Result<(SearchOrder, SearchLimits), Mod
     Ok((order, limits))
 }
 
-fn refused(option: &str, known: &str, given: &str) -> ModelRequestError {
+fn invalid_value(option: &str, known: &str, given: &str) -> ModelRequestError {
     ModelRequestError::Value { option: option.to_owned(), known: known.to_owned(), given: given.to_owned() }
 }

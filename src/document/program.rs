@@ -9,10 +9,10 @@ use crate::program_run::{default_plan, plan_title};
 impl Document {
     /// Document of the run that a program begins with. The error lists the mistakes in the order of their places.
     pub fn of_program(text: &str) -> Result<Document, Vec<Mistake>> {
-        let program = program::read(text)?;
+        let program = program::parse_program(text)?;
         let plan = default_plan(&program);
         let title: String = plan_title(&program, &plan).chars().take(MAX_TITLE).collect();
-        Ok(Document::of_plan(program::ALGORITHM, &title, plan))
+        Ok(Document::of_plan(program::ALGORITHM_ID, &title, plan))
     }
 }
 

@@ -13,8 +13,8 @@ use super::indexed::{ClientOperation, HistoryEvent, IndexedHistory, StateTable};
 use super::operation::History;
 use super::order::PartialOrder;
 use super::reads_from::{ReadsFromChoices, reads_from_choices};
-use super::search::{AnswerProbe, MAX_PROBED_STATES, OrderSearchResult, SearchBudget, SearchItem, search};
-use super::session_guarantees::{SessionGuarantees, program_order, search_item, view};
+use super::search::{AnswerProbe, MAX_PROBED_STATES, OrderSearchResult, SearchBudget, SearchItem, search_order};
+use super::session_guarantees::{SessionGuarantees, client_view, program_order, search_item};
 use super::spec::SequentialSpec;
 use crate::model::escape_controls;
 
@@ -46,7 +46,7 @@ impl ConsistencyModel {
     ];
 
     pub fn named(name: &str) -> Option<ConsistencyModel> {
-        ConsistencyModel::ALL.into_iter().find(|(known, _)| *known == name).map(|(_, consistency)| consistency)
+        ConsistencyModel::ALL.into_iter().find(|(candidate, _)| *candidate == name).map(|(_, consistency)| consistency)
     }
 }
 
@@ -102,26 +102,28 @@ pub struct HistoryReport {
     pub steps: u64,
 }
 
-/// Checks a history. `initial` is the value at first, if it is not the usual one; `go_on` is asked now and then.
+/// Checks a history. `initial` is the value at first, if it is not the usual one; `should_continue` is asked now and then.
 pub fn check(
     history: &History,
     model: SequentialSpec,
     initial: Option<&Datum>,
     consistency: ConsistencyModel,
     limits: HistoryLimits,
-    go_on: &mut dyn FnMut() -> bool,
+    should_continue: &mut dyn FnMut() -> bool,
 ) -> Result<HistoryReport, HistoryError> {
     let indexed = IndexedHistory::new(history, model, initial)?;
-    let budget = SearchBudget::new(limits.steps, limits.memory, go_on);
+    let budget = SearchBudget::new(limits.steps, limits.memory, should_continue);
     let mut checker = Checker { history, states: StateTable::new(&indexed.initial), indexed, budget };
     let verdict = match consistency {
-        ConsistencyModel::Linearizable => checker.linearizable(),
-        ConsistencyModel::Sequential => {
-            checker.without_real_time(&|checker, known| checker.sequential(known), "in one order")
-        }
+        ConsistencyModel::Linearizable => checker.check_linearizable(),
+        ConsistencyModel::Sequential => checker
+            .check_without_real_time(&|checker, known_answers| checker.check_sequential(known_answers), "in one order"),
         ConsistencyModel::Session(guarantees) => {
-            let rule = rule(guarantees);
-            checker.without_real_time(&|checker, known| checker.session(guarantees, known), &rule)
+            let rule = rule_text(guarantees);
+            checker.check_without_real_time(
+                &|checker, known_answers| checker.check_session(guarantees, known_answers),
+                &rule,
+            )
         }
     };
     Ok(HistoryReport { verdict, steps: checker.budget.steps })
@@ -134,23 +136,23 @@ pub fn broken_guarantees(
     model: SequentialSpec,
     initial: Option<&Datum>,
     limits: HistoryLimits,
-    go_on: &mut dyn FnMut() -> bool,
+    should_continue: &mut dyn FnMut() -> bool,
 ) -> Result<(Vec<SessionGuarantees>, Vec<SessionGuarantees>), HistoryError> {
     let indexed = IndexedHistory::new(history, model, initial)?;
-    let budget = SearchBudget::new(limits.steps, limits.memory, go_on);
+    let budget = SearchBudget::new(limits.steps, limits.memory, should_continue);
     let mut checker = Checker { history, states: StateTable::new(&indexed.initial), indexed, budget };
-    let (mut broken, mut open): (Vec<SessionGuarantees>, Vec<SessionGuarantees>) = (Vec::new(), Vec::new());
+    let (mut broken, mut undecided): (Vec<SessionGuarantees>, Vec<SessionGuarantees>) = (Vec::new(), Vec::new());
     for set in SessionGuarantees::sets() {
         if broken.iter().any(|part| set.has(*part)) {
             continue;
         }
-        match checker.session(set, u32::MAX) {
-            Answer::Yes(_) => {}
-            Answer::No => broken.push(set),
-            Answer::Unknown => open.push(set),
+        match checker.check_session(set, u32::MAX) {
+            Attempt::Allowed(_) => {}
+            Attempt::Refused => broken.push(set),
+            Attempt::Undecided => undecided.push(set),
         }
     }
-    Ok((broken, open))
+    Ok((broken, undecided))
 }
 
 /// The steps of a first search of one of several objects, and how many times as many the next one may take.
@@ -159,10 +161,10 @@ const ROUND_GROWTH: u64 = 8;
 /// Number of operations that can be scanned for the cost of one step of a search.
 const OPERATIONS_PER_STEP: u64 = 8;
 
-enum Answer {
-    Yes(Vec<ClientView>),
-    No,
-    Unknown,
+enum Attempt {
+    Allowed(Vec<ClientView>),
+    Refused,
+    Undecided,
 }
 
 struct Checker<'a> {
@@ -179,11 +181,11 @@ impl Checker<'_> {
         order: PartialOrder,
         probe: Option<&mut AnswerProbe>,
     ) -> OrderSearchResult {
-        search(&self.indexed, &mut self.states, items, order, &mut self.budget, probe)
+        search_order(&self.indexed, &mut self.states, items, order, &mut self.budget, probe)
     }
 
     /// Forgets the states of earlier searches where they have become too many: one object's are nothing to the others.
-    fn forget(&mut self) {
+    fn clear_states_if_full(&mut self) {
         if self.states.is_full() {
             self.states = StateTable::new(&self.indexed.initial);
         }
@@ -191,79 +193,86 @@ impl Checker<'_> {
 
     /// Each object by itself: what holds for each holds for all of them together (Herlihy, Wing 1990, theorem 1). All get a
     /// few steps first, and what is undecided then gets more each time, so a hard one does not hide what is plain of another.
-    fn linearizable(&mut self) -> HistoryVerdict {
-        let parts = self.indexed.events_of_objects();
-        let (mut orders, mut refusal, mut share) = (Vec::new(), None::<Inconsistency>, FIRST_ROUND_STEPS);
-        let mut open: Vec<&Vec<HistoryEvent>> = parts.iter().collect();
+    fn check_linearizable(&mut self) -> HistoryVerdict {
+        let events_by_object = self.indexed.events_of_objects();
+        let (mut orders, mut refusal, mut round_steps) = (Vec::new(), None::<Inconsistency>, FIRST_ROUND_STEPS);
+        let mut undecided: Vec<&Vec<HistoryEvent>> = events_by_object.iter().collect();
         loop {
             // The last one may take all that is left.
-            share = if open.len() > 1 { share } else { self.budget.max_steps };
+            round_steps = if undecided.len() > 1 { round_steps } else { self.budget.max_steps };
             let mut harder = Vec::new();
-            for part in open {
-                self.forget();
-                let (items, order) = self.prefix(part);
-                self.budget.limit(self.budget.steps.saturating_add(share));
+            for events in undecided {
+                self.clear_states_if_full();
+                let (items, order) = self.real_time_items(events);
+                self.budget.set_limit(self.budget.steps.saturating_add(round_steps));
                 let found = self.search(&items, order, None);
-                self.budget.limit(u64::MAX);
+                self.budget.set_limit(u64::MAX);
                 match found {
                     OrderSearchResult::Order(order) => orders.push(order),
-                    OrderSearchResult::Undecided => harder.push(part),
-                    OrderSearchResult::Nothing { furthest } => {
-                        let found = self.shortest(part, furthest);
+                    OrderSearchResult::Undecided => harder.push(events),
+                    OrderSearchResult::NoOrder { barriers_passed } => {
+                        let found = self.shortest_refusal(events, barriers_passed);
                         if refusal.as_ref().is_none_or(|other| found.prefix < other.prefix) {
                             refusal = Some(found);
                         }
                     }
                 }
             }
-            open = harder;
-            if open.is_empty() || refusal.is_some() || self.budget.is_exhausted || share >= self.budget.max_steps {
+            undecided = harder;
+            if undecided.is_empty()
+                || refusal.is_some()
+                || self.budget.is_exhausted
+                || round_steps >= self.budget.max_steps
+            {
                 break;
             }
-            share = share.saturating_mul(ROUND_GROWTH);
+            round_steps = round_steps.saturating_mul(ROUND_GROWTH);
         }
         match refusal {
             Some(refusal) => {
-                HistoryVerdict::Refused(Inconsistency { shortest: refusal.shortest && open.is_empty(), ..refusal })
+                HistoryVerdict::Refused(Inconsistency { shortest: refusal.shortest && undecided.is_empty(), ..refusal })
             }
-            None if open.is_empty() => {
-                HistoryVerdict::Allowed(vec![ClientView { client: None, order: self.merged(&orders) }])
+            None if undecided.is_empty() => {
+                HistoryVerdict::Allowed(vec![ClientView { client: None, order: self.merge_orders(&orders) }])
             }
             None => HistoryVerdict::Undecided,
         }
     }
 
-    fn prefix(&self, events: &[HistoryEvent]) -> (Vec<SearchItem>, PartialOrder) {
-        real_time(&self.indexed, events, &|operation, answered| item_in_prefix(&self.indexed, operation, answered))
+    fn real_time_items(&self, events: &[HistoryEvent]) -> (Vec<SearchItem>, PartialOrder) {
+        real_time_order(&self.indexed, events, &|operation, answered| {
+            item_in_prefix(&self.indexed, operation, answered)
+        })
     }
 
     /// An order in real time that explains the first answers, if there is one and it is soon found. It keeps to each client's order
     /// and puts every update before the answers that come from it, so it is an order for every weaker model.
-    fn linearization(&mut self, known: u32) -> Option<Vec<u32>> {
-        let before = self.budget.share(8);
+    fn try_linearization(&mut self, known_answers: u32) -> Option<Vec<u32>> {
+        let before = self.budget.limit_to_fraction(8);
         let mut orders = Vec::new();
         for events in self.indexed.events_of_objects() {
-            let (items, order) =
-                real_time(&self.indexed, &events, &|operation, _| search_item(&self.indexed, operation, true, known));
+            let (items, order) = real_time_order(&self.indexed, &events, &|operation, _| {
+                search_item(&self.indexed, operation, true, known_answers)
+            });
             let OrderSearchResult::Order(order) = self.search(&items, order, None) else { break };
             orders.push(order);
         }
-        self.budget.limit(before);
-        (orders.len() == self.indexed.objects as usize).then(|| self.merged(&orders))
+        self.budget.set_limit(before);
+        (orders.len() == self.indexed.object_count as usize).then(|| self.merge_orders(&orders))
     }
 
     /// The shortest prefix of an object's events that is refused. All orders of the first `furthest` answers were tried,
     /// and none lets the next one in; but what is answered later was held to its answer in them, while in the prefix
     /// it is open. So that is where to begin.
-    fn shortest(&mut self, part: &[HistoryEvent], furthest: u32) -> Inconsistency {
-        let ends: Vec<usize> = (0..part.len()).filter(|place| part[*place].1).collect();
+    fn shortest_refusal(&mut self, events: &[HistoryEvent], furthest: u32) -> Inconsistency {
+        let ends: Vec<usize> = (0..events.len()).filter(|index| events[*index].1).collect();
         let (mut low, mut high) = (furthest as usize, ends.len() - 1);
         let (mut next, mut refusing_probe, mut shortest) = (low, None, true);
         while low < high || refusing_probe.is_none() {
-            let mut probe = AnswerProbe { operation: part[ends[next]].0, ..AnswerProbe::default() };
-            let (items, order) = self.prefix(&part[..=ends[next]]);
+            let mut probe = AnswerProbe { operation: events[ends[next]].0, ..AnswerProbe::default() };
+            let (items, order) = self.real_time_items(&events[..=ends[next]]);
             match self.search(&items, order, Some(&mut probe)) {
-                OrderSearchResult::Nothing { .. } => {
+                OrderSearchResult::NoOrder { .. } => {
                     high = next;
                     refusing_probe = Some(probe);
                 }
@@ -275,8 +284,8 @@ impl Checker<'_> {
             }
             next = low + high.saturating_sub(low) / 2;
         }
-        let operation = part[ends[high]].0;
-        let why = self.why(operation, refusing_probe);
+        let operation = events[ends[high]].0;
+        let why = self.explain_refusal(operation, refusing_probe);
         self.refusal(operation, shortest, why)
     }
 
@@ -285,20 +294,20 @@ impl Checker<'_> {
         Inconsistency { operation, prefix: answer.map_or(self.history.events, |answer| answer + 1), shortest, why }
     }
 
-    fn why(&self, operation: u32, probe: Option<AnswerProbe>) -> String {
+    fn explain_refusal(&self, operation: u32, probe: Option<AnswerProbe>) -> String {
         let described = self.describe(operation);
         let Some(probe) = probe else {
             return format!("{described}: no order of the operations up to this answer explains all answers.");
         };
-        if probe.fitted || probe.states.is_empty() {
+        if probe.fitted || probe.rejecting_states.is_empty() {
             return format!("{described}: wherever this fits, another answer, given earlier, does not.");
         }
         let states = probe
-            .states
+            .rejecting_states
             .iter()
             .take(MAX_PROBED_STATES - 1)
             .map(|state| self.indexed.describe(self.states.get(*state), &self.history.clients));
-        let more = if probe.states.len() == MAX_PROBED_STATES { " or others" } else { "" };
+        let more = if probe.rejecting_states.len() == MAX_PROBED_STATES { " or others" } else { "" };
         let states = states.collect::<Vec<_>>().join(" or ");
         format!(
             "{described}: between its call and its answer the {} could only be {states}{more}.",
@@ -318,7 +327,7 @@ impl Checker<'_> {
 
     /// One order of all objects' operations. In its own order, each operation takes effect at its call, or when the one
     /// before it does, whichever is later; put together by these moments they still keep to real time.
-    fn merged(&self, orders: &[Vec<u32>]) -> Vec<u32> {
+    fn merge_orders(&self, orders: &[Vec<u32>]) -> Vec<u32> {
         let mut at: Vec<Vec<u32>> = vec![Vec::new(); self.indexed.events.len()];
         for order in orders {
             let mut moment = 0;
@@ -330,164 +339,165 @@ impl Checker<'_> {
         at.concat()
     }
 
-    fn sequential(&mut self, known: u32) -> Answer {
-        if let Some(order) = self.linearization(known) {
-            return Answer::Yes(vec![ClientView { client: None, order }]);
+    fn check_sequential(&mut self, known_answers: u32) -> Attempt {
+        if let Some(order) = self.try_linearization(known_answers) {
+            return Attempt::Allowed(vec![ClientView { client: None, order }]);
         }
-        let (items, order) = program_order(&self.indexed, self.history.clients.len(), known);
+        let (items, order) = program_order(&self.indexed, self.history.clients.len(), known_answers);
         match self.search(&items, order, None) {
-            OrderSearchResult::Order(order) => Answer::Yes(vec![ClientView { client: None, order }]),
-            OrderSearchResult::Nothing { .. } => Answer::No,
-            OrderSearchResult::Undecided => Answer::Unknown,
+            OrderSearchResult::Order(order) => Attempt::Allowed(vec![ClientView { client: None, order }]),
+            OrderSearchResult::NoOrder { .. } => Attempt::Refused,
+            OrderSearchResult::Undecided => Attempt::Undecided,
         }
     }
 
-    fn session(&mut self, guarantees: SessionGuarantees, known: u32) -> Answer {
-        if let Some(order) = self.linearization(known) {
+    fn check_session(&mut self, guarantees: SessionGuarantees, known_answers: u32) -> Attempt {
+        if let Some(order) = self.try_linearization(known_answers) {
             let seen = |client: u32| {
                 let mine = |operation: u32| {
                     self.indexed.operation(operation).is_some_and(|invocation| invocation.client == client)
                 };
-                let seen = |operation: &u32| search_item(&self.indexed, *operation, mine(*operation), known).is_some();
+                let seen =
+                    |operation: &u32| search_item(&self.indexed, *operation, mine(*operation), known_answers).is_some();
                 ClientView { client: Some(client), order: order.iter().copied().filter(seen).collect() }
             };
-            return Answer::Yes((0..self.history.clients.len() as u32).map(seen).collect());
+            return Attempt::Allowed((0..self.history.clients.len() as u32).map(seen).collect());
         }
         let count = self.indexed.operations.len();
         let mut sources = vec![Vec::new(); count];
         if !guarantees.has(SessionGuarantees::WRITES_FOLLOW_READS) {
-            return self.views(guarantees, known, &sources);
+            return self.find_views(guarantees, known_answers, &sources);
         }
         // Without asking where answers come from, it is quick; and often that is refused already.
         let rest = SessionGuarantees::EACH
             .into_iter()
             .filter(|(one, ..)| *one != SessionGuarantees::WRITES_FOLLOW_READS && guarantees.has(*one));
         let rest = rest.fold(SessionGuarantees::default(), |all, (one, ..)| all | one);
-        match self.views(rest, known, &sources) {
-            Answer::Yes(_) => {}
+        match self.find_views(rest, known_answers, &sources) {
+            Attempt::Allowed(_) => {}
             other => return other,
         }
         // Every combination of ways in which the answers can have come about.
-        let mut open: Vec<(usize, ReadsFromChoices, usize)> = Vec::new();
+        let mut ambiguous: Vec<(usize, ReadsFromChoices, usize)> = Vec::new();
         for (operation, source) in sources.iter_mut().enumerate() {
-            if self.indexed.rank[operation].is_none_or(|rank| rank >= known) {
+            if self.indexed.answer_rank[operation].is_none_or(|rank| rank >= known_answers) {
                 continue;
             }
             if !self.budget.charge(1 + count as u64 / OPERATIONS_PER_STEP) {
-                return Answer::Unknown;
+                return Attempt::Undecided;
             }
             match reads_from_choices(&self.indexed, operation as u32) {
-                None => return Answer::Unknown,
-                Some(ways) if ways.is_empty() => return Answer::No,
-                Some(mut ways) if ways.len() == 1 => *source = ways.remove(0),
-                Some(ways) => {
-                    source.clone_from(&ways[0]);
-                    open.push((operation, ways, 0));
+                None => return Attempt::Undecided,
+                Some(choices) if choices.is_empty() => return Attempt::Refused,
+                Some(mut choices) if choices.len() == 1 => *source = choices.remove(0),
+                Some(choices) => {
+                    source.clone_from(&choices[0]);
+                    ambiguous.push((operation, choices, 0));
                 }
             }
         }
         let mut unknown = false;
         loop {
-            match self.views(guarantees, known, &sources) {
-                Answer::No => {}
-                Answer::Unknown if self.budget.is_exhausted => return Answer::Unknown,
-                Answer::Unknown => unknown = true,
+            match self.find_views(guarantees, known_answers, &sources) {
+                Attempt::Refused => {}
+                Attempt::Undecided if self.budget.is_exhausted => return Attempt::Undecided,
+                Attempt::Undecided => unknown = true,
                 yes => return yes,
             }
-            if !self.budget.step() {
-                return Answer::Unknown;
+            if !self.budget.charge_step() {
+                return Attempt::Undecided;
             }
             // The next combination, as an odometer counts.
-            let Some(turn) = open.iter().rposition(|(_, ways, way)| way + 1 < ways.len()) else {
-                return if unknown { Answer::Unknown } else { Answer::No };
+            let Some(digit) = ambiguous.iter().rposition(|(_, choices, chosen)| chosen + 1 < choices.len()) else {
+                return if unknown { Attempt::Undecided } else { Attempt::Refused };
             };
-            for (place, (operation, ways, way)) in open.iter_mut().enumerate().skip(turn) {
-                *way = if place == turn { *way + 1 } else { 0 };
-                sources[*operation].clone_from(&ways[*way]);
+            for (index, (operation, choices, chosen)) in ambiguous.iter_mut().enumerate().skip(digit) {
+                *chosen = if index == digit { *chosen + 1 } else { 0 };
+                sources[*operation].clone_from(&choices[*chosen]);
             }
         }
     }
 
-    fn views(&mut self, guarantees: SessionGuarantees, known: u32, sources: &[Vec<u32>]) -> Answer {
+    fn find_views(&mut self, guarantees: SessionGuarantees, known_answers: u32, sources: &[Vec<u32>]) -> Attempt {
         let clients = self.history.clients.len();
         let mut views = Vec::new();
         let mut unknown = false;
         for client in 0..clients as u32 {
             if !self.budget.charge(1 + self.indexed.operations.len() as u64 / OPERATIONS_PER_STEP) {
-                return Answer::Unknown;
+                return Attempt::Undecided;
             }
-            let (items, order) = view(&self.indexed, client, clients, guarantees, known, sources);
+            let (items, order) = client_view(&self.indexed, client, clients, guarantees, known_answers, sources);
             if !order.is_acyclic() {
-                return Answer::No;
+                return Attempt::Refused;
             }
             match self.search(&items, order, None) {
                 OrderSearchResult::Order(order) => views.push(ClientView { client: Some(client), order }),
-                OrderSearchResult::Nothing { .. } => return Answer::No,
+                OrderSearchResult::NoOrder { .. } => return Attempt::Refused,
                 OrderSearchResult::Undecided => unknown = true,
             }
         }
-        if unknown { Answer::Unknown } else { Answer::Yes(views) }
+        if unknown { Attempt::Undecided } else { Attempt::Allowed(views) }
     }
 
     /// Asks of all operations for a few steps, then of each object's alone, and again with ever more steps: what is refused of
     /// one object is refused of all.
-    fn without_real_time(&mut self, ask: &dyn Fn(&mut Self, u32) -> Answer, rule: &str) -> HistoryVerdict {
-        let objects = u64::from(self.indexed.objects);
-        let mut share = if objects > 1 { FIRST_ROUND_STEPS } else { u64::MAX };
+    fn check_without_real_time(&mut self, attempt: &dyn Fn(&mut Self, u32) -> Attempt, rule: &str) -> HistoryVerdict {
+        let objects = u64::from(self.indexed.object_count);
+        let mut round_steps = if objects > 1 { FIRST_ROUND_STEPS } else { u64::MAX };
         loop {
-            self.forget();
-            self.budget.limit(self.budget.steps.saturating_add(share));
-            let found = ask(self, u32::MAX);
-            self.budget.limit(u64::MAX);
+            self.clear_states_if_full();
+            self.budget.set_limit(self.budget.steps.saturating_add(round_steps));
+            let found = attempt(self, u32::MAX);
+            self.budget.set_limit(u64::MAX);
             match found {
-                Answer::Yes(views) => return HistoryVerdict::Allowed(views),
-                Answer::No => return HistoryVerdict::Refused(self.fewest_refused_answers(ask, rule)),
-                Answer::Unknown if self.budget.is_exhausted || share >= self.budget.max_steps => {
+                Attempt::Allowed(views) => return HistoryVerdict::Allowed(views),
+                Attempt::Refused => return HistoryVerdict::Refused(self.fewest_refused_answers(attempt, rule)),
+                Attempt::Undecided if self.budget.is_exhausted || round_steps >= self.budget.max_steps => {
                     return HistoryVerdict::Undecided;
                 }
-                Answer::Unknown => {}
+                Attempt::Undecided => {}
             }
             let all = self.indexed.operations.clone();
-            for object in 0..self.indexed.objects {
-                self.budget.limit(self.budget.steps + share / objects);
+            for object in 0..self.indexed.object_count {
+                self.budget.set_limit(self.budget.steps + round_steps / objects);
                 if !self.budget.charge(all.len() as u64 / OPERATIONS_PER_STEP) {
                     break;
                 }
-                self.forget();
+                self.clear_states_if_full();
                 let only = |invocation: &Option<ClientOperation>| {
                     invocation.clone().filter(|invocation| invocation.object == object)
                 };
                 self.indexed.operations = all.iter().map(only).collect();
-                if matches!(ask(self, u32::MAX), Answer::No) {
-                    self.budget.limit(u64::MAX);
+                if matches!(attempt(self, u32::MAX), Attempt::Refused) {
+                    self.budget.set_limit(u64::MAX);
                     return HistoryVerdict::Refused(Inconsistency {
                         shortest: false,
-                        ..self.fewest_refused_answers(ask, rule)
+                        ..self.fewest_refused_answers(attempt, rule)
                     });
                 }
             }
             self.indexed.operations = all;
-            share = share.saturating_mul(ROUND_GROWTH);
+            round_steps = round_steps.saturating_mul(ROUND_GROWTH);
         }
     }
 
     /// Smallest refused prefix: a refused history is checked again with ever fewer answers, because fewer are easier to
     /// explain.
-    fn fewest_refused_answers(&mut self, ask: &dyn Fn(&mut Self, u32) -> Answer, rule: &str) -> Inconsistency {
+    fn fewest_refused_answers(&mut self, attempt: &dyn Fn(&mut Self, u32) -> Attempt, rule: &str) -> Inconsistency {
         // With `low` answers it is allowed, with `high` it is refused.
-        let (mut low, mut high, mut shortest) = (0, self.indexed.answered.len(), true);
+        let (mut low, mut high, mut shortest) = (0, self.indexed.answer_order.len(), true);
         while low + 1 < high {
             let middle = low + (high - low) / 2;
-            match ask(self, middle as u32) {
-                Answer::Yes(_) => low = middle,
-                Answer::No => high = middle,
-                Answer::Unknown => {
+            match attempt(self, middle as u32) {
+                Attempt::Allowed(_) => low = middle,
+                Attempt::Refused => high = middle,
+                Attempt::Undecided => {
                     shortest = false;
                     break;
                 }
             }
         }
-        let operation = self.indexed.answered[high - 1];
+        let operation = self.indexed.answer_order[high - 1];
         let why = format!(
             "{}: with the answers before it, no way to see the operations {rule} explains it.",
             self.describe(operation)
@@ -498,16 +508,16 @@ impl Checker<'_> {
 
 /// The parts of operations in a prefix of a history. Those without an answer there are open, and may have happened or not.
 fn item_in_prefix(indexed: &IndexedHistory, operation: u32, answered: bool) -> Option<SearchItem> {
-    let could_change = indexed.operation(operation)?.on_object.could_change();
+    let could_change = indexed.operation(operation)?.on_object.could_update();
     (answered || could_change).then_some(SearchItem { operation, required: answered, checks_answer: answered })
 }
 
 /// The operations of one object and which of them must come before which: those that were answered before others were
-/// called. Each answer is a silent node. `part` is told whether an operation is answered here.
-fn real_time(
+/// called. Each answer is a silent node. `item_of` is told whether an operation is answered here.
+fn real_time_order(
     indexed: &IndexedHistory,
     events: &[HistoryEvent],
-    part: &dyn Fn(u32, bool) -> Option<SearchItem>,
+    item_of: &dyn Fn(u32, bool) -> Option<SearchItem>,
 ) -> (Vec<SearchItem>, PartialOrder) {
     let mut numbers = vec![None; indexed.operations.len()];
     let mut items = Vec::new();
@@ -516,7 +526,7 @@ fn real_time(
         for (operation, _) in events.iter().filter(|(_, answer)| *answer == answered) {
             let number = &mut numbers[*operation as usize];
             if number.is_none()
-                && let Some(item) = part(*operation, answered)
+                && let Some(item) = item_of(*operation, answered)
             {
                 *number = Some(items.len() as u32);
                 items.push(item);
@@ -528,16 +538,16 @@ fn real_time(
     for (operation, answer) in events {
         let Some(number) = numbers[*operation as usize] else { continue };
         if *answer {
-            last = Some(order.all([number].into_iter().chain(last)));
+            last = Some(order.add_barrier([number].into_iter().chain(last)));
         } else if let Some(last) = last {
-            order.edge(last, number);
+            order.add_edge(last, number);
         }
     }
     (items, order)
 }
 
 /// A set of guarantees in a sentence.
-fn rule(guarantees: SessionGuarantees) -> String {
+fn rule_text(guarantees: SessionGuarantees) -> String {
     match guarantees {
         SessionGuarantees::CAUSAL => "in causal order".to_owned(),
         SessionGuarantees::PRAM => "each client's in its own order".to_owned(),

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use super::number::is_number;
+use super::number::is_canonical_decimal;
 use crate::model::escape_controls;
 
 /// A value as it stands in a file. A number with a fraction, or beyond 64 bits, is a text in the shortest form: `1.5`. So is a
@@ -22,12 +22,12 @@ impl fmt::Display for Datum {
             Datum::Nil => f.write_str("nil"),
             Datum::Truth(truth) => write!(f, "{truth}"),
             Datum::Number(number) => write!(f, "{number}"),
-            Datum::Text(text) if is_number(text) => f.write_str(text),
+            Datum::Text(text) if is_canonical_decimal(text) => f.write_str(text),
             Datum::Text(text) => write!(f, "“{}”", escape_controls(text)),
             Datum::List(items) => {
                 f.write_str("[")?;
-                for (place, item) in items.iter().enumerate() {
-                    write!(f, "{}{item}", if place > 0 { " " } else { "" })?;
+                for (index, item) in items.iter().enumerate() {
+                    write!(f, "{}{item}", if index > 0 { " " } else { "" })?;
                 }
                 f.write_str("]")
             }

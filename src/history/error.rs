@@ -8,7 +8,7 @@ use thiserror::Error;
 pub enum HistoryError {
     #[error("it is larger than the limit of {limit} bytes")]
     Large { limit: usize },
-    #[error("no operation of a client is in it{}", others(*skipped))]
+    #[error("no operation of a client is in it{}", skipped_suffix(*skipped))]
     Empty { skipped: u32 },
     #[error("it is neither Jepsen's log or EDN, nor Porcupine's format, nor JSON")]
     UnknownFormat,
@@ -44,7 +44,7 @@ pub enum HistoryError {
     Initial { model: &'static str, wanted: &'static str },
 }
 
-fn others(entries: u32) -> String {
+fn skipped_suffix(entries: u32) -> String {
     match entries {
         0 => String::new(),
         entries => format!(", only {} of another kind", counted(entries as usize, "entry", "entries")),

@@ -3,14 +3,16 @@
 use super::datum::Datum;
 use super::error::HistoryError;
 use super::operation::{History, Operation, OperationOutcome};
-use super::spec::{EMPTY, NIL, ObjectOperation, OperationKind, SequentialSpec, ValueId, number_of, number_to};
+use super::spec::{
+    EMPTY_TEXT, NIL, ObjectOperation, OperationKind, SequentialSpec, ValueId, decode_counter, encode_counter,
+};
 use super::tables::Interner;
 use crate::model::{Set, digest_of, escape_controls};
 
 /// Greatest size of all distinct states together, in 32-bit words.
-const MAX_WORDS: usize = 64 << 20;
+const MAX_STATE_WORDS: usize = 64 << 20;
 /// Greatest length of the description of a state, in characters.
-const MAX_DESCRIPTION: usize = 48;
+const MAX_DESCRIPTION_CHARS: usize = 48;
 
 /// Event: the operation, and whether it is its answer.
 pub type HistoryEvent = (u32, bool);
@@ -27,16 +29,16 @@ pub struct ClientOperation {
 pub struct IndexedHistory {
     pub model: SequentialSpec,
     pub operations: Vec<Option<ClientOperation>>,
-    pub objects: u32,
+    pub object_count: u32,
     pub values: Vec<Datum>,
     pub initial: Vec<u32>,
     /// In the order in which they happened.
     pub events: Vec<HistoryEvent>,
     /// Operations in the order of their answers, and for each its place there.
-    pub answered: Vec<u32>,
-    pub rank: Vec<Option<u32>>,
+    pub answer_order: Vec<u32>,
+    pub answer_rank: Vec<Option<u32>>,
     /// For each value the updates that put it somewhere, in the order of their calls.
-    pub put: Vec<Vec<u32>>,
+    pub writers: Vec<Vec<u32>>,
 }
 
 impl IndexedHistory {
@@ -45,31 +47,32 @@ impl IndexedHistory {
         model: SequentialSpec,
         initial: Option<&Datum>,
     ) -> Result<IndexedHistory, HistoryError> {
-        let mut values = Values::default();
-        values.number(&Datum::Nil);
-        values.number(&Datum::Text(String::new()));
+        let mut values = ValueTable::default();
+        values.intern(&Datum::Nil);
+        values.intern(&Datum::Text(String::new()));
         let initial = initial_state(model, initial, &mut values)?;
         let mut on_objects = Vec::with_capacity(history.operations.len());
         for operation in &history.operations {
             on_objects.push(object_operation(model, operation, &mut values)?);
         }
         // A set is one object for each element, unless somebody asks for all of them.
-        let whole = on_objects.iter().flatten().any(|on_object| matches!(on_object, ObjectOperation::Elements(_)));
-        let mut objects = Values::default();
+        let reads_whole_set =
+            on_objects.iter().flatten().any(|on_object| matches!(on_object, ObjectOperation::ReadSet(_)));
+        let mut objects = ValueTable::default();
         let each = history.operations.iter().zip(on_objects).map(|(operation, on_object)| {
             let on_object = on_object?;
             let element = match on_object {
                 ObjectOperation::Add(value, _)
                 | ObjectOperation::Remove(value, _)
                 | ObjectOperation::Contains(value, _)
-                    if !whole =>
+                    if !reads_whole_set =>
                 {
                     value
                 }
                 _ => NIL,
             };
             let key = operation.key.clone().unwrap_or(Datum::Nil);
-            let object = objects.number(&Datum::List(vec![key, Datum::Number(element.into())]));
+            let object = objects.intern(&Datum::List(vec![key, Datum::Number(element.into())]));
             Some(ClientOperation { on_object, client: operation.client, object })
         });
         let operations: Vec<Option<ClientOperation>> = each.collect();
@@ -80,21 +83,31 @@ impl IndexedHistory {
                 events[answer as usize] = (number as u32, true);
             }
         }
-        let answered: Vec<u32> = events.iter().filter(|(_, answer)| *answer).map(|(number, _)| *number).collect();
-        let mut rank = vec![None; operations.len()];
-        for (place, number) in answered.iter().enumerate() {
-            rank[*number as usize] = Some(place as u32);
+        let answer_order: Vec<u32> = events.iter().filter(|(_, answer)| *answer).map(|(number, _)| *number).collect();
+        let mut answer_rank = vec![None; operations.len()];
+        for (index, number) in answer_order.iter().enumerate() {
+            answer_rank[*number as usize] = Some(index as u32);
         }
         let objects = objects.all.len() as u32;
-        let mut put = vec![Vec::new(); values.all.len()];
+        let mut writers = vec![Vec::new(); values.all.len()];
         for (number, invocation) in (0..).zip(&operations) {
             let on_object =
-                invocation.as_ref().map(|invocation| &invocation.on_object).filter(|on_object| on_object.changes());
-            if let Some(value) = on_object.and_then(ObjectOperation::puts) {
-                put[value as usize].push(number);
+                invocation.as_ref().map(|invocation| &invocation.on_object).filter(|on_object| on_object.is_update());
+            if let Some(value) = on_object.and_then(ObjectOperation::written_value) {
+                writers[value as usize].push(number);
             }
         }
-        Ok(IndexedHistory { model, operations, objects, values: values.all, initial, events, answered, rank, put })
+        Ok(IndexedHistory {
+            model,
+            operations,
+            object_count: objects,
+            values: values.all,
+            initial,
+            events,
+            answer_order,
+            answer_rank,
+            writers,
+        })
     }
 
     pub fn operation(&self, operation: u32) -> Option<&ClientOperation> {
@@ -103,7 +116,7 @@ impl IndexedHistory {
 
     /// The events of each object.
     pub fn events_of_objects(&self) -> Vec<Vec<HistoryEvent>> {
-        let mut parts = vec![Vec::new(); self.objects as usize];
+        let mut parts = vec![Vec::new(); self.object_count as usize];
         for event in &self.events {
             if let Some(invocation) = self.operation(event.0) {
                 parts[invocation.object as usize].push(*event);
@@ -116,7 +129,7 @@ impl IndexedHistory {
     pub fn describe(&self, state: &[u32], clients: &[String]) -> String {
         let value = |value: &ValueId| self.values[*value as usize].to_string();
         let list = || format!("[{}]", state.iter().map(value).collect::<Vec<_>>().join(" "));
-        let mut said = match self.model {
+        let mut description = match self.model {
             SequentialSpec::Register | SequentialSpec::CasRegister => value(&state[0]),
             SequentialSpec::Kv => {
                 let pieces = state.iter().map(|piece| match &self.values[*piece as usize] {
@@ -126,57 +139,61 @@ impl IndexedHistory {
                 format!("“{}”", pieces.collect::<String>())
             }
             SequentialSpec::Queue | SequentialSpec::Stack | SequentialSpec::Set | SequentialSpec::AppendLog => list(),
-            SequentialSpec::Counter => number_of(state).to_string(),
+            SequentialSpec::Counter => decode_counter(state).to_string(),
             SequentialSpec::Mutex => match state[0].checked_sub(1).and_then(|client| clients.get(client as usize)) {
                 Some(client) => format!("held by {client}"),
                 None => "free".to_owned(),
             },
         };
-        if let Some((end, _)) = said.char_indices().nth(MAX_DESCRIPTION) {
-            said.truncate(end);
-            said.push('…');
+        if let Some((end, _)) = description.char_indices().nth(MAX_DESCRIPTION_CHARS) {
+            description.truncate(end);
+            description.push('…');
         }
-        said
+        description
     }
 }
 
 /// Values by number.
 #[derive(Default)]
-struct Values {
+struct ValueTable {
     all: Vec<Datum>,
     index: Interner,
 }
 
-impl Values {
-    fn number(&mut self, value: &Datum) -> ValueId {
-        let Values { all, index } = self;
-        let number = index.number(digest_of(value), all.len() as u32, |known| all[known as usize] == *value);
+impl ValueTable {
+    fn intern(&mut self, value: &Datum) -> ValueId {
+        let ValueTable { all, index } = self;
+        let number = index.intern(digest_of(value), all.len() as u32, |known| all[known as usize] == *value);
         if number as usize == all.len() {
             all.push(value.clone());
         }
         number
     }
 
-    fn numbers(&mut self, list: &[Datum]) -> Vec<ValueId> {
-        list.iter().map(|value| self.number(value)).collect()
+    fn intern_all(&mut self, list: &[Datum]) -> Vec<ValueId> {
+        list.iter().map(|value| self.intern(value)).collect()
     }
 }
 
-fn initial_state(model: SequentialSpec, given: Option<&Datum>, values: &mut Values) -> Result<Vec<u32>, HistoryError> {
+fn initial_state(
+    model: SequentialSpec,
+    given: Option<&Datum>,
+    values: &mut ValueTable,
+) -> Result<Vec<u32>, HistoryError> {
     let refused = |wanted| Err(HistoryError::Initial { model: model.name(), wanted });
     Ok(match (model, given) {
         (SequentialSpec::Register | SequentialSpec::CasRegister, given) => {
-            vec![values.number(given.unwrap_or(&Datum::Nil))]
+            vec![values.intern(given.unwrap_or(&Datum::Nil))]
         }
         (SequentialSpec::Kv, None) => Vec::new(),
         (SequentialSpec::Kv, Some(Datum::Text(text))) if text.is_empty() => Vec::new(),
-        (SequentialSpec::Kv, Some(text @ Datum::Text(_))) => vec![values.number(text)],
+        (SequentialSpec::Kv, Some(text @ Datum::Text(_))) => vec![values.intern(text)],
         (SequentialSpec::Kv, Some(_)) => return refused("is a text"),
         (SequentialSpec::Counter, given) => {
             let mut state = Vec::new();
             match given {
-                None => number_to(0, &mut state),
-                Some(Datum::Number(number)) => number_to(*number, &mut state),
+                None => encode_counter(0, &mut state),
+                Some(Datum::Number(number)) => encode_counter(*number, &mut state),
                 Some(_) => return refused("is a number"),
             }
             state
@@ -220,9 +237,9 @@ fn check_against_model(model: SequentialSpec, operation: &Operation) -> Result<(
 }
 
 /// Elements that a read of a set has answered, ascending. The error says what the answer should have been.
-fn set_elements(answer: &Datum, values: &mut Values) -> Result<Vec<ValueId>, &'static str> {
+fn set_elements(answer: &Datum, values: &mut ValueTable) -> Result<Vec<ValueId>, &'static str> {
     let Datum::List(list) = answer else { return Err("a list of values") };
-    let set: Set<ValueId> = values.numbers(list).into_iter().collect();
+    let set: Set<ValueId> = values.intern_all(list).into_iter().collect();
     if set.len() < list.len() {
         return Err("a list in which no element stands twice");
     }
@@ -233,7 +250,7 @@ fn set_elements(answer: &Datum, values: &mut Values) -> Result<Vec<ValueId>, &'s
 fn object_operation(
     model: SequentialSpec,
     operation: &Operation,
-    values: &mut Values,
+    values: &mut ValueTable,
 ) -> Result<Option<ObjectOperation>, HistoryError> {
     check_against_model(model, operation)?;
     let Operation { function, argument, outcome, line, answer_line, .. } = operation;
@@ -244,49 +261,52 @@ fn object_operation(
         OperationOutcome::Ok(answer) => answer.as_ref(),
         OperationOutcome::Fail | OperationOutcome::Open => None,
     };
-    let nothing = || match argument {
+    let expect_no_argument = || match argument {
         Datum::Nil => Ok(()),
         _ => Err(bad_argument("nothing")),
     };
-    let something = |values: &mut Values| match argument {
+    let expect_argument = |values: &mut ValueTable| match argument {
         Datum::Nil => Err(bad_argument("a value that is not nil")),
-        value => Ok(values.number(value)),
+        value => Ok(values.intern(value)),
     };
     // An update may answer whether it changed anything; some files repeat its argument instead.
-    let truth = || match answer {
+    let bool_answer = || match answer {
         None | Some(Datum::Nil) => Ok(None),
-        Some(Datum::Truth(truth)) => Ok(Some(*truth)),
+        Some(Datum::Truth(bool_answer)) => Ok(Some(*bool_answer)),
         Some(other) if other == argument => Ok(None),
         Some(_) => Err(bad_answer("true or false")),
     };
     let on_object = match (model, function) {
         (SequentialSpec::Register | SequentialSpec::CasRegister, OperationKind::Read) => {
-            nothing()?;
-            ObjectOperation::Read(answer.map(|value| values.number(value)))
+            expect_no_argument()?;
+            ObjectOperation::Read(answer.map(|value| values.intern(value)))
         }
-        (_, OperationKind::Write) => ObjectOperation::Write(values.number(argument)),
+        (_, OperationKind::Write) => ObjectOperation::Write(values.intern(argument)),
         (_, OperationKind::Cas) => match argument {
             Datum::List(pair) if pair.len() == 2 => {
                 // One that took effect without failing may still answer that it found another value.
-                let done = matches!(outcome, OperationOutcome::Ok(_)).then(|| answer != Some(&Datum::Truth(false)));
-                ObjectOperation::Cas { from: values.number(&pair[0]), to: values.number(&pair[1]), done }
+                let succeeded =
+                    matches!(outcome, OperationOutcome::Ok(_)).then(|| answer != Some(&Datum::Truth(false)));
+                ObjectOperation::Cas { from: values.intern(&pair[0]), to: values.intern(&pair[1]), succeeded }
             }
             _ => return Err(bad_argument("two values, [from to]")),
         },
         (_, OperationKind::Get) => {
-            nothing()?;
+            expect_no_argument()?;
             // A key that was never written has the empty text.
-            ObjectOperation::Get(answer.map(|value| if *value == Datum::Nil { EMPTY } else { values.number(value) }))
+            ObjectOperation::Get(
+                answer.map(|value| if *value == Datum::Nil { EMPTY_TEXT } else { values.intern(value) }),
+            )
         }
-        (_, OperationKind::Put) => ObjectOperation::Put(something(values)?),
+        (_, OperationKind::Put) => ObjectOperation::Put(expect_argument(values)?),
         (SequentialSpec::Kv, OperationKind::Append) => match argument {
-            Datum::Text(_) => ObjectOperation::Append(something(values)?),
+            Datum::Text(_) => ObjectOperation::Append(expect_argument(values)?),
             _ => return Err(bad_argument("a text")),
         },
-        (_, OperationKind::Enqueue | OperationKind::Push) => ObjectOperation::Insert(something(values)?),
+        (_, OperationKind::Enqueue | OperationKind::Push) => ObjectOperation::Insert(expect_argument(values)?),
         (_, OperationKind::Dequeue | OperationKind::Pop) => {
-            nothing()?;
-            let taken = answer.map(|value| values.number(value));
+            expect_no_argument()?;
+            let taken = answer.map(|value| values.intern(value));
             if *function == OperationKind::Pop {
                 ObjectOperation::TakeLast(taken)
             } else {
@@ -294,43 +314,43 @@ fn object_operation(
             }
         }
         (SequentialSpec::Counter, OperationKind::Add) => match argument {
-            Datum::Number(by) => ObjectOperation::Count(*by),
+            Datum::Number(by) => ObjectOperation::AddToCounter(*by),
             _ => return Err(bad_argument("a whole number")),
         },
         (SequentialSpec::Counter, _) => {
-            nothing()?;
-            ObjectOperation::Total(match answer {
+            expect_no_argument()?;
+            ObjectOperation::ReadCounter(match answer {
                 None => None,
                 Some(Datum::Number(number)) => Some(*number),
                 Some(_) => return Err(bad_answer("a whole number")),
             })
         }
-        (_, OperationKind::Add) => ObjectOperation::Add(something(values)?, truth()?),
-        (_, OperationKind::Remove) => ObjectOperation::Remove(something(values)?, truth()?),
-        (_, OperationKind::Contains) => ObjectOperation::Contains(something(values)?, truth()?),
+        (_, OperationKind::Add) => ObjectOperation::Add(expect_argument(values)?, bool_answer()?),
+        (_, OperationKind::Remove) => ObjectOperation::Remove(expect_argument(values)?, bool_answer()?),
+        (_, OperationKind::Contains) => ObjectOperation::Contains(expect_argument(values)?, bool_answer()?),
         (_, OperationKind::Acquire | OperationKind::Release) => {
-            nothing()?;
+            expect_no_argument()?;
             if *function == OperationKind::Acquire { ObjectOperation::Acquire } else { ObjectOperation::Release }
         }
         (SequentialSpec::Set, _) => {
-            nothing()?;
-            ObjectOperation::Elements(answer.map(|list| set_elements(list, values)).transpose().map_err(bad_answer)?)
+            expect_no_argument()?;
+            ObjectOperation::ReadSet(answer.map(|list| set_elements(list, values)).transpose().map_err(bad_answer)?)
         }
         (_, OperationKind::Append) => {
-            let place = match answer {
+            let index = match answer {
                 Some(answer) if answer == argument => None,
                 None | Some(Datum::Nil) => None,
-                Some(Datum::Number(place)) => Some(*place),
+                Some(Datum::Number(index)) => Some(*index),
                 Some(_) => return Err(bad_answer("a place")),
             };
-            ObjectOperation::Log(something(values)?, place)
+            ObjectOperation::AppendToLog(expect_argument(values)?, index)
         }
         (_, OperationKind::Read) => match (argument, answer) {
-            (Datum::Nil, None) => ObjectOperation::Entries(None),
-            (Datum::Nil, Some(Datum::List(list))) => ObjectOperation::Entries(Some(values.numbers(list))),
+            (Datum::Nil, None) => ObjectOperation::ReadLog(None),
+            (Datum::Nil, Some(Datum::List(list))) => ObjectOperation::ReadLog(Some(values.intern_all(list))),
             (Datum::Nil, Some(_)) => return Err(bad_answer("a list of values")),
-            (Datum::Number(place @ 0..), answer) => {
-                ObjectOperation::Entry(*place, answer.map(|value| values.number(value)))
+            (Datum::Number(index @ 0..), answer) => {
+                ObjectOperation::ReadLogEntry(*index, answer.map(|value| values.intern(value)))
             }
             _ => return Err(bad_argument("nothing, or a place from 0")),
         },
@@ -340,28 +360,28 @@ fn object_operation(
 
 /// States by number.
 pub struct StateTable {
-    starts: Vec<u32>,
+    offsets: Vec<u32>,
     words: Vec<u32>,
     index: Interner,
-    next: Vec<u32>,
+    scratch: Vec<u32>,
 }
 
 impl StateTable {
     /// State 0 is the initial one.
     pub fn new(initial: &[u32]) -> StateTable {
         let mut states =
-            StateTable { starts: vec![0], words: Vec::new(), index: Interner::default(), next: Vec::new() };
-        states.next.extend_from_slice(initial);
-        states.keep();
+            StateTable { offsets: vec![0], words: Vec::new(), index: Interner::default(), scratch: Vec::new() };
+        states.scratch.extend_from_slice(initial);
+        states.intern_scratch();
         states
     }
 
     pub fn get(&self, state: u32) -> &[u32] {
-        &self.words[self.starts[state as usize] as usize..self.starts[state as usize + 1] as usize]
+        &self.words[self.offsets[state as usize] as usize..self.offsets[state as usize + 1] as usize]
     }
 
     pub fn is_full(&self) -> bool {
-        self.words.len() > MAX_WORDS
+        self.words.len() > MAX_STATE_WORDS
     }
 
     /// The state after an operation, if its answer fits.
@@ -372,27 +392,28 @@ impl StateTable {
         values: &[Datum],
         state: u32,
     ) -> Option<u32> {
-        let mut next = std::mem::take(&mut self.next);
+        let mut next = std::mem::take(&mut self.scratch);
         let before = self.get(state);
         let fits = invocation.on_object.step(invocation.client, checks_answer, values, before, &mut next);
         let same = next == before;
-        self.next = next;
+        self.scratch = next;
         match (fits, same) {
             (false, _) => None,
             (true, true) => Some(state),
-            (true, false) => Some(self.keep()),
+            (true, false) => Some(self.intern_scratch()),
         }
     }
 
-    /// The number of the state in `next`.
-    fn keep(&mut self) -> u32 {
-        let StateTable { starts, words, index, next } = self;
-        let same = |known: u32| words[starts[known as usize] as usize..starts[known as usize + 1] as usize] == **next;
-        let fresh = starts.len() as u32 - 1;
-        let number = index.number(digest_of(next.as_slice()), fresh, same);
+    /// The number of the state in `scratch`.
+    fn intern_scratch(&mut self) -> u32 {
+        let StateTable { offsets, words, index, scratch } = self;
+        let same =
+            |known: u32| words[offsets[known as usize] as usize..offsets[known as usize + 1] as usize] == **scratch;
+        let fresh = offsets.len() as u32 - 1;
+        let number = index.intern(digest_of(scratch.as_slice()), fresh, same);
         if number == fresh {
-            words.extend_from_slice(next);
-            starts.push(words.len() as u32);
+            words.extend_from_slice(scratch);
+            offsets.push(words.len() as u32);
         }
         number
     }

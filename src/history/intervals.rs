@@ -1,18 +1,18 @@
 //! Reader of our own JSON: an entry for each operation, with the times of its call and its answer.
 
-use super::calls::{client, function};
+use super::calls::{client_name, operation_kind};
 use super::datum::Datum;
 use super::error::HistoryError;
 use super::operation::{History, HistoryBuilder, OperationOutcome};
 use super::parser::{Form, FormKind};
-use super::points::in_order;
+use super::points::indices_by_key;
 use super::spec::OperationKind;
-use super::time::{BILLION, time};
+use super::time::{BILLION, parse_time};
 
 pub fn read_intervals(operations: &[Form]) -> Result<History, HistoryError> {
     // Intervals are closed: at the same time calls come before answers, each in the order of the file.
     let (mut moments, count) = (Vec::with_capacity(operations.len() * 2), operations.len() as u32);
-    let mut whole = true;
+    let mut all_integers = true;
     for (number, operation) in (0..).zip(operations) {
         let line = operation.line;
         if !matches!(operation.kind, FormKind::Map(_)) {
@@ -22,39 +22,39 @@ pub fn read_intervals(operations: &[Form]) -> Result<History, HistoryError> {
             let what = "an operation should have “process”, “function”, “call” and “return”, or “process”, “type”, “f” and “value”";
             return Err(HistoryError::Syntax { line, what });
         }
-        let call = at(operation, "call")?.ok_or(HistoryError::Missing { line, field: "call" })?;
+        let call = time_field(operation, "call")?.ok_or(HistoryError::Missing { line, field: "call" })?;
         moments.push((call, number));
-        whole &= call % BILLION == 0;
-        if let Some(answer) = at(operation, "return")? {
+        all_integers &= call % BILLION == 0;
+        if let Some(answer) = time_field(operation, "return")? {
             if answer < call {
                 return Err(HistoryError::Backwards { line });
             }
             moments.push((answer, count + number));
-            whole &= answer % BILLION == 0;
+            all_integers &= answer % BILLION == 0;
         }
     }
     let mut builder = HistoryBuilder::new();
-    for moment in in_order(moments) {
+    for moment in indices_by_key(moments) {
         let answer = moment >= count;
         let operation = &operations[(moment % count) as usize];
         // Times with a fraction only say in which order all happened.
-        let at = at(operation, if answer { "return" } else { "call" })?;
-        let at = at.filter(|_| whole).and_then(|at| i64::try_from(at / BILLION).ok());
+        let at = time_field(operation, if answer { "return" } else { "call" })?;
+        let at = at.filter(|_| all_integers).and_then(|at| i64::try_from(at / BILLION).ok());
         let line = operation.line;
-        let client = client(operation.get("process").ok_or(HistoryError::Missing { line, field: "process" })?)?;
-        let datum = |name| operation.get(name).map(Form::datum);
+        let client = client_name(operation.get("process").ok_or(HistoryError::Missing { line, field: "process" })?)?;
+        let datum = |name| operation.get(name).map(Form::to_datum);
         if answer {
             let outcome = match operation.get("outcome") {
                 None => OperationOutcome::Ok(datum("result")),
-                Some(form) if form.is("ok") => OperationOutcome::Ok(datum("result")),
-                Some(form) if form.is("fail") => OperationOutcome::Fail,
-                Some(form) if form.is("info") => OperationOutcome::Open,
+                Some(form) if form.is_word("ok") => OperationOutcome::Ok(datum("result")),
+                Some(form) if form.is_word("fail") => OperationOutcome::Fail,
+                Some(form) if form.is_word("info") => OperationOutcome::Open,
                 Some(_) => return Err(HistoryError::Field { line, field: "outcome", wanted: "ok, fail or info" }),
             };
             builder.answer(&client, outcome, at, line)?;
         } else {
             let name = operation.get("function").ok_or(HistoryError::Missing { line, field: "function" })?;
-            let (function, argument) = (function(name)?, datum("argument"));
+            let (function, argument) = (operation_kind(name)?, datum("argument"));
             if function == OperationKind::Write && argument.is_none() {
                 return Err(HistoryError::Missing { line, field: "argument" });
             }
@@ -65,8 +65,8 @@ pub fn read_intervals(operations: &[Form]) -> Result<History, HistoryError> {
 }
 
 /// A time in billionths of the file's unit.
-fn at(operation: &Form, field: &'static str) -> Result<Option<i128>, HistoryError> {
+fn time_field(operation: &Form, field: &'static str) -> Result<Option<i128>, HistoryError> {
     let Some(form) = operation.get(field).filter(|form| form.kind != FormKind::Nil) else { return Ok(None) };
     let wanted = "a number, for example of nanoseconds, or a date with a time";
-    time(&form.kind).map(Some).ok_or(HistoryError::Field { line: form.line, field, wanted })
+    parse_time(&form.kind).map(Some).ok_or(HistoryError::Field { line: form.line, field, wanted })
 }

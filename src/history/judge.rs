@@ -28,12 +28,12 @@ pub fn check_order(
     order: &[u32],
 ) -> Result<Result<(), OrderError>, HistoryError> {
     let indexed = IndexedHistory::new(history, model, initial)?;
-    Ok(judged(history, &indexed, order))
+    Ok(replay_order(history, &indexed, order))
 }
 
-fn judged(history: &History, indexed: &IndexedHistory, order: &[u32]) -> Result<(), OrderError> {
+fn replay_order(history: &History, indexed: &IndexedHistory, order: &[u32]) -> Result<(), OrderError> {
     let mut states = StateTable::new(&indexed.initial);
-    let mut objects = vec![0; indexed.objects as usize];
+    let mut object_states = vec![0; indexed.object_count as usize];
     let mut seen = vec![false; indexed.operations.len()];
     // The operation with the latest call so far.
     let mut latest: Option<u32> = None;
@@ -42,9 +42,9 @@ fn judged(history: &History, indexed: &IndexedHistory, order: &[u32]) -> Result<
             Some(seen @ false) => *seen = true,
             _ => return Err(OrderError::Twice { operation }),
         }
-        let of = &history.operations[operation as usize];
+        let entry = &history.operations[operation as usize];
         if let Some(after) = latest
-            && of.answer.is_some_and(|answer| answer < history.operations[after as usize].call)
+            && entry.answer.is_some_and(|answer| answer < history.operations[after as usize].call)
         {
             return Err(OrderError::TooLate { operation, after });
         }
@@ -52,8 +52,8 @@ fn judged(history: &History, indexed: &IndexedHistory, order: &[u32]) -> Result<
             latest = Some(operation);
         }
         let Some(invocation) = indexed.operation(operation) else { continue };
-        let object = &mut objects[invocation.object as usize];
-        let Some(next) = states.step(invocation, of.answer.is_some(), &indexed.values, *object) else {
+        let object = &mut object_states[invocation.object as usize];
+        let Some(next) = states.step(invocation, entry.answer.is_some(), &indexed.values, *object) else {
             let state = indexed.describe(states.get(*object), &history.clients);
             return Err(OrderError::Answer { operation, state });
         };

@@ -1,22 +1,22 @@
 //! Jepsen's logs: `jepsen.log`, what it prints on a console, and `history.txt`. However a line begins, an operation is the same
 //! columns: `PROCESS  :type  :f  value`, and sometimes an error.
 
-use super::calls::{Call, Callers, EntryType, history};
+use super::calls::{Callers, EntryType, HistoryEntry, history};
 use super::error::HistoryError;
 use super::operation::History;
 use super::parser::FormReader;
 use crate::model::parse_timestamp;
 
 /// The columns of an operation in a line, if it has any.
-pub fn columns(line: &str) -> Option<&str> {
+pub fn operation_columns(line: &str) -> Option<&str> {
     let mut before = None::<&str>;
     let mut words = line.split_whitespace().peekable();
     while let Some(word) = words.next() {
-        let known = EntryType::named(word).is_some() && word.starts_with(':');
-        let function = words.peek().is_some_and(|next| next.starts_with(':'));
+        let is_type = EntryType::from_name(word).is_some() && word.starts_with(':');
+        let function_follows = words.peek().is_some_and(|next| next.starts_with(':'));
         if let Some(process) = before.filter(|_| word.starts_with(':')) {
             let numbered = process.parse::<i64>().is_ok();
-            if (numbered && (known || function)) || (known && function) {
+            if (numbered && (is_type || function_follows)) || (is_type && function_follows) {
                 // The process is a part of the line, so this is where it stands.
                 return Some(&line[process.as_ptr() as usize - line.as_ptr() as usize..]);
             }
@@ -35,16 +35,16 @@ fn time_before(columns: &str, line: &str) -> Option<i128> {
 /// Reads lines, each with its time if that stands beside it.
 pub fn read_log<'a>(lines: impl Iterator<Item = (Option<i128>, &'a str)>) -> Result<History, HistoryError> {
     let (mut found, mut callers, mut skipped) = (Vec::new(), Callers::default(), 0);
-    for (line, (time, words)) in (1..).zip(lines) {
-        let Some(said) = columns(words) else {
-            skipped += u32::from(!words.trim().is_empty());
+    for (line, (time, text)) in (1..).zip(lines) {
+        let Some(fields) = operation_columns(text) else {
+            skipped += u32::from(!text.trim().is_empty());
             continue;
         };
-        let mut reader = FormReader::new(said, line);
-        let mut next = |field| reader.form()?.ok_or(HistoryError::Missing { line, field });
+        let mut reader = FormReader::new(fields, line);
+        let mut next = |field| reader.next_form()?.ok_or(HistoryError::Missing { line, field });
         let (process, kind) = (next("process")?, next("type")?);
         callers.note_entry(&process, &kind);
-        found.push((process, kind, reader, time.or_else(|| time_before(said, words))));
+        found.push((process, kind, reader, time.or_else(|| time_before(fields, text))));
     }
     let mut calls = Vec::with_capacity(found.len());
     for (process, kind, mut reader, time) in found {
@@ -53,10 +53,10 @@ pub fn read_log<'a>(lines: impl Iterator<Item = (Option<i128>, &'a str)>) -> Res
             skipped += 1;
             continue;
         };
-        let kind = EntryType::of(&kind)?;
-        let mut next = |field| reader.form()?.ok_or(HistoryError::Missing { line, field });
+        let kind = EntryType::from_form(&kind)?;
+        let mut next = |field| reader.next_form()?.ok_or(HistoryError::Missing { line, field });
         let (function, value) = (next("f")?, next("value")?);
-        let mut call = Call::new(line, client, kind, Some(&function), Some(&value))?;
+        let mut call = HistoryEntry::new(line, client, kind, Some(&function), Some(&value))?;
         call.time = time;
         calls.push(call);
     }
@@ -92,9 +92,9 @@ mod tests {
             "INFO [2026-03-14 09:26:10,000] jepsen worker 4 - jepsen.util ",
             "control-1  | 09:26:10 INFO jepsen.util - ",
         ] {
-            assert_eq!(columns(&format!("{begin}{said}")), Some(said), "{begin}");
+            assert_eq!(operation_columns(&format!("{begin}{said}")), Some(said), "{begin}");
         }
-        assert_eq!(columns("jepsen.util: ann :ok :read 3"), Some("ann :ok :read 3"));
+        assert_eq!(operation_columns("jepsen.util: ann :ok :read 3"), Some("ann :ok :read 3"));
         for other in [
             "",
             "2026-03-14 09:26:59,000{GMT}\tINFO\t[main] jepsen.core: Run complete, writing",
@@ -102,7 +102,7 @@ mod tests {
             "\tat jepsen.util$timeout.invoke(util.clj:100)",
             "jepsen.core: the analysis is :ok",
         ] {
-            assert_eq!(columns(other), None, "{other}");
+            assert_eq!(operation_columns(other), None, "{other}");
         }
     }
 }

@@ -13,7 +13,7 @@ pub enum Number {
 const MAX_EXPONENT: i32 = 40;
 
 /// The number that a word is, if it is one.
-pub fn number(word: &str) -> Option<Number> {
+pub fn parse_number(word: &str) -> Option<Number> {
     if let Ok(number) = word.parse() {
         return Some(Number::Whole(number));
     }
@@ -24,12 +24,12 @@ pub fn number(word: &str) -> Option<Number> {
     // Clojure marks what is larger or more exact than usual.
     let digits = digits.strip_suffix(['N', 'M']).unwrap_or(digits);
     let (digits, power) = digits.split_once(['e', 'E']).unwrap_or((digits, "0"));
-    let (whole, part) = digits.split_once('.').unwrap_or((digits, ""));
+    let (whole, fraction) = digits.split_once('.').unwrap_or((digits, ""));
     let power = power.parse::<i32>().ok().filter(|power| power.abs() <= MAX_EXPONENT)?;
-    if whole.is_empty() || !(whole.bytes().chain(part.bytes())).all(|byte| byte.is_ascii_digit()) {
+    if whole.is_empty() || !(whole.bytes().chain(fraction.bytes())).all(|byte| byte.is_ascii_digit()) {
         return None;
     }
-    let mut all = format!("{whole}{part}");
+    let mut all = format!("{whole}{fraction}");
     let mut point = whole.len() as i32 + power;
     while point < 1 {
         all.insert(0, '0');
@@ -38,22 +38,22 @@ pub fn number(word: &str) -> Option<Number> {
     while (all.len() as i32) < point {
         all.push('0');
     }
-    let (whole, part) = all.split_at(point as usize);
-    let (whole, part) = (whole.trim_start_matches('0'), part.trim_end_matches('0'));
+    let (whole, fraction) = all.split_at(point as usize);
+    let (whole, fraction) = (whole.trim_start_matches('0'), fraction.trim_end_matches('0'));
     let whole = if whole.is_empty() { "0" } else { whole };
-    Some(match part {
+    Some(match fraction {
         "" => {
             let all = format!("{sign}{whole}");
             all.parse().map_or(Number::Decimal(all), Number::Whole)
         }
-        part => Number::Decimal(format!("{sign}{whole}.{part}")),
+        fraction => Number::Decimal(format!("{sign}{whole}.{fraction}")),
     })
 }
 
-/// Whether a text is what [`number`] makes of a number that is no [`Number::Whole`].
-pub fn is_number(text: &str) -> bool {
+/// Whether a text is what [`parse_number`] makes of a number that is no [`Number::Whole`].
+pub fn is_canonical_decimal(text: &str) -> bool {
     let begins = text.trim_start_matches('-').starts_with(|letter: char| letter.is_ascii_digit());
-    begins && number(text) == Some(Number::Decimal(text.to_owned()))
+    begins && parse_number(text) == Some(Number::Decimal(text.to_owned()))
 }
 
 #[cfg(test)]
@@ -80,9 +80,14 @@ mod tests {
             ("1e999", None),
             ("N", None),
         ] {
-            assert_eq!(number(word), found, "{word}");
+            assert_eq!(parse_number(word), found, "{word}");
         }
-        assert!(is_number("1.5") && is_number("18446744073709551615"));
-        assert!(!is_number("1.50") && !is_number("7") && !is_number("a") && !is_number(""));
+        assert!(is_canonical_decimal("1.5") && is_canonical_decimal("18446744073709551615"));
+        assert!(
+            !is_canonical_decimal("1.50")
+                && !is_canonical_decimal("7")
+                && !is_canonical_decimal("a")
+                && !is_canonical_decimal("")
+        );
     }
 }

@@ -97,32 +97,32 @@ impl HistoryBuilder {
         at: Option<i64>,
         line: u32,
     ) -> Result<(), HistoryError> {
-        let place = match self.clients.get(client) {
-            Some(place) => *place,
+        let index = match self.clients.get(client) {
+            Some(index) => *index,
             None => {
                 if self.open.len() >= MAX_CLIENTS {
                     return Err(HistoryError::ManyClients { line, limit: MAX_CLIENTS });
                 }
                 self.open.push(None);
                 self.history.clients.push(client.to_owned());
-                let place = self.open.len() as u32 - 1;
-                self.clients.insert(client.to_owned(), place);
-                place
+                let index = self.open.len() as u32 - 1;
+                self.clients.insert(client.to_owned(), index);
+                index
             }
         };
         let operations = &mut self.history.operations;
-        if let Some((open, _)) = self.open[place as usize] {
+        if let Some((open, _)) = self.open[index as usize] {
             let open = operations[open as usize].line;
             return Err(HistoryError::Overlap { line, client: client.to_owned(), open });
         }
         if operations.len() >= MAX_OPERATIONS {
             return Err(HistoryError::ManyOperations { line, limit: MAX_OPERATIONS });
         }
-        self.open[place as usize] = Some((operations.len() as u32, false));
+        self.open[index as usize] = Some((operations.len() as u32, false));
         let call = self.history.events;
         self.history.events += 1;
         operations.push(Operation {
-            client: place,
+            client: index,
             function,
             key,
             argument,
@@ -139,10 +139,10 @@ impl HistoryBuilder {
 
     /// The operation that this client has open.
     pub fn pending(&self, client: &str, line: u32) -> Result<&Operation, HistoryError> {
-        let open = self.clients.get(client).and_then(|place| self.open[*place as usize]);
+        let open = self.clients.get(client).and_then(|index| self.open[*index as usize]);
         let unmatched = || HistoryError::Unmatched { line, client: client.to_owned() };
-        let open = open.filter(|(_, over)| !over);
-        open.map(|(place, _)| &self.history.operations[place as usize]).ok_or_else(unmatched)
+        let open = open.filter(|(_, given_up)| !given_up);
+        open.map(|(index, _)| &self.history.operations[index as usize]).ok_or_else(unmatched)
     }
 
     /// The client's open operation ends. One that ends as [`OperationOutcome::Open`] stays open, and its client calls no more.
@@ -153,13 +153,13 @@ impl HistoryBuilder {
         at: Option<i64>,
         line: u32,
     ) -> Result<(), HistoryError> {
-        let client_place = self.pending(client, line)?.client as usize;
-        let Some((place, _)) = self.open[client_place].take() else { return Ok(()) };
+        let client_index = self.pending(client, line)?.client as usize;
+        let Some((index, _)) = self.open[client_index].take() else { return Ok(()) };
         if outcome == OperationOutcome::Open {
-            self.open[client_place] = Some((place, true));
+            self.open[client_index] = Some((index, true));
             return Ok(());
         }
-        let operation = &mut self.history.operations[place as usize];
+        let operation = &mut self.history.operations[index as usize];
         operation.outcome = outcome;
         operation.answer = Some(self.history.events);
         operation.answered_at = Some(at.unwrap_or(self.history.events.into()));

@@ -3,9 +3,9 @@
 
 use super::datum::Datum;
 use super::error::HistoryError;
-use super::number::{Number, number};
-use super::points::in_order;
-use super::write::datum;
+use super::number::{Number, parse_number};
+use super::points::indices_by_key;
+use super::write::write_datum;
 use crate::model::digest_of;
 
 /// Greatest depth of nested forms. A history needs four, an exception as data some more.
@@ -20,7 +20,7 @@ pub struct Form {
 #[derive(Clone, Debug, PartialEq)]
 pub enum FormKind {
     Nil,
-    Truth(bool),
+    Bool(bool),
     Number(i64),
     /// A string, a keyword, another number or any other word.
     Text(String),
@@ -33,7 +33,7 @@ impl Form {
     /// Value of a map under a name, which may be written in capitals, or as a keyword that became a text.
     pub fn get(&self, name: &str) -> Option<&Form> {
         let FormKind::Map(fields) = &self.kind else { return None };
-        fields.iter().find(|(key, _)| key.is(name)).map(|(_, value)| value)
+        fields.iter().find(|(key, _)| key.is_word(name)).map(|(_, value)| value)
     }
 
     pub fn text(&self) -> Option<&str> {
@@ -44,29 +44,29 @@ impl Form {
     }
 
     /// Whether this is a word, however it is written.
-    pub fn is(&self, word: &str) -> bool {
+    pub fn is_word(&self, word: &str) -> bool {
         self.text().is_some_and(|text| text.trim().trim_start_matches(':').eq_ignore_ascii_case(word))
     }
 
     /// Form as a value. A set becomes a list, and a map becomes a text. Both are sorted, because their own order means
     /// nothing.
-    pub fn datum(&self) -> Datum {
+    pub fn to_datum(&self) -> Datum {
         match &self.kind {
             FormKind::Nil => Datum::Nil,
-            FormKind::Truth(truth) => Datum::Truth(*truth),
+            FormKind::Bool(truth) => Datum::Truth(*truth),
             FormKind::Number(number) => Datum::Number(*number),
             FormKind::Text(text) => Datum::Text(text.clone()),
-            FormKind::List(forms) => Datum::List(forms.iter().map(Form::datum).collect()),
-            FormKind::Set(forms) => Datum::List(sorted(forms.iter().map(Form::datum).collect())),
+            FormKind::List(forms) => Datum::List(forms.iter().map(Form::to_datum).collect()),
+            FormKind::Set(forms) => Datum::List(sorted(forms.iter().map(Form::to_datum).collect())),
             FormKind::Map(fields) => {
-                let pairs = fields.iter().map(|(name, value)| Datum::List(vec![name.datum(), value.datum()]));
+                let pairs = fields.iter().map(|(name, value)| Datum::List(vec![name.to_datum(), value.to_datum()]));
                 let mut text = String::new();
                 for pair in sorted(pairs.collect()) {
                     let Datum::List(pair) = pair else { continue };
                     text += if text.is_empty() { "{" } else { ", " };
-                    datum(&pair[0], &mut text);
+                    write_datum(&pair[0], &mut text);
                     text += ": ";
-                    datum(&pair[1], &mut text);
+                    write_datum(&pair[1], &mut text);
                 }
                 text += if text.is_empty() { "{}" } else { "}" };
                 Datum::Text(text)
@@ -77,35 +77,35 @@ impl Form {
 
 /// Numbers in their order, then whatever else there is, always in the same.
 fn sorted(items: Vec<Datum>) -> Vec<Datum> {
-    let place = |item: &Datum| match item {
+    let sort_key = |item: &Datum| match item {
         Datum::Number(number) => i128::from(*number),
         other => i128::from(digest_of(other)) + (1 << 64),
     };
-    let order = in_order((0..).zip(&items).map(|(number, item)| (place(item), number)).collect());
+    let order = indices_by_key((0..).zip(&items).map(|(number, item)| (sort_key(item), number)).collect());
     order.into_iter().map(|number| items[number as usize].clone()).collect()
 }
 
 /// Reader of forms, with its place in the text.
 pub struct FormReader<'a> {
     text: &'a str,
-    at: usize,
+    offset: usize,
     line: u32,
 }
 
 impl<'a> FormReader<'a> {
     pub fn new(text: &'a str, line: u32) -> FormReader<'a> {
-        FormReader { text, at: 0, line }
+        FormReader { text, offset: 0, line }
     }
 
     /// All forms up to the end.
-    pub fn all(mut self) -> Result<Vec<Form>, HistoryError> {
-        std::iter::from_fn(|| self.form().transpose()).collect()
+    pub fn read_all(mut self) -> Result<Vec<Form>, HistoryError> {
+        std::iter::from_fn(|| self.next_form().transpose()).collect()
     }
 
     /// The next form; nothing at the end.
-    pub fn form(&mut self) -> Result<Option<Form>, HistoryError> {
+    pub fn next_form(&mut self) -> Result<Option<Form>, HistoryError> {
         self.skip_blanks(0)?;
-        if self.at >= self.text.len() { Ok(None) } else { self.one(0).map(Some) }
+        if self.offset >= self.text.len() { Ok(None) } else { self.read_form(0).map(Some) }
     }
 
     fn syntax_error<T>(&self, what: &'static str) -> Result<T, HistoryError> {
@@ -113,10 +113,10 @@ impl<'a> FormReader<'a> {
     }
 
     fn rest(&self) -> &'a [u8] {
-        &self.text.as_bytes()[self.at..]
+        &self.text.as_bytes()[self.offset..]
     }
 
-    fn byte(&self) -> Option<u8> {
+    fn peek_byte(&self) -> Option<u8> {
         self.rest().first().copied()
     }
 
@@ -128,37 +128,37 @@ impl<'a> FormReader<'a> {
                 [b'\n', ..] => self.line += 1,
                 [b' ' | b'\t' | b'\r' | b',' | b':', ..] => {}
                 [b';', rest @ ..] => {
-                    self.at += 1 + rest.iter().take_while(|byte| **byte != b'\n').count();
+                    self.offset += 1 + rest.iter().take_while(|byte| **byte != b'\n').count();
                     continue;
                 }
                 [b'#', b'_', ..] => {
-                    self.at += 2;
-                    self.next(depth + 1)?;
+                    self.offset += 2;
+                    self.read_after_blanks(depth + 1)?;
                     continue;
                 }
                 _ => return Ok(()),
             }
-            self.at += 1;
+            self.offset += 1;
         }
     }
 
     /// Next form, behind a tag or metadata.
-    fn next(&mut self, depth: u32) -> Result<Form, HistoryError> {
+    fn read_after_blanks(&mut self, depth: u32) -> Result<Form, HistoryError> {
         if depth > MAX_DEPTH {
             return self.syntax_error("forms are nested too deeply");
         }
         self.skip_blanks(depth)?;
-        self.one(depth)
+        self.read_form(depth)
     }
 
-    fn one(&mut self, depth: u32) -> Result<Form, HistoryError> {
+    fn read_form(&mut self, depth: u32) -> Result<Form, HistoryError> {
         if depth > MAX_DEPTH {
             return self.syntax_error("forms are nested too deeply");
         }
         let line = self.line;
         let kind = match self.rest() {
             [] => return self.syntax_error("the text ends in the middle of a form"),
-            [quote @ (b'"' | b'\''), ..] => FormKind::Text(self.string(*quote)?),
+            [quote @ (b'"' | b'\''), ..] => FormKind::Text(self.read_string(*quote)?),
             [b'[', ..] => FormKind::List(self.forms_until(b']', depth)?),
             [b'(', ..] => FormKind::List(self.forms_until(b')', depth)?),
             [b'{', ..] => {
@@ -174,67 +174,68 @@ impl<'a> FormReader<'a> {
                 FormKind::Map(fields)
             }
             [b'#', b'{', ..] => {
-                self.at += 1;
+                self.offset += 1;
                 FormKind::Set(self.forms_until(b'}', depth)?)
             }
             // A pattern.
             [b'#', b'"', ..] => {
-                self.at += 1;
-                FormKind::Text(self.string(b'"')?)
+                self.offset += 1;
+                FormKind::Text(self.read_string(b'"')?)
             }
             // An object as old versions of Clojure print it, a name of a function, a number that is none.
-            [b'#', b'<', ..] => FormKind::Text(self.object()?),
-            [b'#', b'#' | b'\'', ..] => FormKind::Text(self.word().to_owned()),
+            [b'#', b'<', ..] => FormKind::Text(self.read_object()?),
+            [b'#', b'#' | b'\'', ..] => FormKind::Text(self.read_word().to_owned()),
             // A tag says of which type the next form is, `^` something about it: we do not ask.
             [b'#', ..] => {
-                self.at += 1;
-                if self.word().is_empty() {
+                self.offset += 1;
+                if self.read_word().is_empty() {
                     return self.syntax_error("a tag has no name");
                 }
-                return self.next(depth + 1);
+                return self.read_after_blanks(depth + 1);
             }
             [b'^', ..] => {
-                self.at += 1;
-                self.next(depth + 1)?;
-                return self.next(depth + 1);
+                self.offset += 1;
+                self.read_after_blanks(depth + 1)?;
+                return self.read_after_blanks(depth + 1);
             }
-            _ => self.atom()?,
+            _ => self.read_atom()?,
         };
         Ok(Form { line, kind })
     }
 
     /// Forms up to the closing bracket.
     fn forms_until(&mut self, end: u8, depth: u32) -> Result<Vec<Form>, HistoryError> {
-        self.at += 1;
+        self.offset += 1;
         let mut forms = Vec::new();
         loop {
             self.skip_blanks(depth)?;
-            if self.byte() == Some(end) {
-                self.at += 1;
+            if self.peek_byte() == Some(end) {
+                self.offset += 1;
                 return Ok(forms);
             }
-            forms.push(self.one(depth + 1)?);
+            forms.push(self.read_form(depth + 1)?);
         }
     }
 
-    fn word(&mut self) -> &'a str {
+    fn read_word(&mut self) -> &'a str {
         // A character of its own, such as `\[`, may be one that otherwise ends a word.
-        let rest = &self.text[self.at..];
-        let own = rest.strip_prefix('\\').and_then(|rest| rest.chars().next()).map_or(0, |own| 1 + own.len_utf8());
+        let rest = &self.text[self.offset..];
+        let escaped =
+            rest.strip_prefix('\\').and_then(|rest| rest.chars().next()).map_or(0, |escaped| 1 + escaped.len_utf8());
         let ends = |byte: &u8| byte.is_ascii_whitespace() || b",\"[](){}".contains(byte);
-        let length = rest.as_bytes()[own..].iter().position(ends).map_or(rest.len(), |length| own + length);
-        self.at += length;
+        let length = rest.as_bytes()[escaped..].iter().position(ends).map_or(rest.len(), |length| escaped + length);
+        self.offset += length;
         &rest[..length]
     }
 
     /// `#<…>`, with whatever is between.
-    fn object(&mut self) -> Result<String, HistoryError> {
-        let (start, mut open) = (self.at, 0);
-        while let Some(byte) = self.byte() {
-            self.at += 1;
+    fn read_object(&mut self) -> Result<String, HistoryError> {
+        let (start, mut open) = (self.offset, 0);
+        while let Some(byte) = self.peek_byte() {
+            self.offset += 1;
             match byte {
                 b'<' => open += 1,
-                b'>' if open == 1 => return Ok(self.text[start..self.at].to_owned()),
+                b'>' if open == 1 => return Ok(self.text[start..self.offset].to_owned()),
                 b'>' => open -= 1,
                 b'\n' => self.line += 1,
                 _ => {}
@@ -243,14 +244,14 @@ impl<'a> FormReader<'a> {
         self.syntax_error("an object does not end")
     }
 
-    fn atom(&mut self) -> Result<FormKind, HistoryError> {
-        let word = self.word();
+    fn read_atom(&mut self) -> Result<FormKind, HistoryError> {
+        let word = self.read_word();
         Ok(match word {
             "" => return self.syntax_error("a bracket is closed that was not opened"),
             "nil" | "null" | "None" | "NaN" => FormKind::Nil,
-            "true" | "True" => FormKind::Truth(true),
-            "false" | "False" => FormKind::Truth(false),
-            _ => match number(word) {
+            "true" | "True" => FormKind::Bool(true),
+            "false" | "False" => FormKind::Bool(false),
+            _ => match parse_number(word) {
                 Some(Number::Whole(number)) => FormKind::Number(number),
                 Some(Number::Decimal(text)) => FormKind::Text(text),
                 // A name without quotes, as JavaScript writes it.
@@ -259,18 +260,18 @@ impl<'a> FormReader<'a> {
         })
     }
 
-    fn string(&mut self, quote: u8) -> Result<String, HistoryError> {
-        self.at += 1;
-        let mut said = String::new();
-        let mut rest = self.text[self.at..].char_indices();
-        while let Some((place, letter)) = rest.next() {
+    fn read_string(&mut self, quote: u8) -> Result<String, HistoryError> {
+        self.offset += 1;
+        let mut content = String::new();
+        let mut rest = self.text[self.offset..].char_indices();
+        while let Some((index, letter)) = rest.next() {
             let letter = match letter {
                 letter if letter == char::from(quote) => {
-                    self.at += place + 1;
-                    if self.byte() == Some(quote) {
+                    self.offset += index + 1;
+                    if self.peek_byte() == Some(quote) {
                         return self.syntax_error("a string begins where another ends; spreadsheets double quotes so");
                     }
-                    return Ok(said);
+                    return Ok(content);
                 }
                 '\n' => {
                     self.line += 1;
@@ -309,7 +310,7 @@ impl<'a> FormReader<'a> {
                 },
                 _ => letter,
             };
-            said.push(letter);
+            content.push(letter);
         }
         self.syntax_error("a string does not end")
     }
@@ -320,7 +321,7 @@ mod tests {
     use super::*;
 
     fn one(text: &str) -> Result<Datum, HistoryError> {
-        Ok(FormReader::new(text, 1).form()?.expect("a form").datum())
+        Ok(FormReader::new(text, 1).next_form()?.expect("a form").to_datum())
     }
 
     #[test]
@@ -345,7 +346,7 @@ mod tests {
         ] {
             assert_eq!(one(written), Ok(value), "{written}");
         }
-        let map = FormReader::new("{\"a\":1,\n\"b\" : [true]}", 4).form().unwrap().unwrap();
+        let map = FormReader::new("{\"a\":1,\n\"b\" : [true]}", 4).next_form().unwrap().unwrap();
         assert_eq!(map.get("b").map(|form| form.line), Some(5));
         assert_eq!(map.get("a").map(|form| &form.kind), Some(&FormKind::Number(1)));
     }

@@ -23,8 +23,8 @@ impl LinearizationPoints {
             if order[first..first + same].iter().any(late) {
                 return None;
             }
-            for (place, operation) in order[first..first + same].iter().enumerate() {
-                points[*operation as usize] = Some(call as f32 + (place + 1) as f32 / (same + 1) as f32);
+            for (index, operation) in order[first..first + same].iter().enumerate() {
+                points[*operation as usize] = Some(call as f32 + (index + 1) as f32 / (same + 1) as f32);
             }
             first += same;
         }
@@ -50,22 +50,22 @@ impl LinearizationPoints {
 
     /// Moves a point, at most to the ends of its operation's interval.
     pub fn slide(&mut self, history: &History, operation: u32, to: f32) {
-        let Some(of) = history.operations.get(operation as usize) else { return };
-        let last = of.answer.unwrap_or(history.events);
-        self.0[operation as usize] = Some(to.max(of.call as f32).min(last as f32));
+        let Some(interval) = history.operations.get(operation as usize) else { return };
+        let last = interval.answer.unwrap_or(history.events);
+        self.0[operation as usize] = Some(to.max(interval.call as f32).min(last as f32));
     }
 
     /// Moves a point past the next one, or past the one before. There may be none on its operation's interval.
-    pub fn pass(&mut self, history: &History, operation: u32, later: bool) -> bool {
+    pub fn move_past_neighbour(&mut self, history: &History, operation: u32, later: bool) -> bool {
         let mut order = self.order();
-        let Some(place) = order.iter().position(|other| *other == operation) else { return false };
+        let Some(index) = order.iter().position(|other| *other == operation) else { return false };
         let neighbour =
-            |by: usize| if later { order.get(place + by) } else { place.checked_sub(by).map(|at| &order[at]) };
+            |by: usize| if later { order.get(index + by) } else { index.checked_sub(by).map(|at| &order[at]) };
         let at = |other: &u32| self.0[*other as usize];
         let Some(next) = neighbour(1) else { return false };
         let (Some(passed), beyond) = (at(next), neighbour(2).and_then(at)) else { return false };
-        let of = &history.operations[operation as usize];
-        let end = if later { of.answer.unwrap_or(history.events) } else { of.call } as f32;
+        let interval = &history.operations[operation as usize];
+        let end = if later { interval.answer.unwrap_or(history.events) } else { interval.call } as f32;
         if (passed >= end) == later || passed == end {
             return false;
         }
@@ -76,8 +76,8 @@ impl LinearizationPoints {
         let between = (passed + limit) / 2.0;
         if between == passed || between == limit {
             // They stand too close to have anything between them.
-            let next = if later { place + 1 } else { place - 1 };
-            order.swap(place, next);
+            let next = if later { index + 1 } else { index - 1 };
+            order.swap(index, next);
             let apart = LinearizationPoints::new(history, &order);
             return apart.map(|points| *self = points).is_some();
         }
@@ -87,23 +87,26 @@ impl LinearizationPoints {
 
     /// An operation that was never answered takes effect, in the middle of what is left of the history, or not at all.
     pub fn toggle(&mut self, history: &History, operation: u32) {
-        let Some(of) = history.operations.get(operation as usize).filter(|of| of.answer.is_none()) else { return };
+        let Some(interval) = history.operations.get(operation as usize).filter(|interval| interval.answer.is_none())
+        else {
+            return;
+        };
         self.0[operation as usize] = match self.at(operation) {
             Some(_) => None,
-            None => Some((of.call + history.events) as f32 / 2.0),
+            None => Some((interval.call + history.events) as f32 / 2.0),
         };
     }
 
     /// The order in which they stand, for [`super::check_order`].
     pub fn order(&self) -> Vec<u32> {
         // No place is negative, and then the bits of numbers are in their order.
-        let places = (0..).zip(&self.0).filter_map(|(number, at)| Some((i128::from((*at)?.to_bits()), number)));
-        in_order(places.collect())
+        let keyed = (0..).zip(&self.0).filter_map(|(number, at)| Some((i128::from((*at)?.to_bits()), number)));
+        indices_by_key(keyed.collect())
     }
 }
 
 /// Numbers by their places, and by themselves where these are equal. A heap is less code in the page than a sort.
-pub(super) fn in_order(places: Vec<(i128, u32)>) -> Vec<u32> {
-    let mut heap: BinaryHeap<Reverse<(i128, u32)>> = places.into_iter().map(Reverse).collect();
+pub(super) fn indices_by_key(keyed: Vec<(i128, u32)>) -> Vec<u32> {
+    let mut heap: BinaryHeap<Reverse<(i128, u32)>> = keyed.into_iter().map(Reverse).collect();
     std::iter::from_fn(|| heap.pop()).map(|Reverse((_, number))| number).collect()
 }

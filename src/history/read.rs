@@ -6,11 +6,11 @@ use super::calls::read_maps;
 use super::datum::Datum;
 use super::error::HistoryError;
 use super::intervals::read_intervals;
-use super::log::{columns, read_log};
+use super::log::{operation_columns, read_log};
 use super::operation::History;
 use super::parser::{Form, FormKind, FormReader};
 use super::spec::SequentialSpec;
-use super::time::time;
+use super::time::parse_time;
 use crate::model::strip_bom;
 
 /// The longest text that is read, in bytes.
@@ -55,7 +55,7 @@ impl HistoryFormat {
             // A map whose first name is a string.
             Some('{') if inside[1..].trim_start().starts_with(['"', '\'', '}']) => Some(HistoryFormat::Json),
             Some('{' | '#' | ';') => Some(HistoryFormat::Edn),
-            _ if text.lines().any(|line| columns(line).is_some()) => Some(HistoryFormat::Jepsen),
+            _ if text.lines().any(|line| operation_columns(line).is_some()) => Some(HistoryFormat::Jepsen),
             _ => start.starts_with(['[', '(']).then_some(HistoryFormat::Edn),
         }
     }
@@ -66,7 +66,7 @@ pub fn read(text: &str, format: Option<HistoryFormat>) -> Result<History, Histor
     if text.len() > MAX_TEXT {
         return Err(HistoryError::Large { limit: MAX_TEXT });
     }
-    let text = &uncoloured(strip_bom(text));
+    let text = &strip_ansi(strip_bom(text));
     if text.trim().is_empty() {
         return Err(HistoryError::Empty { skipped: 0 });
     }
@@ -82,7 +82,7 @@ pub fn read(text: &str, format: Option<HistoryFormat>) -> Result<History, Histor
 }
 
 /// Without the colours that a terminal was told, which stay in what was copied or saved from it.
-pub(crate) fn uncoloured(text: &str) -> Cow<'_, str> {
+pub(crate) fn strip_ansi(text: &str) -> Cow<'_, str> {
     let Some((start, coloured)) = text.split_once("\u{1b}[") else { return text.into() };
     let mut plain = start.to_owned();
     for part in coloured.split("\u{1b}[") {
@@ -93,26 +93,26 @@ pub(crate) fn uncoloured(text: &str) -> Cow<'_, str> {
 }
 
 /// Value, as in EDN; a word stands for itself.
-pub fn value(text: &str) -> Result<Datum, HistoryError> {
+pub fn parse_value(text: &str) -> Result<Datum, HistoryError> {
     let mut reader = FormReader::new(strip_bom(text), 1);
-    let value = reader.form()?.map_or(Datum::Text(String::new()), |form| form.datum());
-    match reader.form()? {
+    let value = reader.next_form()?.map_or(Datum::Text(String::new()), |form| form.to_datum());
+    match reader.next_form()? {
         None => Ok(value),
-        Some(more) => Err(beyond(&more)),
+        Some(more) => Err(trailing_text_error(&more)),
     }
 }
 
-fn beyond(more: &Form) -> HistoryError {
+fn trailing_text_error(more: &Form) -> HistoryError {
     HistoryError::Syntax { line: more.line, what: "the text goes on after its end" }
 }
 
 /// Maps in a list, one after the other, or as the `operations` of a map that says more of them.
 fn read_forms(text: &str, keyed: bool) -> Result<History, HistoryError> {
-    let forms = FormReader::new(text, 1).all()?;
+    let forms = FormReader::new(text, 1).read_all()?;
     let top = forms.first().ok_or(HistoryError::Empty { skipped: 0 })?;
     if let Some(whole) = top.get("operations").or_else(|| top.get("history")) {
         return match (&whole.kind, forms.get(1)) {
-            (_, Some(more)) => Err(beyond(more)),
+            (_, Some(more)) => Err(trailing_text_error(more)),
             (FormKind::List(operations), None) => read_operations(Some(top), operations, keyed),
             _ => Err(HistoryError::Field { line: whole.line, field: "operations", wanted: "a list" }),
         };
@@ -124,21 +124,21 @@ fn read_forms(text: &str, keyed: bool) -> Result<History, HistoryError> {
             _ => operations.push(form),
         }
     }
-    if operations.first().is_some_and(|entry| message(entry).is_some()) {
-        let line = |entry| message(entry).and_then(|text| text.lines().next()).unwrap_or_default();
+    if operations.first().is_some_and(|entry| log_message(entry).is_some()) {
+        let line = |entry| log_message(entry).and_then(|text| text.lines().next()).unwrap_or_default();
         return read_log(operations.iter().map(|entry| (time_of(entry), line(entry))));
     }
     read_operations(None, &operations, keyed)
 }
 
 /// A log may be kept as JSON, with what would be its line as the message.
-fn message(entry: &Form) -> Option<&str> {
+fn log_message(entry: &Form) -> Option<&str> {
     entry.get("message").filter(|_| entry.get("process").is_none())?.text()
 }
 
 /// The time that a log has beside a message.
 fn time_of(entry: &Form) -> Option<i128> {
-    ["time", "timestamp", "@timestamp", "ts", "date"].iter().find_map(|name| time(&entry.get(name)?.kind))
+    ["time", "timestamp", "@timestamp", "ts", "date"].iter().find_map(|name| parse_time(&entry.get(name)?.kind))
 }
 
 fn read_operations(top: Option<&Form>, operations: &[Form], keyed: bool) -> Result<History, HistoryError> {
@@ -153,8 +153,9 @@ fn read_operations(top: Option<&Form>, operations: &[Form], keyed: bool) -> Resu
             name: form.text().unwrap_or_default().to_owned(),
             known: SequentialSpec::ALL.map(SequentialSpec::name).join(", "),
         };
-        history.model = Some(SequentialSpec::ALL.into_iter().find(|model| form.is(model.name())).ok_or_else(unknown)?);
+        history.model =
+            Some(SequentialSpec::ALL.into_iter().find(|model| form.is_word(model.name())).ok_or_else(unknown)?);
     }
-    history.initial = top.get("initial").map(Form::datum);
+    history.initial = top.get("initial").map(Form::to_datum);
     Ok(history)
 }

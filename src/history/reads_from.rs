@@ -7,10 +7,10 @@
 
 use super::datum::Datum;
 use super::indexed::{ClientOperation, IndexedHistory};
-use super::spec::{EMPTY, NIL, ObjectOperation, ValueId, number_of};
+use super::spec::{EMPTY_TEXT, NIL, ObjectOperation, ValueId, decode_counter};
 
 /// Greatest number of possible origins of one answer, and of attempts to find them.
-const MAX_WAYS: usize = 256;
+const MAX_CHOICES: usize = 256;
 const MAX_TRIES: u32 = 20_000;
 
 /// For one operation: each way in which its answer can have come about, as the updates it comes from.
@@ -20,44 +20,46 @@ pub type ReadsFromChoices = Vec<Vec<u32>>;
 pub fn reads_from_choices(indexed: &IndexedHistory, operation: u32) -> Option<ReadsFromChoices> {
     let none = Some(vec![Vec::new()]);
     let Some(invocation) = indexed.operation(operation) else { return none };
-    let finder = Finder { indexed, operation, invocation };
+    let finder = SourceFinder { indexed, operation, invocation };
     match &invocation.on_object {
-        ObjectOperation::Read(Some(value)) | ObjectOperation::Cas { from: value, done: Some(true), .. } => {
+        ObjectOperation::Read(Some(value)) | ObjectOperation::Cas { from: value, succeeded: Some(true), .. } => {
             let initial = indexed.initial.first() == Some(value);
-            finder.product(&[*value], initial)
+            finder.sources_of_values(&[*value], initial)
         }
         ObjectOperation::TakeFirst(Some(value))
         | ObjectOperation::TakeLast(Some(value))
-        | ObjectOperation::Entry(_, Some(value))
+        | ObjectOperation::ReadLogEntry(_, Some(value))
             if *value != NIL =>
         {
-            finder.product(&[*value], false)
+            finder.sources_of_values(&[*value], false)
         }
         ObjectOperation::Contains(value, Some(true))
         | ObjectOperation::Remove(value, Some(true))
-        | ObjectOperation::Add(value, Some(false)) => finder.product(&[*value], false),
-        ObjectOperation::Elements(Some(values)) | ObjectOperation::Entries(Some(values)) => {
-            finder.product(values, false)
+        | ObjectOperation::Add(value, Some(false)) => finder.sources_of_values(&[*value], false),
+        ObjectOperation::ReadSet(Some(values)) | ObjectOperation::ReadLog(Some(values)) => {
+            finder.sources_of_values(values, false)
         }
-        ObjectOperation::Get(Some(value)) => finder.pieces(*value),
-        ObjectOperation::Total(Some(total)) => finder.sum(total.wrapping_sub(number_of(&indexed.initial))),
+        ObjectOperation::Get(Some(value)) => finder.sources_of_text(*value),
+        ObjectOperation::ReadCounter(Some(total)) => {
+            finder.sources_of_total(total.wrapping_sub(decode_counter(&indexed.initial)))
+        }
         ObjectOperation::Acquire => {
             let releases = finder.candidates(|on_object| *on_object == ObjectOperation::Release);
-            let ways = [Vec::new()].into_iter().chain(releases.into_iter().map(|release| vec![release]));
-            Some(ways.collect())
+            let choices = [Vec::new()].into_iter().chain(releases.into_iter().map(|release| vec![release]));
+            Some(choices.collect())
         }
         _ => none,
     }
-    .filter(|ways| ways.len() <= MAX_WAYS)
+    .filter(|choices| choices.len() <= MAX_CHOICES)
 }
 
-struct Finder<'a> {
+struct SourceFinder<'a> {
     indexed: &'a IndexedHistory,
     operation: u32,
     invocation: &'a ClientOperation,
 }
 
-impl Finder<'_> {
+impl SourceFinder<'_> {
     /// Updates of the same object, the likeliest first: those called latest before the answer, then what came after.
     fn candidates(&self, fits: impl Fn(&ObjectOperation) -> bool) -> Vec<u32> {
         let all = self.indexed.operations.len() as u32;
@@ -69,8 +71,8 @@ impl Finder<'_> {
     }
 
     /// Possible sources among the updates that put this value, in the order of `candidates`.
-    fn putting(&self, value: ValueId) -> Vec<u32> {
-        let all = self.indexed.put[value as usize].as_slice();
+    fn writers_of(&self, value: ValueId) -> Vec<u32> {
+        let all = self.indexed.writers[value as usize].as_slice();
         let (early, late) = all.split_at(all.partition_point(|number| *number < self.operation));
         early.iter().rev().chain(late).copied().filter(|number| self.is_source(*number, &|_| true)).collect()
     }
@@ -79,60 +81,60 @@ impl Finder<'_> {
         let invocation = self
             .indexed
             .operation(number)
-            .filter(|invocation| invocation.object == self.invocation.object && invocation.on_object.changes());
+            .filter(|invocation| invocation.object == self.invocation.object && invocation.on_object.is_update());
         number != self.operation && invocation.is_some_and(|invocation| fits(&invocation.on_object))
     }
 
     /// One update for each of these values, or for none if `initial`.
-    fn product(&self, values: &[ValueId], initial: bool) -> Option<ReadsFromChoices> {
-        let mut ways: ReadsFromChoices = vec![Vec::new()];
+    fn sources_of_values(&self, values: &[ValueId], initial: bool) -> Option<ReadsFromChoices> {
+        let mut choices: ReadsFromChoices = vec![Vec::new()];
         for value in values {
-            let found = self.putting(*value);
+            let found = self.writers_of(*value);
             let mut longer = Vec::new();
-            for way in &ways {
-                for update in found.iter().filter(|update| !way.contains(update)) {
-                    longer.push(way.iter().copied().chain([*update]).collect());
-                    if longer.len() > MAX_WAYS {
+            for sources in &choices {
+                for update in found.iter().filter(|update| !sources.contains(update)) {
+                    longer.push(sources.iter().copied().chain([*update]).collect());
+                    if longer.len() > MAX_CHOICES {
                         return None;
                     }
                 }
             }
-            ways = longer;
+            choices = longer;
         }
         if initial {
-            ways.push(Vec::new());
+            choices.push(Vec::new());
         }
-        Some(ways)
+        Some(choices)
     }
 
     /// A text from what was put, or what was there at first, and then appended.
-    fn pieces(&self, value: ValueId) -> Option<ReadsFromChoices> {
+    fn sources_of_text(&self, value: ValueId) -> Option<ReadsFromChoices> {
         let whole =
             self.candidates(|on_object| *on_object == ObjectOperation::Put(value)).into_iter().map(|put| vec![put]);
-        let mut ways: ReadsFromChoices = whole.collect();
-        if self.indexed.initial == [value] || (value == EMPTY && self.indexed.initial.is_empty()) {
-            ways.push(Vec::new());
+        let mut choices: ReadsFromChoices = whole.collect();
+        if self.indexed.initial == [value] || (value == EMPTY_TEXT && self.indexed.initial.is_empty()) {
+            choices.push(Vec::new());
         }
-        let Some(text) = self.text(value).filter(|text| !text.is_empty()) else { return Some(ways) };
+        let Some(text) = self.text(value).filter(|text| !text.is_empty()) else { return Some(choices) };
         let mut tries = 0;
         let first = self.indexed.initial.first().map_or(Some(""), |first| self.text(*first));
         let appends = self.candidates(|on_object| matches!(on_object, ObjectOperation::Append(_)));
         let mut grow = |rest: &str, first: Vec<u32>| -> Option<()> {
             let mut open = vec![(rest.len(), first)];
-            while let Some((left, way)) = open.pop() {
+            while let Some((left, sources)) = open.pop() {
                 for append in &appends {
                     tries += 1;
-                    if tries > MAX_TRIES || ways.len() > MAX_WAYS {
+                    if tries > MAX_TRIES || choices.len() > MAX_CHOICES {
                         return None;
                     }
-                    let piece = self.piece(*append).filter(|piece| !piece.is_empty());
+                    let piece = self.written_text(*append).filter(|piece| !piece.is_empty());
                     let Some(piece) = piece else { continue };
-                    if way.contains(append) || !rest[rest.len() - left..].starts_with(piece) {
+                    if sources.contains(append) || !rest[rest.len() - left..].starts_with(piece) {
                         continue;
                     }
-                    let longer: Vec<u32> = way.iter().copied().chain([*append]).collect();
+                    let longer: Vec<u32> = sources.iter().copied().chain([*append]).collect();
                     match left - piece.len() {
-                        0 => ways.push(longer),
+                        0 => choices.push(longer),
                         left => open.push((left, longer)),
                     }
                 }
@@ -143,39 +145,40 @@ impl Finder<'_> {
             grow(rest, Vec::new())?;
         }
         for put in self.candidates(|on_object| matches!(on_object, ObjectOperation::Put(_))) {
-            if let Some(rest) = self.piece(put).and_then(|piece| text.strip_prefix(piece)) {
+            if let Some(rest) = self.written_text(put).and_then(|piece| text.strip_prefix(piece)) {
                 grow(rest, vec![put])?;
             }
         }
-        Some(ways)
+        Some(choices)
     }
 
     /// Additions that make up a total.
-    fn sum(&self, total: i64) -> Option<ReadsFromChoices> {
-        let added = self.candidates(|on_object| matches!(on_object, ObjectOperation::Count(by) if *by != 0));
-        let mut ways = Vec::new();
+    fn sources_of_total(&self, total: i64) -> Option<ReadsFromChoices> {
+        let added = self.candidates(|on_object| matches!(on_object, ObjectOperation::AddToCounter(by) if *by != 0));
+        let mut choices = Vec::new();
         let mut open = vec![(0, total, Vec::new())];
         let mut tries = 0;
-        while let Some((place, left, way)) = open.pop() {
+        while let Some((index, left, sources)) = open.pop() {
             tries += 1;
             if tries > MAX_TRIES {
                 return None;
             }
-            let Some(update) = added.get(place) else {
+            let Some(update) = added.get(index) else {
                 if left == 0 {
-                    ways.push(way);
+                    choices.push(sources);
                 }
                 continue;
             };
-            let Some(ClientOperation { on_object: ObjectOperation::Count(by), .. }) = self.indexed.operation(*update)
+            let Some(ClientOperation { on_object: ObjectOperation::AddToCounter(by), .. }) =
+                self.indexed.operation(*update)
             else {
                 continue;
             };
-            let longer = way.iter().copied().chain([*update]).collect();
-            open.push((place + 1, left, way));
-            open.push((place + 1, left.wrapping_sub(*by), longer));
+            let longer = sources.iter().copied().chain([*update]).collect();
+            open.push((index + 1, left, sources));
+            open.push((index + 1, left.wrapping_sub(*by), longer));
         }
-        Some(ways)
+        Some(choices)
     }
 
     fn text(&self, value: ValueId) -> Option<&str> {
@@ -185,7 +188,7 @@ impl Finder<'_> {
         }
     }
 
-    fn piece(&self, update: u32) -> Option<&str> {
+    fn written_text(&self, update: u32) -> Option<&str> {
         match self.indexed.operation(update)?.on_object {
             ObjectOperation::Put(value) | ObjectOperation::Append(value) => self.text(value),
             _ => None,

@@ -20,7 +20,7 @@ pub struct SearchItem {
     pub checks_answer: bool,
 }
 
-/// Number of steps between two calls of `go_on`.
+/// Number of steps between two calls of `should_continue`.
 const STEPS_BETWEEN_POLLS: u64 = 8192;
 
 /// Budget of a check, and the steps that it has taken.
@@ -29,20 +29,28 @@ pub struct SearchBudget<'a> {
     pub max_steps: u64,
     pub max_memory: usize,
     /// Asked now and then whether to go on.
-    go_on: &'a mut dyn FnMut() -> bool,
+    should_continue: &'a mut dyn FnMut() -> bool,
     stopped: bool,
     /// Limit of the present part of the check, in steps from its beginning.
-    until: u64,
+    step_limit: u64,
     pub is_exhausted: bool,
 }
 
 impl<'a> SearchBudget<'a> {
-    pub fn new(max_steps: u64, max_memory: usize, go_on: &'a mut dyn FnMut() -> bool) -> SearchBudget<'a> {
-        SearchBudget { steps: 0, max_steps, max_memory, go_on, stopped: false, until: max_steps, is_exhausted: false }
+    pub fn new(max_steps: u64, max_memory: usize, should_continue: &'a mut dyn FnMut() -> bool) -> SearchBudget<'a> {
+        SearchBudget {
+            steps: 0,
+            max_steps,
+            max_memory,
+            should_continue,
+            stopped: false,
+            step_limit: max_steps,
+            is_exhausted: false,
+        }
     }
 
     /// Counts a step. Whether there may be another one.
-    pub fn step(&mut self) -> bool {
+    pub fn charge_step(&mut self) -> bool {
         self.charge(1)
     }
 
@@ -50,22 +58,22 @@ impl<'a> SearchBudget<'a> {
     pub fn charge(&mut self, steps: u64) -> bool {
         let before = self.steps / STEPS_BETWEEN_POLLS;
         self.steps += steps;
-        self.stopped |= self.steps / STEPS_BETWEEN_POLLS > before && !(self.go_on)();
-        self.is_exhausted |= self.stopped || self.steps >= self.until;
+        self.stopped |= self.steps / STEPS_BETWEEN_POLLS > before && !(self.should_continue)();
+        self.is_exhausted |= self.stopped || self.steps >= self.step_limit;
         !self.is_exhausted
     }
 
-    /// Limits the next part of the check to one in `shares` of the steps that are left for now. Returns the limit
+    /// Limits the next part of the check to one in `divisor` of the steps that are left for now. Returns the limit
     /// before.
-    pub fn share(&mut self, shares: u64) -> u64 {
-        self.limit(self.steps + self.until.saturating_sub(self.steps) / shares)
+    pub fn limit_to_fraction(&mut self, divisor: u64) -> u64 {
+        self.set_limit(self.steps + self.step_limit.saturating_sub(self.steps) / divisor)
     }
 
     /// Limits the next part of the check to this number of steps, counted from the beginning of all. Returns the limit
     /// before.
-    pub fn limit(&mut self, until: u64) -> u64 {
-        let before = std::mem::replace(&mut self.until, until.min(self.max_steps));
-        self.is_exhausted = self.stopped || self.steps >= self.until;
+    pub fn set_limit(&mut self, until: u64) -> u64 {
+        let before = std::mem::replace(&mut self.step_limit, until.min(self.max_steps));
+        self.is_exhausted = self.stopped || self.steps >= self.step_limit;
         before
     }
 }
@@ -75,9 +83,9 @@ impl<'a> SearchBudget<'a> {
 pub enum OrderSearchResult {
     /// Operations in an order that explains them.
     Order(Vec<u32>),
-    /// No order does. `furthest`: greatest number of silent nodes that any attempt has passed.
-    Nothing {
-        furthest: u32,
+    /// No order does. `barriers_passed`: greatest number of silent nodes that any attempt has passed.
+    NoOrder {
+        barriers_passed: u32,
     },
     Undecided,
 }
@@ -89,7 +97,7 @@ pub struct AnswerProbe {
     /// Whether its answer fitted anywhere.
     pub fitted: bool,
     /// The states in which it did not, up to a few.
-    pub states: Vec<u32>,
+    pub rejecting_states: Vec<u32>,
 }
 
 /// Most states that an [`AnswerProbe`] remembers.
@@ -138,8 +146,8 @@ const EQUIVALENCE_WINDOW: u32 = 64;
 impl EquivalentCalls {
     fn new(indexed: &IndexedHistory, items: &[SearchItem], ready: &ReadySet) -> EquivalentCalls {
         let open = |number: u32| !items[number as usize].required && !ready.has_successor(number);
-        let of = |number: u32| indexed.operation(items[number as usize].operation);
-        let same = |one: u32, other: u32| match (of(one), of(other)) {
+        let operation_of = |number: u32| indexed.operation(items[number as usize].operation);
+        let same = |one: u32, other: u32| match (operation_of(one), operation_of(other)) {
             // Who calls matters to a lock alone, and there it is the client that is named.
             (Some(one), Some(other)) => {
                 one.object == other.object
@@ -156,19 +164,19 @@ impl EquivalentCalls {
     }
 
     /// Whether an equivalent operation that was called earlier could happen as well.
-    fn waits(&self, item: u32, ready: &ReadySet) -> bool {
-        self.0[item as usize].is_some_and(|before| ready.has(before))
+    fn has_earlier_ready(&self, item: u32, ready: &ReadySet) -> bool {
+        self.0[item as usize].is_some_and(|before| ready.contains(before))
     }
 }
 
-struct Taken {
+struct PathEntry {
     item: u32,
     /// The place among those that were ready, and where to go on.
-    resume: usize,
-    before: u32,
+    resume_index: usize,
+    state_before: u32,
 }
 
-pub fn search(
+pub fn search_order(
     indexed: &IndexedHistory,
     states: &mut StateTable,
     items: &[SearchItem],
@@ -177,50 +185,55 @@ pub fn search(
     mut probe: Option<&mut AnswerProbe>,
 ) -> OrderSearchResult {
     let mut ready = ReadySet::new(order);
-    let mut objects = vec![0; indexed.objects as usize];
+    let mut object_states = vec![0; indexed.object_count as usize];
     let mut visited = ConfigurationSet::new(budget.max_memory);
     let mut key = ConfigurationKey::default();
-    let mut left = items.iter().filter(|item| item.required).count();
-    let mut path: Vec<Taken> = Vec::new();
+    let mut required_left = items.iter().filter(|item| item.required).count();
+    let mut path: Vec<PathEntry> = Vec::new();
     let equivalent = EquivalentCalls::new(indexed, items, &ready);
     let mut from = 0;
     loop {
-        if left == 0 {
+        if required_left == 0 {
             return OrderSearchResult::Order(path.iter().map(|taken| items[taken.item as usize].operation).collect());
         }
         let mut chosen = None;
         if from == 0 {
             // A ready operation that fits and changes nothing is taken at once, without alternatives.
-            for place in 0..ready.len() {
-                let item = items[ready.at(place) as usize];
+            for index in 0..ready.len() {
+                let item = items[ready.at(index) as usize];
                 let Some(invocation) = indexed.operation(item.operation) else { continue };
-                if !item.checks_answer || invocation.on_object.changes() {
+                if !item.checks_answer || invocation.on_object.is_update() {
                     continue;
                 }
-                let state = objects[invocation.object as usize];
-                if !budget.step() {
+                let state = object_states[invocation.object as usize];
+                if !budget.charge_step() {
                     return OrderSearchResult::Undecided;
                 }
                 if states.step(invocation, true, &indexed.values, state).is_some() {
-                    chosen = Some((place, usize::MAX, state));
+                    chosen = Some((index, usize::MAX, state));
                     break;
                 }
             }
         }
-        let mut place = from;
-        while chosen.is_none() && place < ready.len() {
-            if !budget.step() || states.is_full() {
+        let mut index = from;
+        while chosen.is_none() && index < ready.len() {
+            if !budget.charge_step() || states.is_full() {
                 return OrderSearchResult::Undecided;
             }
-            let number = ready.at(place);
+            let number = ready.at(index);
             let item = items[number as usize];
-            if let Some(invocation) = indexed.operation(item.operation).filter(|_| !equivalent.waits(number, &ready)) {
-                let state = objects[invocation.object as usize];
+            if let Some(invocation) =
+                indexed.operation(item.operation).filter(|_| !equivalent.has_earlier_ready(number, &ready))
+            {
+                let state = object_states[invocation.object as usize];
                 let next = states.step(invocation, item.checks_answer, &indexed.values, state);
                 if let Some(probe) = probe.as_deref_mut().filter(|probe| probe.operation == item.operation) {
                     probe.fitted |= next.is_some();
-                    if next.is_none() && probe.states.len() < MAX_PROBED_STATES && !probe.states.contains(&state) {
-                        probe.states.push(state);
+                    if next.is_none()
+                        && probe.rejecting_states.len() < MAX_PROBED_STATES
+                        && !probe.rejecting_states.contains(&state)
+                    {
+                        probe.rejecting_states.push(state);
                     }
                 }
                 // What may be left out and changes nothing here is left for later.
@@ -228,38 +241,38 @@ pub fn search(
                 if let Some(next) = next.filter(|_| !idle)
                     && visited.insert(key_after(key, number, invocation.object, state, next).0)
                 {
-                    chosen = Some((place, place + 1, next));
+                    chosen = Some((index, index + 1, next));
                 }
             }
-            place += 1;
+            index += 1;
         }
         match chosen {
-            Some((place, resume, next)) => {
-                let item = ready.at(place);
+            Some((index, resume_index, next)) => {
+                let item = ready.at(index);
                 let SearchItem { operation, required, .. } = items[item as usize];
                 let Some(invocation) = indexed.operation(operation) else { continue };
-                let object = &mut objects[invocation.object as usize];
-                let before = std::mem::replace(object, next);
-                key = key_after(key, item, invocation.object, before, next);
-                left -= usize::from(required);
-                ready.take(place);
-                path.push(Taken { item, resume, before });
+                let object = &mut object_states[invocation.object as usize];
+                let state_before = std::mem::replace(object, next);
+                key = key_after(key, item, invocation.object, state_before, next);
+                required_left -= usize::from(required);
+                ready.take(index);
+                path.push(PathEntry { item, resume_index, state_before });
                 from = 0;
             }
             None => {
-                let Some(Taken { item, resume, before }) = path.pop() else {
-                    return OrderSearchResult::Nothing { furthest: ready.furthest() };
+                let Some(PathEntry { item, resume_index, state_before }) = path.pop() else {
+                    return OrderSearchResult::NoOrder { barriers_passed: ready.max_barriers_passed() };
                 };
                 let SearchItem { operation, required, .. } = items[item as usize];
                 let Some(invocation) = indexed.operation(operation) else { continue };
-                let after = std::mem::replace(&mut objects[invocation.object as usize], before);
+                let after = std::mem::replace(&mut object_states[invocation.object as usize], state_before);
                 key = key
                     .without(item_hash(item))
                     .without(state_hash(invocation.object, after))
-                    .with(state_hash(invocation.object, before));
-                left += usize::from(required);
+                    .with(state_hash(invocation.object, state_before));
+                required_left += usize::from(required);
                 ready.put_back(item);
-                from = resume;
+                from = resume_index;
             }
         }
     }

@@ -66,9 +66,13 @@ impl BitOr for SessionGuarantees {
 /// others it is only known whether they changed anything.
 pub fn search_item(indexed: &IndexedHistory, operation: u32, mine: bool, known_answers: u32) -> Option<SearchItem> {
     let on_object = &indexed.operation(operation)?.on_object;
-    let rank = indexed.rank[operation as usize];
+    let rank = indexed.answer_rank[operation as usize];
     let checks_answer = mine && rank.is_some_and(|rank| rank < known_answers) && on_object.observes();
-    (checks_answer || on_object.changes()).then_some(SearchItem { operation, required: rank.is_some(), checks_answer })
+    (checks_answer || on_object.is_update()).then_some(SearchItem {
+        operation,
+        required: rank.is_some(),
+        checks_answer,
+    })
 }
 
 /// All operations, each client's in its own order: sequential consistency.
@@ -81,7 +85,7 @@ pub fn program_order(indexed: &IndexedHistory, clients: usize, known_answers: u3
     for (number, item) in items.iter().enumerate() {
         let Some(invocation) = indexed.operation(item.operation) else { continue };
         if let Some(before) = last[invocation.client as usize].replace(number as u32) {
-            order.edge(before, number as u32);
+            order.add_edge(before, number as u32);
         }
     }
     (items, order)
@@ -89,7 +93,7 @@ pub fn program_order(indexed: &IndexedHistory, clients: usize, known_answers: u3
 
 /// Operations that one client sees, and their order. `sources` are, for each operation, the updates that its answer
 /// comes from.
-pub fn view(
+pub fn client_view(
     indexed: &IndexedHistory,
     client: u32,
     clients: usize,
@@ -111,37 +115,37 @@ pub fn view(
     // Silent nodes: after all earlier updates, answers, and sources of answers, of each client.
     let mut updates: Vec<Option<u32>> = vec![None; clients];
     let mut answers: Option<u32> = None;
-    let mut heard: Vec<Option<u32>> = vec![None; clients];
+    let mut read_sources: Vec<Option<u32>> = vec![None; clients];
     for operation in 0..indexed.operations.len() as u32 {
         let Some(invocation) = indexed.operation(operation) else { continue };
-        let (mine, who) = (invocation.client == client, invocation.client as usize);
+        let (mine, caller) = (invocation.client == client, invocation.client as usize);
         let number = numbers[operation as usize];
         let from = &sources[operation as usize];
         if !from.is_empty() {
             let from = from.iter().filter_map(|source| numbers[*source as usize]);
-            heard[who] = Some(order.all(heard[who].into_iter().chain(from)));
+            read_sources[caller] = Some(order.add_barrier(read_sources[caller].into_iter().chain(from)));
         }
         if let Some(number) = number {
             let item = items[number as usize];
-            let (observes, changes) = (item.checks_answer, invocation.on_object.changes());
-            let mut before = |node: Option<u32>, when: bool| {
+            let (observes, changes) = (item.checks_answer, invocation.on_object.is_update());
+            let mut order_after = |node: Option<u32>, when: bool| {
                 if let Some(node) = node.filter(|_| when) {
-                    order.edge(node, number);
+                    order.add_edge(node, number);
                 }
             };
-            before(updates[who], changes && guarantees.has(SessionGuarantees::MONOTONIC_WRITES));
-            before(updates[who], observes && guarantees.has(SessionGuarantees::READ_YOUR_WRITES));
-            before(answers, mine && observes && guarantees.has(SessionGuarantees::MONOTONIC_READS));
-            before(answers, mine && changes);
-            before(heard[who], changes);
+            order_after(updates[caller], changes && guarantees.has(SessionGuarantees::MONOTONIC_WRITES));
+            order_after(updates[caller], observes && guarantees.has(SessionGuarantees::READ_YOUR_WRITES));
+            order_after(answers, mine && observes && guarantees.has(SessionGuarantees::MONOTONIC_READS));
+            order_after(answers, mine && changes);
+            order_after(read_sources[caller], changes);
             if observes {
                 for source in from.iter().filter_map(|source| numbers[*source as usize]) {
-                    order.edge(source, number);
+                    order.add_edge(source, number);
                 }
-                answers = Some(order.all(answers.into_iter().chain([number])));
+                answers = Some(order.add_barrier(answers.into_iter().chain([number])));
             }
             if changes {
-                updates[who] = Some(order.all(updates[who].into_iter().chain([number])));
+                updates[caller] = Some(order.add_barrier(updates[caller].into_iter().chain([number])));
             }
         }
     }

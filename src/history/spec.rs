@@ -148,7 +148,7 @@ impl SequentialSpec {
 /// The number of a value. Equal values have one number.
 pub type ValueId = u32;
 pub const NIL: ValueId = 0;
-pub const EMPTY: ValueId = 1;
+pub const EMPTY_TEXT: ValueId = 1;
 
 /// An operation as its object understands it. What was answered is `None` where that is not known.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -158,7 +158,7 @@ pub enum ObjectOperation {
     Cas {
         from: ValueId,
         to: ValueId,
-        done: Option<bool>,
+        succeeded: Option<bool>,
     },
     Get(Option<ValueId>),
     Put(ValueId),
@@ -171,49 +171,49 @@ pub enum ObjectOperation {
     Remove(ValueId, Option<bool>),
     Contains(ValueId, Option<bool>),
     /// In ascending order.
-    Elements(Option<Vec<ValueId>>),
-    Count(i64),
-    Total(Option<i64>),
+    ReadSet(Option<Vec<ValueId>>),
+    AddToCounter(i64),
+    ReadCounter(Option<i64>),
     Acquire,
     Release,
-    Log(ValueId, Option<i64>),
-    Entries(Option<Vec<ValueId>>),
-    Entry(i64, Option<ValueId>),
+    AppendToLog(ValueId, Option<i64>),
+    ReadLog(Option<Vec<ValueId>>),
+    ReadLogEntry(i64, Option<ValueId>),
 }
 
 impl ObjectOperation {
     /// Whether it may change its object, as far as its answer tells.
-    pub fn changes(&self) -> bool {
+    pub fn is_update(&self) -> bool {
         match self {
             ObjectOperation::Write(_)
             | ObjectOperation::Put(_)
             | ObjectOperation::Append(_)
             | ObjectOperation::Insert(_)
-            | ObjectOperation::Count(_)
-            | ObjectOperation::Log(..) => true,
+            | ObjectOperation::AddToCounter(_)
+            | ObjectOperation::AppendToLog(..) => true,
             ObjectOperation::Acquire | ObjectOperation::Release => true,
-            ObjectOperation::Cas { done, .. } | ObjectOperation::Add(_, done) | ObjectOperation::Remove(_, done) => {
-                *done != Some(false)
-            }
+            ObjectOperation::Cas { succeeded, .. }
+            | ObjectOperation::Add(_, succeeded)
+            | ObjectOperation::Remove(_, succeeded) => *succeeded != Some(false),
             ObjectOperation::TakeFirst(taken) | ObjectOperation::TakeLast(taken) => *taken != Some(NIL),
             ObjectOperation::Read(_)
             | ObjectOperation::Get(_)
             | ObjectOperation::Contains(..)
-            | ObjectOperation::Elements(_)
-            | ObjectOperation::Total(_) => false,
-            ObjectOperation::Entries(_) | ObjectOperation::Entry(..) => false,
+            | ObjectOperation::ReadSet(_)
+            | ObjectOperation::ReadCounter(_) => false,
+            ObjectOperation::ReadLog(_) | ObjectOperation::ReadLogEntry(..) => false,
         }
     }
 
     /// Whether it could have changed its object, had it ended otherwise.
-    pub fn could_change(&self) -> bool {
+    pub fn could_update(&self) -> bool {
         match self {
             ObjectOperation::Cas { .. }
             | ObjectOperation::Add(..)
             | ObjectOperation::Remove(..)
             | ObjectOperation::TakeFirst(_)
             | ObjectOperation::TakeLast(_) => true,
-            _ => self.changes(),
+            _ => self.is_update(),
         }
     }
 
@@ -229,9 +229,9 @@ impl ObjectOperation {
             | ObjectOperation::Put(_)
             | ObjectOperation::Append(_)
             | ObjectOperation::Insert(_)
-            | ObjectOperation::Count(_) => false,
+            | ObjectOperation::AddToCounter(_) => false,
             ObjectOperation::Acquire | ObjectOperation::Release => true,
-            ObjectOperation::Cas { done: known, .. }
+            ObjectOperation::Cas { succeeded: known, .. }
             | ObjectOperation::Add(_, known)
             | ObjectOperation::Remove(_, known)
             | ObjectOperation::Contains(_, known) => known.is_some(),
@@ -239,19 +239,19 @@ impl ObjectOperation {
             | ObjectOperation::Get(value)
             | ObjectOperation::TakeFirst(value)
             | ObjectOperation::TakeLast(value) => value.is_some(),
-            ObjectOperation::Entry(_, value) => value.is_some(),
-            ObjectOperation::Elements(values) | ObjectOperation::Entries(values) => values.is_some(),
-            ObjectOperation::Total(number) | ObjectOperation::Log(_, number) => number.is_some(),
+            ObjectOperation::ReadLogEntry(_, value) => value.is_some(),
+            ObjectOperation::ReadSet(values) | ObjectOperation::ReadLog(values) => values.is_some(),
+            ObjectOperation::ReadCounter(number) | ObjectOperation::AppendToLog(_, number) => number.is_some(),
         }
     }
 
     /// The value that it puts where others can find it.
-    pub fn puts(&self) -> Option<ValueId> {
+    pub fn written_value(&self) -> Option<ValueId> {
         match self {
             ObjectOperation::Write(value) | ObjectOperation::Cas { to: value, .. } | ObjectOperation::Insert(value) => {
                 Some(*value)
             }
-            ObjectOperation::Add(value, _) | ObjectOperation::Log(value, _) => Some(*value),
+            ObjectOperation::Add(value, _) | ObjectOperation::AppendToLog(value, _) => Some(*value),
             _ => None,
         }
     }
@@ -259,28 +259,30 @@ impl ObjectOperation {
     /// Applies the operation: writes the state after it, and returns whether the answer fits. With `checks_answer` off the
     /// answer is ignored.
     pub fn step(&self, client: u32, checks_answer: bool, values: &[Datum], state: &[u32], next: &mut Vec<u32>) -> bool {
-        fn fits<T: PartialEq>(checks_answer: bool, told: &Option<T>, is: T) -> bool {
-            !checks_answer || told.as_ref().is_none_or(|told| *told == is)
+        fn fits<T: PartialEq>(checks_answer: bool, answer: &Option<T>, is: T) -> bool {
+            !checks_answer || answer.as_ref().is_none_or(|answer| *answer == is)
         }
         next.clear();
         match self {
             ObjectOperation::Write(value) => next.push(*value),
-            ObjectOperation::Put(value) => next.extend(piece(value)),
+            ObjectOperation::Put(value) => next.extend(non_empty(value)),
             _ => next.extend_from_slice(state),
         }
         match self {
             ObjectOperation::Write(_) | ObjectOperation::Put(_) => true,
             ObjectOperation::Read(value) => fits(checks_answer, value, state[0]),
-            ObjectOperation::Cas { from, to, done } => {
-                let can = state[0] == *from;
-                if can {
+            ObjectOperation::Cas { from, to, succeeded } => {
+                let is_match = state[0] == *from;
+                if is_match {
                     next[0] = *to;
                 }
-                fits(checks_answer, done, can)
+                fits(checks_answer, succeeded, is_match)
             }
-            ObjectOperation::Get(value) => !checks_answer || value.is_none_or(|value| is_joined(value, state, values)),
+            ObjectOperation::Get(value) => {
+                !checks_answer || value.is_none_or(|value| is_concatenation(value, state, values))
+            }
             ObjectOperation::Append(value) => {
-                next.extend(piece(value));
+                next.extend(non_empty(value));
                 true
             }
             ObjectOperation::Insert(value) => {
@@ -298,28 +300,28 @@ impl ObjectOperation {
                 fits(checks_answer, value, taken.unwrap_or(NIL))
             }
             ObjectOperation::Add(value, new) => {
-                let place = state.binary_search(value);
-                if let Err(place) = place {
-                    next.insert(place, *value);
+                let index = state.binary_search(value);
+                if let Err(index) = index {
+                    next.insert(index, *value);
                 }
-                fits(checks_answer, new, place.is_err())
+                fits(checks_answer, new, index.is_err())
             }
             ObjectOperation::Remove(value, was) => {
-                let place = state.binary_search(value);
-                if let Ok(place) = place {
-                    next.remove(place);
+                let index = state.binary_search(value);
+                if let Ok(index) = index {
+                    next.remove(index);
                 }
-                fits(checks_answer, was, place.is_ok())
+                fits(checks_answer, was, index.is_ok())
             }
             ObjectOperation::Contains(value, is) => fits(checks_answer, is, state.binary_search(value).is_ok()),
-            ObjectOperation::Elements(all) | ObjectOperation::Entries(all) => {
+            ObjectOperation::ReadSet(all) | ObjectOperation::ReadLog(all) => {
                 !checks_answer || all.as_ref().is_none_or(|all| *all == state)
             }
-            ObjectOperation::Count(by) => {
-                number_to(number_of(state).wrapping_add(*by), next);
+            ObjectOperation::AddToCounter(by) => {
+                encode_counter(decode_counter(state).wrapping_add(*by), next);
                 true
             }
-            ObjectOperation::Total(number) => fits(checks_answer, number, number_of(state)),
+            ObjectOperation::ReadCounter(number) => fits(checks_answer, number, decode_counter(state)),
             ObjectOperation::Acquire => {
                 let free = state[0] == 0;
                 if free {
@@ -334,12 +336,12 @@ impl ObjectOperation {
                 }
                 !checks_answer || holds
             }
-            ObjectOperation::Log(value, place) => {
+            ObjectOperation::AppendToLog(value, index) => {
                 next.push(*value);
-                fits(checks_answer, place, state.len() as i64)
+                fits(checks_answer, index, state.len() as i64)
             }
-            ObjectOperation::Entry(place, value) => {
-                let entry = usize::try_from(*place).ok().and_then(|place| state.get(place));
+            ObjectOperation::ReadLogEntry(index, value) => {
+                let entry = usize::try_from(*index).ok().and_then(|index| state.get(index));
                 fits(checks_answer, value, entry.copied().unwrap_or(NIL))
             }
         }
@@ -347,21 +349,21 @@ impl ObjectOperation {
 }
 
 /// The state of a key is a list of pieces; the empty text has none.
-fn piece(value: &ValueId) -> Option<ValueId> {
-    Some(*value).filter(|value| *value != EMPTY)
+fn non_empty(value: &ValueId) -> Option<ValueId> {
+    Some(*value).filter(|value| *value != EMPTY_TEXT)
 }
 
-pub fn number_of(state: &[u32]) -> i64 {
+pub fn decode_counter(state: &[u32]) -> i64 {
     (u64::from(state[0]) | u64::from(state[1]) << 32) as i64
 }
 
-pub fn number_to(number: i64, state: &mut Vec<u32>) {
+pub fn encode_counter(number: i64, state: &mut Vec<u32>) {
     state.clear();
     state.extend([number as u64 as u32, (number as u64 >> 32) as u32]);
 }
 
 /// Whether a value is these pieces, one after the other.
-fn is_joined(value: ValueId, pieces: &[ValueId], values: &[Datum]) -> bool {
+fn is_concatenation(value: ValueId, pieces: &[ValueId], values: &[Datum]) -> bool {
     if pieces == [value] {
         return true;
     }

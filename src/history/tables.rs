@@ -19,32 +19,32 @@ impl ConfigurationSet {
     /// Inserts a key, and returns whether it was new. A full set stores no further keys.
     pub fn insert(&mut self, key: [u64; 2]) -> bool {
         let key = if key == [0; 2] { [1; 2] } else { key };
-        let place = self.place(key);
-        if self.buckets[place] == key {
+        let index = self.find_bucket(key);
+        if self.buckets[index] == key {
             return false;
         }
         if self.len < self.limit {
-            self.buckets[place] = key;
+            self.buckets[index] = key;
             self.len += 1;
             if self.len * 2 > self.buckets.len() {
                 let all = std::mem::take(&mut self.buckets);
                 self.buckets = vec![[0; 2]; all.len() * 2];
                 for key in all.into_iter().filter(|key| *key != [0; 2]) {
-                    let place = self.place(key);
-                    self.buckets[place] = key;
+                    let index = self.find_bucket(key);
+                    self.buckets[index] = key;
                 }
             }
         }
         true
     }
 
-    fn place(&self, key: [u64; 2]) -> usize {
+    fn find_bucket(&self, key: [u64; 2]) -> usize {
         let mask = self.buckets.len() - 1;
-        let mut place = key[0] as usize & mask;
-        while self.buckets[place] != [0; 2] && self.buckets[place] != key {
-            place = (place + 1) & mask;
+        let mut index = key[0] as usize & mask;
+        while self.buckets[index] != [0; 2] && self.buckets[index] != key {
+            index = (index + 1) & mask;
         }
-        place
+        index
     }
 }
 
@@ -57,27 +57,27 @@ pub struct Interner {
 
 impl Interner {
     /// The number of the thing with this digest that `equals`, or else `next`, under which it is known from now on.
-    pub fn number(&mut self, digest: u64, next: u32, equals: impl Fn(u32) -> bool) -> u32 {
+    pub fn intern(&mut self, digest: u64, next: u32, equals: impl Fn(u32) -> bool) -> u32 {
         if self.len * 2 >= self.buckets.len() {
             let all = std::mem::take(&mut self.buckets);
             self.buckets = vec![None; (all.len() * 2).max(64)];
             for (digest, number) in all.into_iter().flatten() {
-                let mut place = digest as usize & (self.buckets.len() - 1);
-                while self.buckets[place].is_some() {
-                    place = (place + 1) & (self.buckets.len() - 1);
+                let mut index = digest as usize & (self.buckets.len() - 1);
+                while self.buckets[index].is_some() {
+                    index = (index + 1) & (self.buckets.len() - 1);
                 }
-                self.buckets[place] = Some((digest, number));
+                self.buckets[index] = Some((digest, number));
             }
         }
         let mask = self.buckets.len() - 1;
-        let mut place = digest as usize & mask;
-        while let Some((known, number)) = self.buckets[place] {
+        let mut index = digest as usize & mask;
+        while let Some((known, number)) = self.buckets[index] {
             if known == digest && equals(number) {
                 return number;
             }
-            place = (place + 1) & mask;
+            index = (index + 1) & mask;
         }
-        self.buckets[place] = Some((digest, next));
+        self.buckets[index] = Some((digest, next));
         self.len += 1;
         next
     }

@@ -1,29 +1,31 @@
 //! Times as files write them: whole numbers, fractions, numbers in quotes, dates. All are compared exactly.
 
-use super::number::{Number, number};
+use super::number::{Number, parse_number};
 use super::parser::FormKind;
 use crate::model::parse_timestamp;
 
 /// Times are counted in billionths of the file's unit, dates in billionths of a second.
 pub const BILLION: i128 = 1_000_000_000;
 
-pub fn time(kind: &FormKind) -> Option<i128> {
+pub fn parse_time(kind: &FormKind) -> Option<i128> {
     match kind {
         FormKind::Number(number) => Some(i128::from(*number) * BILLION),
-        FormKind::Text(text) => match number(text) {
+        FormKind::Text(text) => match parse_number(text) {
             None => parse_timestamp(text),
-            Some(Number::Decimal(text)) => text.split_once('.').and_then(|(whole, part)| exact(whole, part)),
-            Some(Number::Whole(whole)) => time(&FormKind::Number(whole)),
+            Some(Number::Decimal(text)) => {
+                text.split_once('.').and_then(|(whole, fraction)| to_billionths(whole, fraction))
+            }
+            Some(Number::Whole(whole)) => parse_time(&FormKind::Number(whole)),
         },
         _ => None,
     }
 }
 
 /// Time in billionths of the unit. Digits after the ninth of the fraction are left out.
-fn exact(whole: &str, part: &str) -> Option<i128> {
-    let parts: i128 = format!("{part:0<9.9}").parse().ok()?;
-    let parts = if whole.starts_with('-') { -parts } else { parts };
-    Some(i128::from(whole.parse::<i64>().ok()?) * BILLION + parts)
+fn to_billionths(whole: &str, fraction: &str) -> Option<i128> {
+    let billionths: i128 = format!("{fraction:0<9.9}").parse().ok()?;
+    let billionths = if whole.starts_with('-') { -billionths } else { billionths };
+    Some(i128::from(whole.parse::<i64>().ok()?) * BILLION + billionths)
 }
 
 #[cfg(test)]
@@ -31,7 +33,7 @@ mod tests {
     use super::*;
 
     fn at(word: &str) -> Option<i128> {
-        time(&FormKind::Text(word.to_owned()))
+        parse_time(&FormKind::Text(word.to_owned()))
     }
 
     #[test]
@@ -40,7 +42,7 @@ mod tests {
         assert_eq!(at("-1.5"), Some(-1_500_000_000));
         assert!(at("1773480370000000100") < at("1773480370000000100.5"));
         assert_eq!(at("1773480370.12345678912"), Some(1_773_480_370_123_456_789));
-        assert_eq!((at("soon"), time(&FormKind::Nil)), (None, None));
+        assert_eq!((at("soon"), parse_time(&FormKind::Nil)), (None, None));
     }
 
     #[test]

@@ -3,7 +3,7 @@
 use std::fmt::Write;
 
 use super::datum::Datum;
-use super::number::is_number;
+use super::number::is_canonical_decimal;
 use super::operation::{History, Operation, OperationOutcome};
 use super::spec::OperationKind;
 
@@ -16,25 +16,25 @@ impl History {
         }
         if let Some(initial) = &self.initial {
             text += " \"initial\": ";
-            datum(initial, &mut text);
+            write_datum(initial, &mut text);
             text.push(',');
         }
         text += " \"operations\": [";
-        for (place, operation) in self.operations.iter().enumerate() {
-            text += if place > 0 { ",\n" } else { "\n" };
-            self.operation(operation, &mut text);
+        for (index, operation) in self.operations.iter().enumerate() {
+            text += if index > 0 { ",\n" } else { "\n" };
+            self.write_operation(operation, &mut text);
         }
         text += "\n]}\n";
         text
     }
 
-    fn operation(&self, operation: &Operation, text: &mut String) {
+    fn write_operation(&self, operation: &Operation, text: &mut String) {
         let Operation { client, function, key, argument, outcome, called_at, answered_at, .. } = operation;
         *text += "{\"process\": ";
-        string(&self.clients[*client as usize], text);
+        write_string(&self.clients[*client as usize], text);
         *text += &format!(", \"function\": \"{}\"", function.name());
         // A write says what it writes, also if that is nil.
-        let argument = Some(argument).filter(|said| **said != Datum::Nil || *function == OperationKind::Write);
+        let argument = Some(argument).filter(|content| **content != Datum::Nil || *function == OperationKind::Write);
         let (ended, result) = match outcome {
             OperationOutcome::Ok(result) => ("ok", result.as_ref()),
             OperationOutcome::Fail => ("fail", None),
@@ -43,7 +43,7 @@ impl History {
         for (name, value) in [("key", key.as_ref()), ("argument", argument), ("result", result)] {
             if let Some(value) = value {
                 *text += &format!(", \"{name}\": ");
-                datum(value, text);
+                write_datum(value, text);
             }
         }
         *text += &format!(", \"call\": {called_at}");
@@ -58,33 +58,33 @@ impl Datum {
     /// The text that [`super::value`] reads back.
     pub fn to_json(&self) -> String {
         let mut text = String::new();
-        datum(self, &mut text);
+        write_datum(self, &mut text);
         text
     }
 }
 
 /// A value as JSON.
-pub fn datum(value: &Datum, text: &mut String) {
+pub fn write_datum(value: &Datum, text: &mut String) {
     match value {
         Datum::Nil => *text += "null",
         Datum::Truth(truth) => *text += if *truth { "true" } else { "false" },
         Datum::Number(number) => *text += &number.to_string(),
-        Datum::Text(said) if is_number(said) => *text += said,
-        Datum::Text(said) => string(said, text),
+        Datum::Text(content) if is_canonical_decimal(content) => *text += content,
+        Datum::Text(content) => write_string(content, text),
         Datum::List(items) => {
             text.push('[');
-            for (place, item) in items.iter().enumerate() {
-                *text += if place > 0 { ", " } else { "" };
-                datum(item, text);
+            for (index, item) in items.iter().enumerate() {
+                *text += if index > 0 { ", " } else { "" };
+                write_datum(item, text);
             }
             text.push(']');
         }
     }
 }
 
-fn string(said: &str, text: &mut String) {
+fn write_string(content: &str, text: &mut String) {
     text.push('"');
-    for letter in said.chars() {
+    for letter in content.chars() {
         match letter {
             '"' | '\\' => text.extend(['\\', letter]),
             '\n' => *text += "\\n",

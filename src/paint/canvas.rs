@@ -5,7 +5,7 @@
 //! browser parsed once. Setting a style costs a copied string, so a style is set only when it changes.
 
 use super::colours::Colours;
-use super::{HALO, font_family, path_data};
+use super::{HALO_WIDTH, font_family, path_data};
 use crate::model::Map;
 use crate::scene::draw::display_list::{
     Anchor, Dash, DisplayList, DrawItem, Fill, Glyph, Hatch, ItemGroup, Stroke, Text,
@@ -20,11 +20,11 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{CanvasPattern, CanvasRenderingContext2d, DomMatrix, HtmlCanvasElement, Path2d};
 
 /// Segments per path: between 32 and 256 was fastest for 500 to 10,000 lines.
-const BATCH: usize = 128;
+const BATCH_SEGMENTS: usize = 128;
 /// Number of segments that a disc counts as in a batch.
-const DISC: usize = 4;
+const SEGMENTS_PER_DISC: usize = 4;
 /// Tiles of hatches are drawn this much larger than the screen needs, because they are turned afterwards.
-const TILE_SHARPNESS: f64 = 4.0;
+const TILE_OVERSAMPLING: f64 = 4.0;
 
 /// Error of a canvas that cannot be painted on.
 #[derive(Debug, thiserror::Error)]
@@ -46,7 +46,7 @@ pub struct CanvasPainter {
     canvas: HtmlCanvasElement,
     context: CanvasRenderingContext2d,
     opaque: bool,
-    ratio: f64,
+    pixel_ratio: f64,
     colours: Rc<Colours>,
     glyphs: Map<(GlyphKind, bool), Vec<Path2d>>,
     hatches: Map<(Hatch, Tone), CanvasPattern>,
@@ -65,7 +65,7 @@ struct Style {
     width: Option<f64>,
     dash: Option<Dash>,
     round: Option<bool>,
-    face: Option<Font>,
+    font: Option<Font>,
     anchor: Option<Anchor>,
 }
 
@@ -80,7 +80,7 @@ impl CanvasPainter {
             canvas,
             context,
             opaque,
-            ratio: 1.0,
+            pixel_ratio: 1.0,
             colours: Rc::new(Colours::of(Theme::Light)),
             glyphs: Map::new(),
             hatches: Map::new(),
@@ -91,20 +91,20 @@ impl CanvasPainter {
     }
 
     /// Forgets what the browser may have lost with the canvas's memory.
-    pub fn forget(&mut self) {
+    pub fn clear_caches(&mut self) {
         self.hatches.clear();
         self.glyphs.clear();
     }
 
     /// `ratio`: device pixels per CSS pixel. Clears the canvas if anything changed.
     pub fn resize(&mut self, width: f32, height: f32, ratio: f64) {
-        let (w, h) = (device(width, ratio), device(height, ratio));
+        let (w, h) = (device_pixels(width, ratio), device_pixels(height, ratio));
         if (self.canvas.width(), self.canvas.height()) != (w, h) {
             self.canvas.set_width(w);
             self.canvas.set_height(h);
         }
-        if self.ratio != ratio {
-            self.ratio = ratio;
+        if self.pixel_ratio != ratio {
+            self.pixel_ratio = ratio;
             self.hatches.clear();
         }
     }
@@ -114,16 +114,16 @@ impl CanvasPainter {
         &mut self,
         list: &DisplayList,
         colours: &Rc<Colours>,
-        ground: Option<Tone>,
+        background: Option<Tone>,
     ) -> Result<(), CanvasError> {
         if !Rc::ptr_eq(&self.colours, colours) {
             self.colours = colours.clone();
             self.hatches.clear();
         }
-        self.begin(ground)?;
+        self.begin_frame(background)?;
         let mut result = Ok(());
         for item in &list.items {
-            result = self.item(item);
+            result = self.draw_item(item);
             if result.is_err() {
                 break;
             }
@@ -133,12 +133,12 @@ impl CanvasPainter {
         }
         // Also after a failure, else the next frame inherits a clip.
         while self.groups.len() > 1 {
-            self.pop();
+            self.pop_group();
         }
         result
     }
 
-    fn begin(&mut self, ground: Option<Tone>) -> Result<(), CanvasError> {
+    fn begin_frame(&mut self, background: Option<Tone>) -> Result<(), CanvasError> {
         self.style = Style::default();
         self.pending = None;
         self.groups = vec![(Point::default(), 1.0)];
@@ -148,20 +148,20 @@ impl CanvasPainter {
         // The layout measured without kerning (this property has no binding of its own).
         js_sys::Reflect::set(context, &"fontKerning".into(), &"none".into())?;
         let (w, h) = (f64::from(self.canvas.width()), f64::from(self.canvas.height()));
-        match ground.or(self.opaque.then_some(Tone::Canvas)) {
+        match background.or(self.opaque.then_some(Tone::Canvas)) {
             Some(tone) => {
                 context.set_fill_style_str(self.colours.get(tone));
                 context.fill_rect(0.0, 0.0, w, h);
             }
             None => context.clear_rect(0.0, 0.0, w, h),
         }
-        self.home()
+        self.set_group_transform()
     }
 
     /// The transform of the innermost group.
-    fn home(&self) -> Result<(), CanvasError> {
+    fn set_group_transform(&self) -> Result<(), CanvasError> {
         let origin = self.origin();
-        let (r, x, y) = (self.ratio, f64::from(origin.x), f64::from(origin.y));
+        let (r, x, y) = (self.pixel_ratio, f64::from(origin.x), f64::from(origin.y));
         Ok(self.context.set_transform(r, 0.0, 0.0, r, x * r, y * r)?)
     }
 
@@ -169,13 +169,13 @@ impl CanvasPainter {
         self.groups.last().map_or(Point::default(), |(origin, _)| *origin)
     }
 
-    fn item(&mut self, item: &DrawItem) -> Result<(), CanvasError> {
+    fn draw_item(&mut self, item: &DrawItem) -> Result<(), CanvasError> {
         match item {
             DrawItem::Line { from, to, stroke } => {
-                let (from, to) = self.crisp(*from, *to, stroke);
-                self.polyline(&[from, to], stroke)?;
+                let (from, to) = self.snap_to_pixels(*from, *to, stroke);
+                self.draw_polyline(&[from, to], stroke)?;
             }
-            DrawItem::Polyline { points, stroke } => self.polyline(points, stroke)?,
+            DrawItem::Polyline { points, stroke } => self.draw_polyline(points, stroke)?,
             DrawItem::Circle { centre, radius, fill, stroke } => {
                 let (mut radius, mut edge) = (*radius, *stroke);
                 // A disc with an edge like itself is a larger disc, for half the work.
@@ -184,7 +184,7 @@ impl CanvasPainter {
                 {
                     (radius, edge) = (radius + stroke.width * self.colours.stroke / 2.0, None);
                 }
-                self.collect(*fill, edge, DISC)?;
+                self.join_batch(*fill, edge, SEGMENTS_PER_DISC)?;
                 let (x, y, r) = (f64::from(centre.x), f64::from(centre.y), f64::from(radius.max(0.0)));
                 self.context.move_to(x + r, y);
                 self.context.arc(x, y, r, 0.0, TAU)?;
@@ -194,51 +194,51 @@ impl CanvasPainter {
                 if !plain {
                     self.flush()?;
                 }
-                self.collect(*fill, *stroke, 1)?;
+                self.join_batch(*fill, *stroke, 1)?;
                 if *radius > 0.0 {
                     let (x, y) = (f64::from(rect.x), f64::from(rect.y));
                     let (w, h) = (f64::from(rect.w.max(0.0)), f64::from(rect.h.max(0.0)));
                     self.context.round_rect_with_f64(x, y, w, h, f64::from(*radius))?;
                 } else {
-                    self.corners(rect);
+                    self.trace_rect(rect);
                 }
                 if !plain {
                     self.flush()?;
                 }
             }
-            DrawItem::Boxes { rects, ground, fill } => {
+            DrawItem::Boxes { rects, ground: background, fill } => {
                 self.flush()?;
-                for some in rects.chunks(BATCH) {
+                for batch in rects.chunks(BATCH_SEGMENTS) {
                     self.context.begin_path();
-                    some.iter().for_each(|rect| self.corners(rect));
-                    for fill in ground.iter().chain([fill]) {
-                        self.finish(Some(*fill), None)?;
+                    batch.iter().for_each(|rect| self.trace_rect(rect));
+                    for fill in background.iter().chain([fill]) {
+                        self.fill_and_stroke(Some(*fill), None)?;
                     }
                 }
             }
-            DrawItem::Path { path, fill, stroke } => self.outline(path, *fill, stroke.as_ref())?,
+            DrawItem::Path { path, fill, stroke } => self.draw_path(path, *fill, stroke.as_ref())?,
             DrawItem::Arc { centre, radius, start, sweep, stroke } => {
-                self.outline(&Path::arc(*centre, *radius, *start, *sweep), None, Some(stroke))?;
+                self.draw_path(&Path::arc(*centre, *radius, *start, *sweep), None, Some(stroke))?;
             }
-            DrawItem::Glyph(glyph) => self.glyph(glyph)?,
-            DrawItem::Text(text) => self.text(text)?,
-            DrawItem::Push(group) => self.push(group)?,
+            DrawItem::Glyph(glyph) => self.draw_glyph(glyph)?,
+            DrawItem::Text(text) => self.draw_text(text)?,
+            DrawItem::Push(group) => self.push_group(group)?,
             DrawItem::Pop => {
                 self.flush()?;
-                self.pop();
+                self.pop_group();
             }
         }
         Ok(())
     }
 
-    fn push(&mut self, group: &ItemGroup) -> Result<(), CanvasError> {
+    fn push_group(&mut self, group: &ItemGroup) -> Result<(), CanvasError> {
         self.flush()?;
         let (mut origin, mut alpha) = self.groups.last().copied().unwrap_or((Point::default(), 1.0));
         self.context.save();
         match group {
             ItemGroup::Clip(area) => {
                 self.context.begin_path();
-                self.corners(area);
+                self.trace_rect(area);
                 self.context.clip();
             }
             // Each item is faded for itself. Where items of one group overlap SVG is a little paler.
@@ -249,10 +249,10 @@ impl CanvasPainter {
             ItemGroup::Shift(by) => origin = origin + *by,
         }
         self.groups.push((origin, alpha));
-        self.home()
+        self.set_group_transform()
     }
 
-    fn pop(&mut self) {
+    fn pop_group(&mut self) {
         if self.groups.len() > 1 {
             self.groups.pop();
             self.context.restore();
@@ -262,14 +262,15 @@ impl CanvasPainter {
     }
 
     /// An upright or level line of an odd number of device pixels is put on their middles, else it is a grey blur.
-    fn crisp(&self, from: Point, to: Point, stroke: &Stroke) -> (Point, Point) {
-        let device_width = f64::from(stroke.width * self.colours.stroke) * self.ratio;
+    fn snap_to_pixels(&self, from: Point, to: Point, stroke: &Stroke) -> (Point, Point) {
+        let device_width = f64::from(stroke.width * self.colours.stroke) * self.pixel_ratio;
         let odd = (device_width - device_width.round()).abs() < 0.1 && device_width.round() as i64 % 2 == 1;
         if !odd {
             return (from, to);
         }
         let origin = self.origin();
-        let snap = |v: f32, by: f32| (((f64::from(v + by) * self.ratio).floor() + 0.5) / self.ratio) as f32 - by;
+        let snap =
+            |v: f32, by: f32| (((f64::from(v + by) * self.pixel_ratio).floor() + 0.5) / self.pixel_ratio) as f32 - by;
         let (mut from, mut to) = (from, to);
         if from.x == to.x {
             from.x = snap(from.x, origin.x);
@@ -282,8 +283,8 @@ impl CanvasPainter {
         (from, to)
     }
 
-    fn polyline(&mut self, points: &[Point], stroke: &Stroke) -> Result<(), CanvasError> {
-        self.collect(None, Some(*stroke), points.len())?;
+    fn draw_polyline(&mut self, points: &[Point], stroke: &Stroke) -> Result<(), CanvasError> {
+        self.join_batch(None, Some(*stroke), points.len())?;
         for (i, p) in points.iter().enumerate() {
             let (x, y) = (f64::from(p.x), f64::from(p.y));
             if i == 0 { self.context.move_to(x, y) } else { self.context.line_to(x, y) }
@@ -292,9 +293,9 @@ impl CanvasPainter {
     }
 
     /// Makes room in the current path for something of this style.
-    fn collect(&mut self, fill: Option<Fill>, stroke: Option<Stroke>, segments: usize) -> Result<(), CanvasError> {
+    fn join_batch(&mut self, fill: Option<Fill>, stroke: Option<Stroke>, segments: usize) -> Result<(), CanvasError> {
         match &mut self.pending {
-            Some((f, s, count)) if (*f, *s) == (fill, stroke) && *count < BATCH => *count += segments,
+            Some((f, s, count)) if (*f, *s) == (fill, stroke) && *count < BATCH_SEGMENTS => *count += segments,
             _ => {
                 self.flush()?;
                 self.context.begin_path();
@@ -306,25 +307,25 @@ impl CanvasPainter {
 
     fn flush(&mut self) -> Result<(), CanvasError> {
         match self.pending.take() {
-            Some((fill, stroke, _)) => self.finish(fill, stroke.as_ref()),
+            Some((fill, stroke, _)) => self.fill_and_stroke(fill, stroke.as_ref()),
             None => Ok(()),
         }
     }
 
-    fn corners(&self, rect: &Rect) {
+    fn trace_rect(&self, rect: &Rect) {
         let (w, h) = (f64::from(rect.w.max(0.0)), f64::from(rect.h.max(0.0)));
         self.context.rect(f64::from(rect.x), f64::from(rect.y), w, h);
     }
 
     /// A path of its own, drawn at once.
-    fn outline(&mut self, path: &Path, fill: Option<Fill>, stroke: Option<&Stroke>) -> Result<(), CanvasError> {
+    fn draw_path(&mut self, path: &Path, fill: Option<Fill>, stroke: Option<&Stroke>) -> Result<(), CanvasError> {
         self.flush()?;
         self.context.begin_path();
-        self.trace(path);
-        self.finish(fill, stroke)
+        self.trace_path(path);
+        self.fill_and_stroke(fill, stroke)
     }
 
-    fn trace(&self, path: &Path) {
+    fn trace_path(&self, path: &Path) {
         let f = f64::from;
         for seg in &path.0 {
             match *seg {
@@ -339,7 +340,7 @@ impl CanvasPainter {
         }
     }
 
-    fn finish(&mut self, fill: Option<Fill>, stroke: Option<&Stroke>) -> Result<(), CanvasError> {
+    fn fill_and_stroke(&mut self, fill: Option<Fill>, stroke: Option<&Stroke>) -> Result<(), CanvasError> {
         if let Some(fill) = fill {
             self.set_fill(fill)?;
             self.context.fill();
@@ -361,7 +362,7 @@ impl CanvasPainter {
                 let pattern = match self.hatches.get(&(hatch, tone)) {
                     Some(pattern) => pattern.clone(),
                     None => {
-                        let pattern = self.hatch(hatch, tone)?;
+                        let pattern = self.hatch_pattern(hatch, tone)?;
                         self.hatches.insert((hatch, tone), pattern.clone());
                         pattern
                     }
@@ -374,11 +375,11 @@ impl CanvasPainter {
     }
 
     fn set_stroke(&mut self, stroke: &Stroke) {
-        let times = self.colours.stroke;
-        self.set_pen(stroke.tone, f64::from(stroke.width * times), stroke.round);
+        let stroke_scale = self.colours.stroke;
+        self.set_pen(stroke.tone, f64::from(stroke.width * stroke_scale), stroke.round);
         if self.style.dash != Some(stroke.dash) {
             self.style.dash = Some(stroke.dash);
-            self.set_dash(stroke.dash.pattern().map(|[on, off]| [on * times, off * times]));
+            self.set_dash(stroke.dash.pattern().map(|[on, off]| [on * stroke_scale, off * stroke_scale]));
         }
     }
 
@@ -406,9 +407,9 @@ impl CanvasPainter {
         let _ = self.context.set_line_dash(&lengths);
     }
 
-    fn glyph(&mut self, glyph: &Glyph) -> Result<(), CanvasError> {
+    fn draw_glyph(&mut self, glyph: &Glyph) -> Result<(), CanvasError> {
         self.flush()?;
-        let Glyph { kind, centre, size, tone, ground, flip, turn, hollow } = *glyph;
+        let Glyph { kind, centre, size, tone, ground: background, flip, turn, hollow } = *glyph;
         let layers = glyph.layers();
         let key = (kind, hollow);
         if !self.glyphs.contains_key(&key) {
@@ -416,21 +417,21 @@ impl CanvasPainter {
             self.glyphs.insert(key, layers.iter().map(parse).collect::<Result<Vec<Path2d>, JsValue>>()?);
         }
         let at = centre + self.origin();
-        let scale = self.ratio * f64::from(size / BOX);
+        let scale = self.pixel_ratio * f64::from(size / BOX);
         // Hardly any glyph is turned, and a sine that is right for every number is large.
         let direction = Point::at_turn(turn);
         let (sin, cos) = (f64::from(direction.x), f64::from(-direction.y));
         let mirror = if flip { -scale } else { scale };
-        let (x, y) = (f64::from(at.x) * self.ratio, f64::from(at.y) * self.ratio);
+        let (x, y) = (f64::from(at.x) * self.pixel_ratio, f64::from(at.y) * self.pixel_ratio);
         self.context.set_transform(scale * cos, scale * sin, -mirror * sin, mirror * cos, x, y)?;
         for (i, layer) in layers.iter().enumerate() {
             let Some(path) = self.glyphs.get(&key).and_then(|paths| paths.get(i)).cloned() else { continue };
             if let Some(ink) = layer.fill {
-                self.set_fill(Fill::Solid(ink.tone(tone, ground)))?;
+                self.set_fill(Fill::Solid(ink.tone(tone, background)))?;
                 self.context.fill_with_path_2d(&path);
             }
             if let Some(edge) = layer.edge {
-                self.set_pen(edge.ink.tone(tone, ground), f64::from(edge.width), edge.round);
+                self.set_pen(edge.ink.tone(tone, background), f64::from(edge.width), edge.round);
                 let dash = if edge.dashed { Dash::Of(EDGE_DASH[0], EDGE_DASH[1]) } else { Dash::None };
                 if self.style.dash != Some(dash) {
                     self.style.dash = Some(dash);
@@ -439,14 +440,14 @@ impl CanvasPainter {
                 self.context.stroke_with_path(&path);
             }
         }
-        self.home()
+        self.set_group_transform()
     }
 
-    fn text(&mut self, text: &Text) -> Result<(), CanvasError> {
+    fn draw_text(&mut self, text: &Text) -> Result<(), CanvasError> {
         self.flush()?;
         let Text { text, at, face, tone, anchor, halo, strike } = text;
-        if self.style.face != Some(*face) {
-            self.style.face = Some(*face);
+        if self.style.font != Some(*face) {
+            self.style.font = Some(*face);
             let font = format!("{} {}px {}", face.weight.value(), face.size, font_family(face.mono));
             self.context.set_font(&font);
         }
@@ -459,8 +460,8 @@ impl CanvasPainter {
             });
         }
         let (x, y) = (f64::from(at.x), f64::from(at.y));
-        if let Some(ground) = halo {
-            self.set_pen(*ground, f64::from(HALO), true);
+        if let Some(background) = halo {
+            self.set_pen(*background, f64::from(HALO_WIDTH), true);
             if self.style.dash != Some(Dash::None) {
                 self.style.dash = Some(Dash::None);
                 self.set_dash(None);
@@ -487,17 +488,17 @@ impl CanvasPainter {
     }
 
     /// A repeating tile, in device pixels, turned and scaled back to the picture's.
-    fn hatch(&self, hatch: Hatch, tone: Tone) -> Result<CanvasPattern, CanvasError> {
+    fn hatch_pattern(&self, hatch: Hatch, tone: Tone) -> Result<CanvasPattern, CanvasError> {
         let document = self.canvas.owner_document().ok_or(CanvasError::NoContext)?;
         let tile: HtmlCanvasElement =
             document.create_element("canvas")?.dyn_into().map_err(|_| CanvasError::NoContext)?;
-        let sharpness = (TILE_SHARPNESS * self.ratio).ceil();
-        let side = (f64::from(hatch.pitch()) * sharpness).round();
+        let scale = (TILE_OVERSAMPLING * self.pixel_ratio).ceil();
+        let side = (f64::from(hatch.pitch()) * scale).round();
         tile.set_width(side as u32);
         tile.set_height(side as u32);
         let context = tile.get_context("2d")?.ok_or(CanvasError::NoContext)?;
         let context = context.dyn_into::<CanvasRenderingContext2d>().map_err(|_| CanvasError::NoContext)?;
-        context.scale(sharpness, sharpness)?;
+        context.scale(scale, scale)?;
         let path = Path2d::new_with_path_string(&path_data(&hatch.tile()))?;
         match hatch {
             Hatch::Dots => {
@@ -516,14 +517,14 @@ impl CanvasPainter {
         if hatch.is_turned() {
             matrix.rotate_self(45.0);
         }
-        matrix.scale_self(1.0 / sharpness);
+        matrix.scale_self(1.0 / scale);
         // The binding is older than the standard, which takes a DOMMatrix.
         pattern.set_transform(matrix.unchecked_ref());
         Ok(pattern)
     }
 }
 
-fn device(length: f32, ratio: f64) -> u32 {
+fn device_pixels(length: f32, ratio: f64) -> u32 {
     // A canvas of no size cannot be painted on; browsers stop at 16,384 or 32,767.
     (f64::from(length) * ratio).round().clamp(1.0, 16_384.0) as u32
 }

@@ -31,12 +31,12 @@ impl Colours {
     }
 
     /// Two colours and an accent, as the person's system has them. What hue would tell, shapes tell.
-    pub fn system(ink: &str, ground: &str, accent: &str) -> Colours {
+    pub fn system(ink: &str, background: &str, accent: &str) -> Colours {
         Colours::new(1.25, |tone| {
             let colour = match tone {
                 Tone::Focus => accent,
-                Tone::Canvas | Tone::Panel | Tone::Raised | Tone::Selection => ground,
-                Tone::Tint(_) | Tone::Wash(_) | Tone::OnHue(_) => ground,
+                Tone::Canvas | Tone::Panel | Tone::Raised | Tone::Selection => background,
+                Tone::Tint(_) | Tone::Wash(_) | Tone::OnHue(_) => background,
                 _ => ink,
             };
             colour.to_owned()
@@ -50,9 +50,10 @@ impl Colours {
 
 /// Grey of the same luma as the colour.
 fn grey(colour: &str) -> String {
-    let part = |at: usize| colour.get(at..at + 2).and_then(|digits| u32::from_str_radix(digits, 16).ok()).unwrap_or(0);
-    let light = (part(1) * 299 + part(3) * 587 + part(5) * 114 + 500) / 1000;
-    format!("#{light:02X}{light:02X}{light:02X}")
+    let channel =
+        |at: usize| colour.get(at..at + 2).and_then(|digits| u32::from_str_radix(digits, 16).ok()).unwrap_or(0);
+    let luma = (channel(1) * 299 + channel(3) * 587 + channel(5) * 114 + 500) / 1000;
+    format!("#{luma:02X}{luma:02X}{luma:02X}")
 }
 
 #[cfg(test)]

@@ -2,9 +2,9 @@
 
 use std::f32::consts::TAU;
 
-use super::HALO;
+use super::HALO_WIDTH;
 use super::colours::Colours;
-use super::letters::outline;
+use super::letters::text_outline;
 use crate::scene::draw::display_list::{Anchor, DisplayList, DrawItem, Fill, Glyph, Hatch, ItemGroup, Stroke, Text};
 use crate::scene::draw::glyph::{BOX, EDGE_DASH};
 use crate::scene::draw::path::{Path, PathSegment, Point, Rect, pt};
@@ -21,7 +21,7 @@ pub struct Ink {
 
 /// Style of a line, px.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Line {
+pub struct LineStyle {
     pub width: f32,
     /// Dash, then gap.
     pub dash: Option<[f32; 2]>,
@@ -32,26 +32,26 @@ pub struct Line {
 /// What outlines are painted on. Coordinates are pixels of the picture, from its upper left corner.
 pub trait Surface {
     fn fill(&mut self, path: &Path, ink: Ink);
-    fn stroke(&mut self, path: &Path, line: Line, ink: Ink);
-    /// Until the matching [`Surface::release`], only what is inside is painted.
-    fn clip(&mut self, path: &Path);
-    fn release(&mut self);
+    fn stroke(&mut self, path: &Path, line: LineStyle, ink: Ink);
+    /// Until the matching [`Surface::pop_clip`], only what is inside is painted.
+    fn push_clip(&mut self, path: &Path);
+    fn pop_clip(&mut self);
     /// Writes a text whose baseline begins at a point.
-    fn write(&mut self, text: &str, font: Font, at: Point, ink: Ink) {
-        self.fill(&outline(text, font, at), ink);
+    fn draw_text(&mut self, text: &str, font: Font, at: Point, ink: Ink) {
+        self.fill(&text_outline(text, font, at), ink);
     }
 }
 
 /// Paints a picture, on its ground if it has one.
-pub fn paint(list: &DisplayList, colours: &Colours, ground: Option<Tone>, surface: &mut impl Surface) {
+pub fn paint(list: &DisplayList, colours: &Colours, background: Option<Tone>, surface: &mut impl Surface) {
     let mut painter =
         Painter { colours, surface, groups: vec![Group { origin: pt(0.0, 0.0), opacity: 1.0, clips: false }] };
-    if let Some(tone) = ground {
+    if let Some(tone) = background {
         painter.fill(&Path::boxes(&[Rect::new(0.0, 0.0, list.width, list.height)]), Fill::Solid(tone));
     }
-    list.items.iter().for_each(|item| painter.item(item));
+    list.items.iter().for_each(|item| painter.draw_item(item));
     while painter.groups.len() > 1 {
-        painter.pop();
+        painter.pop_group();
     }
 }
 
@@ -71,50 +71,50 @@ struct Painter<'a, S> {
 }
 
 impl<S: Surface> Painter<'_, S> {
-    fn group(&self) -> Group {
+    fn current_group(&self) -> Group {
         self.groups[self.groups.len() - 1]
     }
 
     fn ink(&self, tone: Tone) -> Ink {
-        Ink { colour: rgb(self.colours.get(tone)), opacity: self.group().opacity }
+        Ink { colour: parse_rgb(self.colours.get(tone)), opacity: self.current_group().opacity }
     }
 
-    fn placed(&self, path: &Path) -> Path {
-        let origin = self.group().origin;
+    fn to_absolute(&self, path: &Path) -> Path {
+        let origin = self.current_group().origin;
         path.map(|point| point + origin)
     }
 
-    fn item(&mut self, item: &DrawItem) {
+    fn draw_item(&mut self, item: &DrawItem) {
         match item {
             DrawItem::Line { from, to, stroke } => self.stroke(&Path::open(&[*from, *to]), stroke),
             DrawItem::Polyline { points, stroke } => self.stroke(&Path::open(points), stroke),
-            DrawItem::Path { path, fill, stroke } => self.shape(path, *fill, stroke.as_ref()),
+            DrawItem::Path { path, fill, stroke } => self.draw_shape(path, *fill, stroke.as_ref()),
             DrawItem::Rect { rect, radius, fill, stroke } => {
-                self.shape(&rounded(rect, *radius), *fill, stroke.as_ref());
+                self.draw_shape(&rounded_rect(rect, *radius), *fill, stroke.as_ref());
             }
-            DrawItem::Boxes { rects, ground, fill } => {
+            DrawItem::Boxes { rects, ground: background, fill } => {
                 let path = Path::boxes(rects);
-                ground.iter().chain([fill]).for_each(|fill| self.fill(&path, *fill));
+                background.iter().chain([fill]).for_each(|fill| self.fill(&path, *fill));
             }
             DrawItem::Circle { centre, radius, fill, stroke } => {
-                self.shape(&Path::circle(*centre, *radius), *fill, stroke.as_ref());
+                self.draw_shape(&Path::circle(*centre, *radius), *fill, stroke.as_ref());
             }
             DrawItem::Arc { centre, radius, start, sweep, stroke } => {
                 self.stroke(&Path::arc(*centre, *radius, *start, *sweep), stroke);
             }
-            DrawItem::Glyph(glyph) => self.glyph(glyph),
-            DrawItem::Text(text) => self.text(text),
-            DrawItem::Push(group) => self.push(group),
-            DrawItem::Pop => self.pop(),
+            DrawItem::Glyph(glyph) => self.draw_glyph(glyph),
+            DrawItem::Text(text) => self.draw_text(text),
+            DrawItem::Push(group) => self.push_group(group),
+            DrawItem::Pop => self.pop_group(),
         }
     }
 
-    fn push(&mut self, group: &ItemGroup) {
-        let mut inner = Group { clips: false, ..self.group() };
+    fn push_group(&mut self, group: &ItemGroup) {
+        let mut inner = Group { clips: false, ..self.current_group() };
         match group {
             ItemGroup::Clip(rect) => {
-                let path = self.placed(&Path::boxes(&[*rect]));
-                self.surface.clip(&path);
+                let path = self.to_absolute(&Path::boxes(&[*rect]));
+                self.surface.push_clip(&path);
                 inner.clips = true;
             }
             ItemGroup::Opacity(opacity) => inner.opacity *= opacity.clamp(0.0, 1.0),
@@ -123,13 +123,13 @@ impl<S: Surface> Painter<'_, S> {
         self.groups.push(inner);
     }
 
-    fn pop(&mut self) {
+    fn pop_group(&mut self) {
         if self.groups.len() > 1 && self.groups.pop().is_some_and(|group| group.clips) {
-            self.surface.release();
+            self.surface.pop_clip();
         }
     }
 
-    fn shape(&mut self, path: &Path, fill: Option<Fill>, stroke: Option<&Stroke>) {
+    fn draw_shape(&mut self, path: &Path, fill: Option<Fill>, stroke: Option<&Stroke>) {
         if let Some(fill) = fill {
             self.fill(path, fill);
         }
@@ -139,25 +139,25 @@ impl<S: Surface> Painter<'_, S> {
     }
 
     fn fill(&mut self, path: &Path, fill: Fill) {
-        let path = self.placed(path);
+        let path = self.to_absolute(path);
         match fill {
             Fill::Solid(tone) => {
                 let ink = self.ink(tone);
                 self.surface.fill(&path, ink);
             }
-            Fill::Hatch(hatch, tone) => self.hatch(&path, hatch, tone),
+            Fill::Hatch(hatch, tone) => self.draw_hatch(&path, hatch, tone),
         }
     }
 
     fn stroke(&mut self, path: &Path, stroke: &Stroke) {
-        let (path, ink, times) = (self.placed(path), self.ink(stroke.tone), self.colours.stroke);
-        let dash = stroke.dash.pattern().map(|lengths| lengths.map(|length| length * times));
-        self.surface.stroke(&path, Line { width: stroke.width * times, dash, round: stroke.round }, ink);
+        let (path, ink, stroke_scale) = (self.to_absolute(path), self.ink(stroke.tone), self.colours.stroke);
+        let dash = stroke.dash.pattern().map(|lengths| lengths.map(|length| length * stroke_scale));
+        self.surface.stroke(&path, LineStyle { width: stroke.width * stroke_scale, dash, round: stroke.round }, ink);
     }
 
     /// Lines or dots within an outline. They continue from one shape of a group to the next.
-    fn hatch(&mut self, path: &Path, hatch: Hatch, tone: Tone) {
-        let (origin, ink, pitch) = (self.group().origin, self.ink(tone), hatch.pitch());
+    fn draw_hatch(&mut self, path: &Path, hatch: Hatch, tone: Tone) {
+        let (origin, ink, pitch) = (self.current_group().origin, self.ink(tone), hatch.pitch());
         let turn = if hatch.is_turned() { TAU / 8.0 } else { 0.0 };
         let area = path.map(|point| (point - origin).rotated(-turn)).bounds();
         let steps = |from: f32, to: f32| {
@@ -181,51 +181,55 @@ impl<S: Surface> Painter<'_, S> {
             }
         }
         let lines = lines.map(|point| point.rotated(turn) + origin);
-        self.surface.clip(path);
+        self.surface.push_clip(path);
         if hatch == Hatch::Dots {
             self.surface.fill(&lines, ink);
         } else {
-            self.surface.stroke(&lines, Line { width: hatch.weight(), dash: None, round: false }, ink);
+            self.surface.stroke(&lines, LineStyle { width: hatch.weight(), dash: None, round: false }, ink);
         }
-        self.surface.release();
+        self.surface.pop_clip();
     }
 
-    fn glyph(&mut self, glyph: &Glyph) {
-        let Glyph { centre, size, tone, ground, flip, turn, .. } = *glyph;
-        let (scale, at) = (size / BOX, centre + self.group().origin);
-        let place = |point: Point| {
+    fn draw_glyph(&mut self, glyph: &Glyph) {
+        let Glyph { centre, size, tone, ground: background, flip, turn, .. } = *glyph;
+        let (scale, at) = (size / BOX, centre + self.current_group().origin);
+        let transform = |point: Point| {
             let point = pt(point.x, if flip { -point.y } else { point.y }) * scale;
             point.rotated(turn * TAU) + at
         };
         for layer in glyph.layers() {
-            let path = layer.path.map(place);
+            let path = layer.path.map(transform);
             if let Some(fill) = layer.fill {
-                let ink = self.ink(fill.tone(tone, ground));
+                let ink = self.ink(fill.tone(tone, background));
                 self.surface.fill(&path, ink);
             }
             if let Some(edge) = layer.edge {
-                let ink = self.ink(edge.ink.tone(tone, ground));
+                let ink = self.ink(edge.ink.tone(tone, background));
                 let dash = edge.dashed.then(|| EDGE_DASH.map(|length| length * scale));
-                self.surface.stroke(&path, Line { width: edge.width * scale, dash, round: edge.round }, ink);
+                self.surface.stroke(&path, LineStyle { width: edge.width * scale, dash, round: edge.round }, ink);
             }
         }
     }
 
-    fn text(&mut self, text: &Text) {
+    fn draw_text(&mut self, text: &Text) {
         let Text { text, at, face, tone, anchor, halo, strike } = text;
         let width = FontTable.width(text, *face);
-        let before = match anchor {
+        let anchor_offset = match anchor {
             Anchor::Start => 0.0,
             Anchor::Middle => width / 2.0,
             Anchor::End => width,
         };
-        let at = *at + self.group().origin - pt(before, 0.0);
-        if let Some(ground) = halo {
-            let ink = self.ink(*ground);
-            self.surface.stroke(&outline(text, *face, at), Line { width: HALO, dash: None, round: true }, ink);
+        let at = *at + self.current_group().origin - pt(anchor_offset, 0.0);
+        if let Some(background) = halo {
+            let ink = self.ink(*background);
+            self.surface.stroke(
+                &text_outline(text, *face, at),
+                LineStyle { width: HALO_WIDTH, dash: None, round: true },
+                ink,
+            );
         }
         let ink = self.ink(*tone);
-        self.surface.write(text, *face, at, ink);
+        self.surface.draw_text(text, *face, at, ink);
         if *strike {
             let line = Rect::new(at.x, at.y - face.size * 0.33, width, (face.size * 0.07).max(1.0));
             self.surface.fill(&Path::boxes(&[line]), ink);
@@ -234,7 +238,7 @@ impl<S: Surface> Painter<'_, S> {
 }
 
 /// Rectangle with round corners.
-fn rounded(rect: &Rect, radius: f32) -> Path {
+fn rounded_rect(rect: &Rect, radius: f32) -> Path {
     let Rect { x, y, w, h } = *rect;
     let (w, h) = (w.max(0.0), h.max(0.0));
     let radius = radius.min(w / 2.0).min(h / 2.0);
@@ -261,6 +265,6 @@ fn rounded(rect: &Rect, radius: f32) -> Path {
 }
 
 /// The parts of a colour as themes write it: `#1A2B3C`.
-fn rgb(colour: &str) -> [u8; 3] {
+fn parse_rgb(colour: &str) -> [u8; 3] {
     [1, 3, 5].map(|at| colour.get(at..at + 2).and_then(|digits| u8::from_str_radix(digits, 16).ok()).unwrap_or(0))
 }

@@ -13,7 +13,7 @@ use crate::scene::draw::display_list::{DisplayList, DrawItem};
 use crate::scene::draw::path::{Path, PathSegment, Point, Rect, pt};
 use crate::scene::draw::text::{Font, FontTable, TextMeasure};
 
-const FILES: [&[u8]; 6] = [
+const FONT_FILES: [&[u8]; 6] = [
     include_bytes!("fonts/inter-400.ttf"),
     include_bytes!("fonts/inter-500.ttf"),
     include_bytes!("fonts/inter-600.ttf"),
@@ -23,7 +23,7 @@ const FILES: [&[u8]; 6] = [
 ];
 
 /// Place in the list of fonts.
-pub fn file_of(font: Font) -> usize {
+pub fn font_file_index(font: Font) -> usize {
     match (font.mono, font.weight.value()) {
         (false, weight) => usize::from(weight / 100).clamp(4, 7) - 4,
         (true, weight) => 4 + usize::from(weight >= 600),
@@ -32,25 +32,26 @@ pub fn file_of(font: Font) -> usize {
 
 fn faces() -> &'static [Option<Face<'static>>] {
     static FACES: OnceLock<Vec<Option<Face<'static>>>> = OnceLock::new();
-    FACES.get_or_init(|| FILES.iter().map(|file| Face::parse(file, 0).ok()).collect())
+    FACES.get_or_init(|| FONT_FILES.iter().map(|file| Face::parse(file, 0).ok()).collect())
 }
 
 /// Whether the fonts have this letter. What they lack is drawn as a box.
-fn is_known(letter: char, font: Font) -> bool {
-    letter.is_whitespace() || faces()[file_of(font)].as_ref().is_some_and(|face| face.glyph_index(letter).is_some())
+fn has_letter(letter: char, font: Font) -> bool {
+    letter.is_whitespace()
+        || faces()[font_file_index(font)].as_ref().is_some_and(|face| face.glyph_index(letter).is_some())
 }
 
 /// Letters of a picture that the fonts lack.
-pub fn missing(list: &DisplayList) -> Set<char> {
+pub fn missing_letters(list: &DisplayList) -> Set<char> {
     let texts = list.items.iter().filter_map(|item| match item {
         DrawItem::Text(text) => Some(text),
         _ => None,
     });
-    texts.flat_map(|text| text.text.chars().filter(move |letter| !is_known(*letter, text.face))).collect()
+    texts.flat_map(|text| text.text.chars().filter(move |letter| !has_letter(*letter, text.face))).collect()
 }
 
 /// Outline of a text whose baseline begins at a point.
-pub fn outline(text: &str, font: Font, at: Point) -> Path {
+pub fn text_outline(text: &str, font: Font, at: Point) -> Path {
     let (mut path, mut x) = (Path::default(), at.x);
     for letter in text.chars() {
         path.0.extend(letter_outline(letter, font, pt(x, at.y)).0);
@@ -61,18 +62,18 @@ pub fn outline(text: &str, font: Font, at: Point) -> Path {
 
 /// Outline of a letter at a point of the baseline.
 pub fn letter_outline(letter: char, font: Font, at: Point) -> Path {
-    let known = faces()[file_of(font)].as_ref().and_then(|face| Some((face, face.glyph_index(letter)?)));
+    let known = faces()[font_file_index(font)].as_ref().and_then(|face| Some((face, face.glyph_index(letter)?)));
     let Some((face, glyph)) = known else {
-        return if letter.is_whitespace() { Path::default() } else { frame(letter, font, at) };
+        return if letter.is_whitespace() { Path::default() } else { fallback_box(letter, font, at) };
     };
-    let mut pen = Pen { path: Path::default(), at, scale: font.size / f32::from(face.units_per_em()) };
+    let mut pen = Pen { path: Path::default(), origin: at, scale: font.size / f32::from(face.units_per_em()) };
     // A space has no outline.
     let _ = face.outline_glyph(glyph, &mut pen);
     pen.path
 }
 
 /// Box for a letter that no font has.
-fn frame(letter: char, font: Font, at: Point) -> Path {
+fn fallback_box(letter: char, font: Font, at: Point) -> Path {
     let (width, height, line) =
         (FontTable.width(letter.encode_utf8(&mut [0; 4]), font), font.size * 0.72, font.size * 0.07);
     let outer = Rect::new(at.x + line, at.y - height, width - 2.0 * line, height);
@@ -85,32 +86,32 @@ fn frame(letter: char, font: Font, at: Point) -> Path {
 
 struct Pen {
     path: Path,
-    at: Point,
+    origin: Point,
     scale: f32,
 }
 
 impl Pen {
-    fn place(&self, x: f32, y: f32) -> Point {
+    fn to_picture(&self, x: f32, y: f32) -> Point {
         // Letters are drawn upwards.
-        pt(self.at.x + x * self.scale, self.at.y - y * self.scale)
+        pt(self.origin.x + x * self.scale, self.origin.y - y * self.scale)
     }
 }
 
 impl OutlineBuilder for Pen {
     fn move_to(&mut self, x: f32, y: f32) {
-        self.path.0.push(PathSegment::Move(self.place(x, y)));
+        self.path.0.push(PathSegment::Move(self.to_picture(x, y)));
     }
 
     fn line_to(&mut self, x: f32, y: f32) {
-        self.path.0.push(PathSegment::Line(self.place(x, y)));
+        self.path.0.push(PathSegment::Line(self.to_picture(x, y)));
     }
 
     fn quad_to(&mut self, x1: f32, y1: f32, x: f32, y: f32) {
-        self.path.0.push(PathSegment::Quad(self.place(x1, y1), self.place(x, y)));
+        self.path.0.push(PathSegment::Quad(self.to_picture(x1, y1), self.to_picture(x, y)));
     }
 
     fn curve_to(&mut self, x1: f32, y1: f32, x2: f32, y2: f32, x: f32, y: f32) {
-        self.path.0.push(PathSegment::Cubic(self.place(x1, y1), self.place(x2, y2), self.place(x, y)));
+        self.path.0.push(PathSegment::Cubic(self.to_picture(x1, y1), self.to_picture(x2, y2), self.to_picture(x, y)));
     }
 
     fn close(&mut self) {
@@ -130,7 +131,7 @@ mod tests {
             .into_iter()
             .flat_map(|weight| [Font::new(1000.0), Font::new(1000.0).mono()].map(|font| font.weight(weight)))
         {
-            let face = faces()[file_of(font)].as_ref().expect("a bundled font can be read");
+            let face = faces()[font_file_index(font)].as_ref().expect("a bundled font can be read");
             for letter in "AgW1→·éφЖ".chars() {
                 let glyph = face.glyph_index(letter).expect("a letter of the page");
                 let advance = f32::from(face.glyph_hor_advance(glyph).unwrap_or(0));
@@ -143,8 +144,8 @@ mod tests {
 
     #[test]
     fn what_no_font_has_is_a_box_and_is_named() {
-        assert!(outline("A", Font::BODY, pt(0.0, 0.0)).0.len() > 5);
-        assert!(outline("漢", Font::BODY, pt(0.0, 0.0)).0.len() == 10);
-        assert!(is_known('é', Font::BODY) && !is_known('漢', Font::BODY));
+        assert!(text_outline("A", Font::BODY, pt(0.0, 0.0)).0.len() > 5);
+        assert!(text_outline("漢", Font::BODY, pt(0.0, 0.0)).0.len() == 10);
+        assert!(has_letter('é', Font::BODY) && !has_letter('漢', Font::BODY));
     }
 }

@@ -32,10 +32,10 @@ pub fn font_family(mono: bool) -> &'static str {
 }
 
 /// Width of the rim of a text with a halo, px on both sides together.
-pub const HALO: f32 = 4.0;
+pub const HALO_WIDTH: f32 = 4.0;
 
 /// A number for SVG: two decimals, no trailing zeros, never "-0".
-pub fn number(value: f32) -> String {
+pub fn svg_number(value: f32) -> String {
     let hundredths = libm::round(f64::from(value) * 100.0);
     // A number that is none would make the whole document unreadable; the layout that produced it is wrong anyway.
     if !hundredths.is_finite() || hundredths == 0.0 {
@@ -63,7 +63,7 @@ pub fn path_data(path: &Path) -> String {
             PathSegment::Close => ('Z', &[]),
         };
         out.push(letter);
-        let numbers: Vec<String> = points.iter().flat_map(|p| [number(p.x), number(p.y)]).collect();
+        let numbers: Vec<String> = points.iter().flat_map(|p| [svg_number(p.x), svg_number(p.y)]).collect();
         out.push_str(&numbers.join(" "));
     }
     out
@@ -77,7 +77,7 @@ mod tests {
     fn numbers_are_short_and_round() {
         let cases = [(1.0, "1"), (-0.001, "0"), (0.125, "0.13"), (10.5, "10.5"), (-3.456, "-3.46"), (f32::NAN, "0")];
         for (value, text) in cases {
-            assert_eq!(number(value), text);
+            assert_eq!(svg_number(value), text);
         }
     }
 

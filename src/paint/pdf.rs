@@ -8,8 +8,8 @@ use pdf_writer::types::{LineCapStyle, LineJoinStyle, SystemInfo, UnicodeCmap};
 use pdf_writer::{Content, Filter, Finish, Name, Pdf, Rect, Ref, Str, TextStr};
 
 use super::colours::Colours;
-use super::flat::{Ink, Line, Surface, paint};
-use super::letters::{file_of, letter_outline};
+use super::flat::{Ink, LineStyle, Surface, paint};
+use super::letters::{font_file_index, letter_outline};
 use crate::model::Map;
 use crate::scene::draw::display_list::DisplayList;
 use crate::scene::draw::path::{Path, PathSegment, Point, pt};
@@ -17,21 +17,21 @@ use crate::scene::draw::text::{Font, FontTable, TextMeasure};
 use crate::scene::draw::theme::Tone;
 
 /// Points to a pixel of the picture: 72 and 96 to an inch.
-const POINT: f32 = 0.75;
+const POINTS_PER_PX: f32 = 0.75;
 /// Side of the square in which letters are drawn.
 const EM: f32 = 1000.0;
 /// Letters that one font of the file can have: a letter is a byte there, and 0 is none.
-const LETTERS: usize = 255;
-const LEVEL: u8 = 9;
+const LETTERS_PER_FONT: usize = 255;
+const COMPRESSION_LEVEL: u8 = 9;
 
 /// Bytes of a PDF file with the picture, which has this title. Without a ground it is transparent.
-pub fn pdf(list: &DisplayList, colours: &Colours, ground: Option<Tone>, title: &str) -> Vec<u8> {
+pub fn pdf(list: &DisplayList, colours: &Colours, background: Option<Tone>, title: &str) -> Vec<u8> {
     let mut page = Page::new();
     // From the upper left corner down, in pixels.
-    page.content.save_state().transform([POINT, 0.0, 0.0, -POINT, 0.0, list.height * POINT]);
-    paint(list, colours, ground, &mut page);
+    page.content.save_state().transform([POINTS_PER_PX, 0.0, 0.0, -POINTS_PER_PX, 0.0, list.height * POINTS_PER_PX]);
+    paint(list, colours, background, &mut page);
     page.content.restore_state();
-    page.file(list.width * POINT, list.height * POINT, title)
+    page.into_pdf(list.width * POINTS_PER_PX, list.height * POINTS_PER_PX, title)
 }
 
 struct Page {
@@ -42,7 +42,7 @@ struct Page {
     opacities: Map<u16, usize>,
 }
 
-fn outline(content: &mut Content, path: &Path) {
+fn trace_path(content: &mut Content, path: &Path) {
     let mut here = Point::default();
     for segment in &path.0 {
         match *segment {
@@ -71,7 +71,7 @@ impl Page {
     }
 
     /// Paints with an ink, and forgets it afterwards.
-    fn with(&mut self, ink: Ink, draw: impl FnOnce(&mut Content)) {
+    fn with_ink(&mut self, ink: Ink, draw: impl FnOnce(&mut Content)) {
         let [red, green, blue] = ink.colour.map(|part| f32::from(part) / 255.0);
         self.content.save_state();
         let thousandths = (ink.opacity * 1000.0).round() as u16;
@@ -86,31 +86,31 @@ impl Page {
     }
 
     /// Number of a letter: its font in the file, and its byte there.
-    fn number(&mut self, letter: char, font: Font) -> (usize, u8) {
-        let is_here = |entry: &(Font, Vec<char>)| file_of(entry.0) == file_of(font);
-        for (place, entry) in self.letters.iter().enumerate().filter(|(_, entry)| is_here(entry)) {
+    fn encode_letter(&mut self, letter: char, font: Font) -> (usize, u8) {
+        let is_same_font = |entry: &(Font, Vec<char>)| font_file_index(entry.0) == font_file_index(font);
+        for (font_index, entry) in self.letters.iter().enumerate().filter(|(_, entry)| is_same_font(entry)) {
             if let Some(at) = entry.1.iter().position(|known| *known == letter) {
-                return (place, at as u8 + 1);
+                return (font_index, at as u8 + 1);
             }
         }
-        let open = self.letters.iter().position(|entry| is_here(entry) && entry.1.len() < LETTERS);
-        let place = open.unwrap_or_else(|| {
+        let open = self.letters.iter().position(|entry| is_same_font(entry) && entry.1.len() < LETTERS_PER_FONT);
+        let font_index = open.unwrap_or_else(|| {
             self.letters.push((Font { size: EM, ..font }, Vec::new()));
             self.letters.len() - 1
         });
-        let letters = &mut self.letters[place].1;
+        let letters = &mut self.letters[font_index].1;
         letters.push(letter);
-        (place, letters.len() as u8)
+        (font_index, letters.len() as u8)
     }
 
-    fn file(self, width: f32, height: f32, title: &str) -> Vec<u8> {
+    fn into_pdf(self, width: f32, height: f32, title: &str) -> Vec<u8> {
         let mut numbers = (1..).map(Ref::new);
-        let mut next = || numbers.next().unwrap_or(Ref::new(1));
-        let [catalog, pages, page, content, info] = [(); 5].map(|()| next());
+        let mut next_ref = || numbers.next().unwrap_or(Ref::new(1));
+        let [catalog, pages, page, content, info] = [(); 5].map(|()| next_ref());
         let mut pdf = Pdf::new();
         pdf.catalog(catalog).pages(pages);
         pdf.pages(pages).kids([page]).count(1);
-        let fonts: Vec<Ref> = self.letters.iter().map(|_| next()).collect();
+        let fonts: Vec<Ref> = self.letters.iter().map(|_| next_ref()).collect();
         let mut sheet = pdf.page(page);
         sheet.media_box(Rect::new(0.0, 0.0, width, height)).parent(pages).contents(content);
         let mut resources = sheet.resources();
@@ -129,10 +129,10 @@ impl Page {
         list.finish();
         resources.finish();
         sheet.finish();
-        let text = compress_to_vec_zlib(&self.content.finish(), LEVEL);
+        let text = compress_to_vec_zlib(&self.content.finish(), COMPRESSION_LEVEL);
         pdf.stream(content, &text).filter(Filter::FlateDecode);
         for ((font, letters), id) in self.letters.iter().zip(fonts) {
-            write_font(&mut pdf, id, *font, letters, &mut next);
+            write_font(&mut pdf, id, *font, letters, &mut next_ref);
         }
         pdf.document_info(info).title(TextStr(title)).creator(TextStr("Orrery"));
         pdf.finish()
@@ -140,11 +140,11 @@ impl Page {
 }
 
 /// Writes the drawings of some letters as a font of the file.
-fn write_font(pdf: &mut Pdf, id: Ref, font: Font, letters: &[char], next: &mut impl FnMut() -> Ref) {
+fn write_font(pdf: &mut Pdf, id: Ref, font: Font, letters: &[char], next_ref: &mut impl FnMut() -> Ref) {
     let (last, width) = (letters.len() as u8, |letter: &char| FontTable.width(letter.encode_utf8(&mut [0; 4]), font));
     let names: Vec<String> = (1..=last).map(|number| format!("g{number}")).collect();
-    let drawings: Vec<Ref> = letters.iter().map(|_| next()).collect();
-    let meanings = next();
+    let drawings: Vec<Ref> = letters.iter().map(|_| next_ref()).collect();
+    let cmap_ref = next_ref();
     let mut entry = pdf.type3_font(id);
     entry.bbox(Rect::new(0.0, -EM / 2.0, 2.0 * EM, 1.5 * EM)).matrix([1.0 / EM, 0.0, 0.0, 1.0 / EM, 0.0, 0.0]);
     let mut list = entry.char_procs();
@@ -153,7 +153,7 @@ fn write_font(pdf: &mut Pdf, id: Ref, font: Font, letters: &[char], next: &mut i
     }
     list.finish();
     entry.encoding_custom().differences().consecutive(1, names.iter().map(|name| Name(name.as_bytes())));
-    entry.first_char(1).last_char(last).widths(letters.iter().map(width)).to_unicode(meanings);
+    entry.first_char(1).last_char(last).widths(letters.iter().map(width)).to_unicode(cmap_ref);
     entry.resources().finish();
     entry.finish();
     let system = SystemInfo { registry: Str(b"Adobe"), ordering: Str(b"UCS"), supplement: 0 };
@@ -165,29 +165,29 @@ fn write_font(pdf: &mut Pdf, id: Ref, font: Font, letters: &[char], next: &mut i
         let mut shape = Content::new();
         shape.start_shape_glyph(width(letter), area.x, area.y, area.right(), area.bottom());
         if !path.0.is_empty() {
-            outline(&mut shape, &path);
+            trace_path(&mut shape, &path);
             shape.fill_nonzero();
         }
         pdf.stream(drawing, &shape.finish());
     }
-    pdf.stream(meanings, &cmap.finish());
+    pdf.stream(cmap_ref, &cmap.finish());
 }
 
 impl Surface for Page {
     fn fill(&mut self, path: &Path, ink: Ink) {
         if !path.0.is_empty() {
-            self.with(ink, |content| {
-                outline(content, path);
+            self.with_ink(ink, |content| {
+                trace_path(content, path);
                 content.fill_nonzero();
             });
         }
     }
 
-    fn stroke(&mut self, path: &Path, line: Line, ink: Ink) {
+    fn stroke(&mut self, path: &Path, line: LineStyle, ink: Ink) {
         if path.0.is_empty() {
             return;
         }
-        self.with(ink, |content| {
+        self.with_ink(ink, |content| {
             content.set_line_width(line.width);
             if line.round {
                 content.set_line_cap(LineCapStyle::RoundCap).set_line_join(LineJoinStyle::RoundJoin);
@@ -195,39 +195,39 @@ impl Surface for Page {
             if let Some(lengths) = line.dash {
                 content.set_dash_pattern(lengths, 0.0);
             }
-            outline(content, path);
+            trace_path(content, path);
             content.stroke();
         });
     }
 
-    fn clip(&mut self, path: &Path) {
+    fn push_clip(&mut self, path: &Path) {
         self.content.save_state();
         // An empty outline has no inside.
         if path.0.is_empty() {
             self.content.rect(0.0, 0.0, 0.0, 0.0);
         }
-        outline(&mut self.content, path);
+        trace_path(&mut self.content, path);
         self.content.clip_nonzero().end_path();
     }
 
-    fn release(&mut self) {
+    fn pop_clip(&mut self) {
         self.content.restore_state();
     }
 
-    fn write(&mut self, text: &str, font: Font, at: Point, ink: Ink) {
+    fn draw_text(&mut self, text: &str, font: Font, at: Point, ink: Ink) {
         let (mut parts, mut x): (Vec<(usize, f32, Vec<u8>)>, f32) = (Vec::new(), at.x);
         for letter in text.chars() {
-            let (place, byte) = self.number(letter, font);
-            match parts.last_mut().filter(|(last, ..)| *last == place) {
+            let (font_index, byte) = self.encode_letter(letter, font);
+            match parts.last_mut().filter(|(last, ..)| *last == font_index) {
                 Some((.., bytes)) => bytes.push(byte),
-                None => parts.push((place, x, vec![byte])),
+                None => parts.push((font_index, x, vec![byte])),
             }
             x += FontTable.width(letter.encode_utf8(&mut [0; 4]), font);
         }
-        self.with(ink, |content| {
+        self.with_ink(ink, |content| {
             content.begin_text();
-            for (place, x, bytes) in &parts {
-                content.set_font(Name(format!("F{place}").as_bytes()), font.size);
+            for (font_index, x, bytes) in &parts {
+                content.set_font(Name(format!("F{font_index}").as_bytes()), font.size);
                 content.set_text_matrix([1.0, 0.0, 0.0, -1.0, *x, at.y]).show(Str(bytes));
             }
             content.end_text();
@@ -258,8 +258,8 @@ mod tests {
     fn more_letters_than_a_font_can_have_take_a_second_one() {
         let mut page = Page::new();
         let letters = ('\u{4e00}'..).take(300);
-        let numbers: Vec<(usize, u8)> = letters.map(|letter| page.number(letter, Font::BODY)).collect();
+        let numbers: Vec<(usize, u8)> = letters.map(|letter| page.encode_letter(letter, Font::BODY)).collect();
         assert_eq!((numbers[0], numbers[254], numbers[255]), ((0, 1), (0, 255), (1, 1)));
-        assert_eq!(page.number('\u{4e00}', Font::MARK), (0, 1), "of every size");
+        assert_eq!(page.encode_letter('\u{4e00}', Font::MARK), (0, 1), "of every size");
     }
 }

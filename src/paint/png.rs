@@ -4,43 +4,46 @@ use miniz_oxide::deflate::compress_to_vec_zlib;
 use tiny_skia::{Color, FillRule, LineCap, LineJoin, Mask, Paint, PathBuilder, Pixmap, Stroke, StrokeDash, Transform};
 
 use super::colours::Colours;
-use super::flat::{Ink, Line, Surface, paint};
+use super::flat::{Ink, LineStyle, Surface, paint};
 use crate::scene::draw::display_list::DisplayList;
 use crate::scene::draw::path::{Path, PathSegment};
 use crate::scene::draw::theme::Tone;
 
 /// Most pixels of a file: 400 MB of memory.
-const MOST: f32 = 1e8;
+const MAX_PIXELS: f32 = 1e8;
 
 /// Level of compression at which a picture is written quickly and is little larger than at the best.
-const LEVEL: u8 = 6;
+const COMPRESSION_LEVEL: u8 = 6;
 
 /// Pixels of a metre on a screen of usual sharpness.
-const PER_METRE: u32 = 3780;
+const PIXELS_PER_METRE: u32 = 3780;
 
-/// Bytes of a PNG file with the picture, `sharpness` device pixels to one of the picture's. Without a ground it is transparent. `None` for
+/// Bytes of a PNG file with the picture, `pixel_ratio` device pixels to one of the picture's. Without a ground it is transparent. `None` for
 /// a picture without any pixel, or with more than a hundred million.
-pub fn png(list: &DisplayList, colours: &Colours, ground: Option<Tone>, sharpness: u32) -> Option<Vec<u8>> {
-    let [width, height] = [list.width, list.height].map(|side| (side * sharpness as f32).ceil());
-    if width * height > MOST {
+pub fn png(list: &DisplayList, colours: &Colours, background: Option<Tone>, pixel_ratio: u32) -> Option<Vec<u8>> {
+    let [width, height] = [list.width, list.height].map(|side| (side * pixel_ratio as f32).ceil());
+    if width * height > MAX_PIXELS {
         return None;
     }
     let pixels = Pixmap::new(width as u32, height as u32)?;
-    let mut sheet =
-        Sheet { pixels, scale: Transform::from_scale(sharpness as f32, sharpness as f32), clips: Vec::new() };
-    paint(list, colours, ground, &mut sheet);
-    Some(file(&sheet.pixels, ground.is_none(), sharpness))
+    let mut surface = PixelSurface {
+        pixels,
+        scale: Transform::from_scale(pixel_ratio as f32, pixel_ratio as f32),
+        clips: Vec::new(),
+    };
+    paint(list, colours, background, &mut surface);
+    Some(encode_png(&surface.pixels, background.is_none(), pixel_ratio))
 }
 
-struct Sheet {
+struct PixelSurface {
     pixels: Pixmap,
     scale: Transform,
     /// What may be painted, innermost last.
     clips: Vec<Mask>,
 }
 
-impl Sheet {
-    fn outline(path: &Path) -> Option<tiny_skia::Path> {
+impl PixelSurface {
+    fn to_skia_path(path: &Path) -> Option<tiny_skia::Path> {
         let mut outline = PathBuilder::new();
         for segment in &path.0 {
             match *segment {
@@ -55,30 +58,30 @@ impl Sheet {
     }
 }
 
-fn colour(ink: Ink) -> Paint<'static> {
+fn to_paint(ink: Ink) -> Paint<'static> {
     let ([red, green, blue], mut paint) = (ink.colour, Paint::default());
     let alpha = (ink.opacity * 255.0).round() as u8;
     paint.set_color(Color::from_rgba8(red, green, blue, alpha));
     paint
 }
 
-impl Surface for Sheet {
+impl Surface for PixelSurface {
     fn fill(&mut self, path: &Path, ink: Ink) {
-        let Some(path) = Sheet::outline(path) else { return };
-        self.pixels.fill_path(&path, &colour(ink), FillRule::Winding, self.scale, self.clips.last());
+        let Some(path) = PixelSurface::to_skia_path(path) else { return };
+        self.pixels.fill_path(&path, &to_paint(ink), FillRule::Winding, self.scale, self.clips.last());
     }
 
-    fn stroke(&mut self, path: &Path, line: Line, ink: Ink) {
-        let Some(path) = Sheet::outline(path) else { return };
+    fn stroke(&mut self, path: &Path, line: LineStyle, ink: Ink) {
+        let Some(path) = PixelSurface::to_skia_path(path) else { return };
         let (line_cap, line_join) =
             if line.round { (LineCap::Round, LineJoin::Round) } else { (LineCap::Butt, LineJoin::Miter) };
         let dash = line.dash.and_then(|lengths| StrokeDash::new(lengths.to_vec(), 0.0));
         let stroke = Stroke { width: line.width, line_cap, line_join, dash, ..Stroke::default() };
-        self.pixels.stroke_path(&path, &colour(ink), &stroke, self.scale, self.clips.last());
+        self.pixels.stroke_path(&path, &to_paint(ink), &stroke, self.scale, self.clips.last());
     }
 
-    fn clip(&mut self, path: &Path) {
-        let (path, all) = (Sheet::outline(path), Mask::new(self.pixels.width(), self.pixels.height()));
+    fn push_clip(&mut self, path: &Path) {
+        let (path, all) = (PixelSurface::to_skia_path(path), Mask::new(self.pixels.width(), self.pixels.height()));
         let Some(mut mask) = all else { return };
         // Without an outline nothing is inside.
         if let Some(path) = path {
@@ -93,24 +96,24 @@ impl Surface for Sheet {
         self.clips.push(mask);
     }
 
-    fn release(&mut self) {
+    fn pop_clip(&mut self) {
         self.clips.pop();
     }
 }
 
 /// The file: its parts are told in the first chapters of the specification.
-fn file(pixels: &Pixmap, transparent: bool, sharpness: u32) -> Vec<u8> {
+fn encode_png(pixels: &Pixmap, transparent: bool, pixel_ratio: u32) -> Vec<u8> {
     let (width, height) = (pixels.width(), pixels.height());
-    let letters = if transparent { 4 } else { 3 };
-    let row = width as usize * letters;
-    let mut raw = Vec::with_capacity((row + 1) * height as usize);
-    let mut above = vec![0u8; row];
+    let channels = if transparent { 4 } else { 3 };
+    let row_bytes = width as usize * channels;
+    let mut raw = Vec::with_capacity((row_bytes + 1) * height as usize);
+    let mut above = vec![0u8; row_bytes];
     for line in pixels.pixels().chunks(width as usize) {
-        let mut here = Vec::with_capacity(row);
+        let mut here = Vec::with_capacity(row_bytes);
         for pixel in line {
             let pixel = pixel.demultiply();
             let all = [pixel.red(), pixel.green(), pixel.blue(), pixel.alpha()];
-            here.extend_from_slice(&all[..letters]);
+            here.extend_from_slice(&all[..channels]);
         }
         // Each byte as its difference from the one above: most are alike.
         raw.push(2);
@@ -119,24 +122,27 @@ fn file(pixels: &Pixmap, transparent: bool, sharpness: u32) -> Vec<u8> {
     }
     let mut header = [width.to_be_bytes(), height.to_be_bytes()].concat();
     header.extend([8, if transparent { 6 } else { 2 }, 0, 0, 0]);
-    let side = (PER_METRE * sharpness).to_be_bytes();
+    let side = (PIXELS_PER_METRE * pixel_ratio).to_be_bytes();
     let density = [&side[..], &side[..], &[1]].concat();
     let mut out = b"\x89PNG\r\n\x1a\n".to_vec();
-    for (name, data) in
-        [(b"IHDR", header), (b"pHYs", density), (b"IDAT", compress_to_vec_zlib(&raw, LEVEL)), (b"IEND", Vec::new())]
-    {
+    for (name, data) in [
+        (b"IHDR", header),
+        (b"pHYs", density),
+        (b"IDAT", compress_to_vec_zlib(&raw, COMPRESSION_LEVEL)),
+        (b"IEND", Vec::new()),
+    ] {
         out.extend((data.len() as u32).to_be_bytes());
         let begin = out.len();
         out.extend(name);
         out.extend(data);
-        let sum = checksum(&out[begin..]);
+        let sum = crc32(&out[begin..]);
         out.extend(sum.to_be_bytes());
     }
     out
 }
 
 /// The checksum of a part of the file: CRC-32.
-fn checksum(bytes: &[u8]) -> u32 {
+fn crc32(bytes: &[u8]) -> u32 {
     let step = |sum: u32, byte: &u8| {
         (0..8).fold(sum ^ u32::from(*byte), |sum, _| if sum & 1 == 1 { (sum >> 1) ^ 0xEDB8_8320 } else { sum >> 1 })
     };
@@ -158,7 +164,7 @@ mod tests {
             list.fill_rect(Rect::new(1.0, 0.0, 2.0, 1.0), Fill::Solid(Tone::Ink0));
         });
         let file = png(&list, &Colours::greys(), Some(Tone::Canvas), 1).expect("a picture");
-        assert_eq!((&file[..8], checksum(b"IEND")), (&b"\x89PNG\r\n\x1a\n"[..], 0xAE42_6082));
+        assert_eq!((&file[..8], crc32(b"IEND")), (&b"\x89PNG\r\n\x1a\n"[..], 0xAE42_6082));
         let data = file.windows(4).position(|name| name == b"IDAT").expect("pixels") + 4;
         let rows = decompress_to_vec_zlib(&file[data..file.len() - 16]).expect("packed");
         let ink = Colours::greys().get(Tone::Ink0)[1..3].to_owned();

@@ -5,12 +5,12 @@ use qrcodegen::{QrCode, QrCodeEcc, QrSegment, Version};
 use crate::scene::draw::path::{Path, Rect};
 
 /// Width of the light border, in modules. Scanners need it to find the code.
-const QUIET: i32 = 4;
+const QUIET_ZONE: i32 = 4;
 /// The largest code that is made has 97 modules a side. Projected as in a presentation, a larger one has modules so small
 /// that the last row of a room cannot read it.
-const LARGEST: u8 = 20;
+const MAX_VERSION: u8 = 20;
 /// Largest version for a code that fills the wall: 137 modules, five pixels each on a projector of 720 lines.
-const LARGEST_ON_A_WALL: u8 = 30;
+const MAX_FULL_SCREEN_VERSION: u8 = 30;
 
 /// The dark modules of a code, each one unit wide.
 #[derive(Clone, Debug, PartialEq)]
@@ -22,19 +22,25 @@ pub struct Code {
 
 /// The code of a text; `None` if the text is too long for one that can be read across a room.
 pub fn qr_code(text: &str) -> Option<Code> {
-    up_to(LARGEST, text)
+    encode(MAX_VERSION, text)
 }
 
 /// The same for a code that fills the height of the wall, and so can hold twice as much.
-pub fn wall_code(text: &str) -> Option<Code> {
-    up_to(LARGEST_ON_A_WALL, text)
+pub fn full_screen_qr_code(text: &str) -> Option<Code> {
+    encode(MAX_FULL_SCREEN_VERSION, text)
 }
 
-fn up_to(version: u8, text: &str) -> Option<Code> {
+fn encode(max_version: u8, text: &str) -> Option<Code> {
     let segments = QrSegment::make_segments(text);
-    let code =
-        QrCode::encode_segments_advanced(&segments, QrCodeEcc::Low, Version::MIN, Version::new(version), None, true)
-            .ok()?;
+    let code = QrCode::encode_segments_advanced(
+        &segments,
+        QrCodeEcc::Low,
+        Version::MIN,
+        Version::new(max_version),
+        None,
+        true,
+    )
+    .ok()?;
     let mut rows = Vec::new();
     for y in 0..code.size() {
         let mut x = 0;
@@ -42,12 +48,12 @@ fn up_to(version: u8, text: &str) -> Option<Code> {
             // Modules beside one another are one box, so that no hairline shows between them.
             let length = (x..code.size()).take_while(|x| code.get_module(*x, y)).count() as i32;
             if length > 0 {
-                rows.push(Rect::new((x + QUIET) as f32, (y + QUIET) as f32, length as f32, 1.0));
+                rows.push(Rect::new((x + QUIET_ZONE) as f32, (y + QUIET_ZONE) as f32, length as f32, 1.0));
             }
             x += length.max(1);
         }
     }
-    Some(Code { side: (code.size() + 2 * QUIET) as u16, dark: Path::boxes(&rows) })
+    Some(Code { side: (code.size() + 2 * QUIET_ZONE) as u16, dark: Path::boxes(&rows) })
 }
 
 #[cfg(test)]

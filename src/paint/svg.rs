@@ -3,7 +3,7 @@
 //! Its parts have names that no other picture has, so that several can stand in one page.
 
 use super::colours::Colours;
-use super::{HALO, font_family, number, path_data};
+use super::{HALO_WIDTH, font_family, path_data, svg_number};
 use crate::model::{Map, Set, digest_of};
 use crate::scene::draw::display_list::{
     Anchor, DisplayList, DrawItem, Fill, Glyph, Hatch, HitShape, ItemGroup, Stroke, Text,
@@ -33,28 +33,28 @@ pub fn svg(list: &DisplayList, theme: Theme, options: &SvgOptions) -> String {
 }
 
 /// The layout measured the text without kerning; that is a property of CSS only, not an attribute.
-const KERNING: &str = " style=\"font-kerning:none\"";
+const NO_KERNING_STYLE: &str = " style=\"font-kerning:none\"";
 
 /// The same as an element of a page whose content security policy forbids attributes of style; the page's own styles must
 /// switch kerning off.
 pub fn element(list: &DisplayList, colours: &Colours, options: &SvgOptions) -> String {
-    svg_in(list, colours, options).replacen(KERNING, "", 1)
+    svg_in(list, colours, options).replacen(NO_KERNING_STYLE, "", 1)
 }
 
 /// Placeholder for the suffix of ids, which is known only when the picture is complete. No text has this character.
-const OWN: char = '\u{1}';
+const ID_SUFFIX: char = '\u{1}';
 
 /// The document in any colours.
 pub fn svg_in(list: &DisplayList, colours: &Colours, options: &SvgOptions) -> String {
     let mut painter =
         Painter { colours, body: String::new(), glyphs: Set::new(), hatches: Set::new(), clips: Map::new() };
-    painter.items(&list.items);
+    painter.write_items(&list.items);
     if options.tooltips {
-        painter.tooltips(list);
+        painter.write_tooltips(list);
     }
-    let (w, h) = (number(list.width), number(list.height));
+    let (w, h) = (svg_number(list.width), svg_number(list.height));
     let mut out = format!(
-        "<svg xmlns=\"http://www.w3.org/2000/svg\" xmlns:xlink=\"http://www.w3.org/1999/xlink\" width=\"{w}\" height=\"{h}\" viewBox=\"0 0 {w} {h}\" role=\"img\"{KERNING}>\n"
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" xmlns:xlink=\"http://www.w3.org/1999/xlink\" width=\"{w}\" height=\"{h}\" viewBox=\"0 0 {w} {h}\" role=\"img\"{NO_KERNING_STYLE}>\n"
     );
     for (tag, text) in [("title", options.title), ("desc", options.description)] {
         if !text.is_empty() {
@@ -65,7 +65,7 @@ pub fn svg_in(list: &DisplayList, colours: &Colours, options: &SvgOptions) -> St
         let _ = writeln!(out, "<style>{}</style>", escape(options.style));
     }
     let mut definitions = String::new();
-    painter.definitions(&mut definitions);
+    painter.write_definitions(&mut definitions);
     out.push_str(&definitions);
     if let Some(tone) = options.background {
         let _ = writeln!(out, "<rect width=\"{w}\" height=\"{h}\" fill=\"{}\"/>", colours.get(tone));
@@ -73,8 +73,8 @@ pub fn svg_in(list: &DisplayList, colours: &Colours, options: &SvgOptions) -> St
     out.push_str(&painter.body);
     out.push_str("</svg>\n");
     // Equal pictures may share their parts.
-    let own = format!("-{:08x}", digest_of(&(definitions, painter.body)) as u32);
-    out.replace(OWN, &own)
+    let suffix = format!("-{:08x}", digest_of(&(definitions, painter.body)) as u32);
+    out.replace(ID_SUFFIX, &suffix)
 }
 
 /// Text that is safe in an element or an attribute. XML has no way to write most control characters.
@@ -104,73 +104,73 @@ struct Painter<'a> {
 }
 
 impl Painter<'_> {
-    fn items(&mut self, items: &[DrawItem]) {
-        let mut open = 0;
+    fn write_items(&mut self, items: &[DrawItem]) {
+        let mut open_groups = 0;
         for item in items {
             match item {
                 DrawItem::Line { from, to, stroke } => {
                     let data = path_data(&Path::open(&[*from, *to]));
-                    self.shape(&format!("path d=\"{data}\""), None, Some(stroke));
+                    self.write_shape(&format!("path d=\"{data}\""), None, Some(stroke));
                 }
                 DrawItem::Polyline { points, stroke } => {
                     let data = path_data(&Path::open(points));
-                    self.shape(&format!("path d=\"{data}\""), None, Some(stroke));
+                    self.write_shape(&format!("path d=\"{data}\""), None, Some(stroke));
                 }
                 DrawItem::Path { path, fill, stroke } => {
-                    self.shape(&format!("path d=\"{}\"", path_data(path)), *fill, stroke.as_ref());
+                    self.write_shape(&format!("path d=\"{}\"", path_data(path)), *fill, stroke.as_ref());
                 }
                 DrawItem::Rect { rect, radius, fill, stroke } => {
-                    let round = if *radius > 0.0 { format!(" rx=\"{}\"", number(*radius)) } else { String::new() };
-                    self.shape(&format!("{}{round}", rectangle(rect)), *fill, stroke.as_ref());
+                    let round = if *radius > 0.0 { format!(" rx=\"{}\"", svg_number(*radius)) } else { String::new() };
+                    self.write_shape(&format!("{}{round}", rect_tag(rect)), *fill, stroke.as_ref());
                 }
-                DrawItem::Boxes { rects, ground, fill } => {
-                    for fill in ground.iter().chain([fill]) {
-                        rects.iter().for_each(|rect| self.shape(&rectangle(rect), Some(*fill), None));
+                DrawItem::Boxes { rects, ground: background, fill } => {
+                    for fill in background.iter().chain([fill]) {
+                        rects.iter().for_each(|rect| self.write_shape(&rect_tag(rect), Some(*fill), None));
                     }
                 }
                 DrawItem::Circle { centre, radius, fill, stroke } => {
-                    let (x, y, r) = (number(centre.x), number(centre.y), number(*radius));
-                    self.shape(&format!("circle cx=\"{x}\" cy=\"{y}\" r=\"{r}\""), *fill, stroke.as_ref());
+                    let (x, y, r) = (svg_number(centre.x), svg_number(centre.y), svg_number(*radius));
+                    self.write_shape(&format!("circle cx=\"{x}\" cy=\"{y}\" r=\"{r}\""), *fill, stroke.as_ref());
                 }
                 DrawItem::Arc { centre, radius, start, sweep, stroke } => {
                     let data = path_data(&Path::arc(*centre, *radius, *start, *sweep));
-                    self.shape(&format!("path d=\"{data}\""), None, Some(stroke));
+                    self.write_shape(&format!("path d=\"{data}\""), None, Some(stroke));
                 }
-                DrawItem::Glyph(glyph) => self.glyph(glyph),
-                DrawItem::Text(text) => self.text(text),
+                DrawItem::Glyph(glyph) => self.write_glyph(glyph),
+                DrawItem::Text(text) => self.write_text(text),
                 DrawItem::Push(group) => {
-                    open += 1;
-                    self.push(group);
+                    open_groups += 1;
+                    self.open_group(group);
                 }
                 DrawItem::Pop => {
                     // A pop too many is the layout's bug; it must not make the document unreadable.
-                    debug_assert!(open > 0, "a pop without a push");
-                    if open > 0 {
-                        open -= 1;
+                    debug_assert!(open_groups > 0, "a pop without a push");
+                    if open_groups > 0 {
+                        open_groups -= 1;
                         self.body.push_str("</g>\n");
                     }
                 }
             }
         }
-        debug_assert_eq!(open, 0, "a push without a pop");
-        self.body.push_str(&"</g>\n".repeat(open));
+        debug_assert_eq!(open_groups, 0, "a push without a pop");
+        self.body.push_str(&"</g>\n".repeat(open_groups));
     }
 
-    fn push(&mut self, group: &ItemGroup) {
+    fn open_group(&mut self, group: &ItemGroup) {
         let _ = match group {
             ItemGroup::Clip(rect) => {
                 let next = self.clips.len();
-                let id = *self.clips.get_or_insert_with(rectangle(rect), || next);
-                writeln!(self.body, "<g clip-path=\"url(#clip-{id}{OWN})\">")
+                let id = *self.clips.get_or_insert_with(rect_tag(rect), || next);
+                writeln!(self.body, "<g clip-path=\"url(#clip-{id}{ID_SUFFIX})\">")
             }
-            ItemGroup::Opacity(opacity) => writeln!(self.body, "<g opacity=\"{}\">", number(*opacity)),
+            ItemGroup::Opacity(opacity) => writeln!(self.body, "<g opacity=\"{}\">", svg_number(*opacity)),
             ItemGroup::Shift(by) => {
-                writeln!(self.body, "<g transform=\"translate({} {})\">", number(by.x), number(by.y))
+                writeln!(self.body, "<g transform=\"translate({} {})\">", svg_number(by.x), svg_number(by.y))
             }
         };
     }
 
-    fn shape(&mut self, start: &str, fill: Option<Fill>, stroke: Option<&Stroke>) {
+    fn write_shape(&mut self, start: &str, fill: Option<Fill>, stroke: Option<&Stroke>) {
         let fill = match fill {
             None => "none".into(),
             Some(Fill::Solid(tone)) => self.colours.get(tone).to_owned(),
@@ -181,25 +181,30 @@ impl Painter<'_> {
         };
         let _ = write!(self.body, "<{start} fill=\"{fill}\"");
         if let Some(stroke) = stroke {
-            let times = self.colours.stroke;
-            let (colour, width) = (self.colours.get(stroke.tone), number(stroke.width * times));
+            let stroke_scale = self.colours.stroke;
+            let (colour, width) = (self.colours.get(stroke.tone), svg_number(stroke.width * stroke_scale));
             let _ = write!(self.body, " stroke=\"{colour}\" stroke-width=\"{width}\"");
             if let Some([on, off]) = stroke.dash.pattern() {
-                let _ = write!(self.body, " stroke-dasharray=\"{} {}\"", number(on * times), number(off * times));
+                let _ = write!(
+                    self.body,
+                    " stroke-dasharray=\"{} {}\"",
+                    svg_number(on * stroke_scale),
+                    svg_number(off * stroke_scale)
+                );
             }
             if stroke.round {
-                self.body.push_str(ROUND);
+                self.body.push_str(ROUND_STROKE);
             }
         }
         self.body.push_str("/>\n");
     }
 
-    fn glyph(&mut self, glyph: &Glyph) {
-        let Glyph { kind, centre, size, tone, ground, flip, turn, hollow } = *glyph;
-        self.glyphs.insert((kind, ground, hollow));
-        let mut transform = format!("translate({} {})", number(centre.x), number(centre.y));
+    fn write_glyph(&mut self, glyph: &Glyph) {
+        let Glyph { kind, centre, size, tone, ground: background, flip, turn, hollow } = *glyph;
+        self.glyphs.insert((kind, background, hollow));
+        let mut transform = format!("translate({} {})", svg_number(centre.x), svg_number(centre.y));
         if turn != 0.0 {
-            let _ = write!(transform, " rotate({})", number(turn * 360.0));
+            let _ = write!(transform, " rotate({})", svg_number(turn * 360.0));
         }
         // A factor needs more decimals than a place: 14 of 16 is 0.875.
         let scale = libm::round(f64::from(size / BOX) * 1e4) / 1e4;
@@ -208,19 +213,19 @@ impl Painter<'_> {
         } else if scale != 1.0 {
             let _ = write!(transform, " scale({scale})");
         }
-        let (id, colour) = (glyph_id(kind, ground, hollow), self.colours.get(tone));
+        let (id, colour) = (glyph_id(kind, background, hollow), self.colours.get(tone));
         // Inkscape before 1.3 follows no other reference.
         let _ = writeln!(self.body, "<use xlink:href=\"#{id}\" transform=\"{transform}\" color=\"{colour}\"/>");
     }
 
     /// A text with a halo is written twice, first its outline and then its letters: programs that do not know `paint-order`,
     /// such as LibreOffice, would paint the outline over the letters.
-    fn text(&mut self, text: &Text) {
+    fn write_text(&mut self, text: &Text) {
         let Text { text, at, face, tone, anchor, halo, strike } = text;
         let mut face = format!(
             " font-family=\"{}\" font-size=\"{}\" font-weight=\"{}\"",
             font_family(face.mono),
-            number(face.size),
+            svg_number(face.size),
             face.weight.value()
         );
         face.push_str(match anchor {
@@ -229,27 +234,27 @@ impl Painter<'_> {
             Anchor::End => " text-anchor=\"end\"",
         });
         let strike = if *strike { " text-decoration=\"line-through\"" } else { "" };
-        let start = format!("<text x=\"{}\" y=\"{}\"{strike}", number(at.x), number(at.y));
-        let (fill, words) = (self.colours.get(*tone), escape(text));
+        let start = format!("<text x=\"{}\" y=\"{}\"{strike}", svg_number(at.x), svg_number(at.y));
+        let (fill, escaped) = (self.colours.get(*tone), escape(text));
         let _ = match halo {
-            None => writeln!(self.body, "{start}{face} fill=\"{fill}\">{words}</text>"),
-            Some(ground) => {
-                let (colour, width) = (self.colours.get(*ground), number(HALO));
+            None => writeln!(self.body, "{start}{face} fill=\"{fill}\">{escaped}</text>"),
+            Some(background) => {
+                let (colour, width) = (self.colours.get(*background), svg_number(HALO_WIDTH));
                 writeln!(
                     self.body,
-                    "<g{face}>{start} fill=\"none\" stroke=\"{colour}\" stroke-width=\"{width}\" stroke-linejoin=\"round\">{words}</text>\
-                     {start} fill=\"{fill}\">{words}</text></g>"
+                    "<g{face}>{start} fill=\"none\" stroke=\"{colour}\" stroke-width=\"{width}\" stroke-linejoin=\"round\">{escaped}</text>\
+                     {start} fill=\"{fill}\">{escaped}</text></g>"
                 )
             }
         };
     }
 
-    fn tooltips(&mut self, list: &DisplayList) {
+    fn write_tooltips(&mut self, list: &DisplayList) {
         for hit in list.hits.iter().filter(|hit| !hit.label.is_empty()) {
             let shape = match &hit.shape {
-                HitShape::Rect(rect) => format!("<{} fill-opacity=\"0\">", rectangle(rect)),
+                HitShape::Rect(rect) => format!("<{} fill-opacity=\"0\">", rect_tag(rect)),
                 HitShape::Circle(centre, radius) => {
-                    let (x, y, r) = (number(centre.x), number(centre.y), number(radius.max(12.0)));
+                    let (x, y, r) = (svg_number(centre.x), svg_number(centre.y), svg_number(radius.max(12.0)));
                     format!("<circle cx=\"{x}\" cy=\"{y}\" r=\"{r}\" fill-opacity=\"0\">")
                 }
                 HitShape::Segment(a, b) => {
@@ -262,30 +267,30 @@ impl Painter<'_> {
         }
     }
 
-    fn definitions(&self, out: &mut String) {
+    fn write_definitions(&self, out: &mut String) {
         if self.glyphs.is_empty() && self.hatches.is_empty() && self.clips.is_empty() {
             return;
         }
         out.push_str("<defs>\n");
         for &(hatch, tone) in &self.hatches {
-            self.hatch(out, hatch, tone);
+            self.define_hatch(out, hatch, tone);
         }
         for (rect, id) in self.clips.iter() {
-            let _ = writeln!(out, "<clipPath id=\"clip-{id}{OWN}\"><{rect}/></clipPath>");
+            let _ = writeln!(out, "<clipPath id=\"clip-{id}{ID_SUFFIX}\"><{rect}/></clipPath>");
         }
-        for &(kind, ground, hollow) in &self.glyphs {
-            self.glyph_definition(out, kind, ground, hollow);
+        for &(kind, background, hollow) in &self.glyphs {
+            self.define_glyph(out, kind, background, hollow);
         }
         out.push_str("</defs>\n");
     }
 
-    fn hatch(&self, out: &mut String, hatch: Hatch, tone: Tone) {
-        let (id, side, colour) = (hatch_id(hatch, tone), number(hatch.pitch()), self.colours.get(tone));
+    fn define_hatch(&self, out: &mut String, hatch: Hatch, tone: Tone) {
+        let (id, side, colour) = (hatch_id(hatch, tone), svg_number(hatch.pitch()), self.colours.get(tone));
         let turn = if hatch.is_turned() { " patternTransform=\"rotate(45)\"" } else { "" };
         let paint = match hatch {
             Hatch::Dots => format!("fill=\"{colour}\""),
             Hatch::Diagonal | Hatch::Cross => {
-                format!("fill=\"none\" stroke=\"{colour}\" stroke-width=\"{}\"", number(hatch.weight()))
+                format!("fill=\"none\" stroke=\"{colour}\" stroke-width=\"{}\"", svg_number(hatch.weight()))
             }
         };
         let data = path_data(&hatch.tile());
@@ -296,24 +301,24 @@ impl Painter<'_> {
         );
     }
 
-    fn glyph_definition(&self, out: &mut String, kind: GlyphKind, ground: Tone, hollow: bool) {
+    fn define_glyph(&self, out: &mut String, kind: GlyphKind, background: Tone, hollow: bool) {
         let layers = if hollow { kind.hollow_layers() } else { kind.layers() };
         let colour = |ink: GlyphInk| match ink {
             GlyphInk::Current => "currentColor",
-            other => self.colours.get(other.tone(Tone::Ink0, ground)),
+            other => self.colours.get(other.tone(Tone::Ink0, background)),
         };
-        let _ = write!(out, "<g id=\"{}\">", glyph_id(kind, ground, hollow));
+        let _ = write!(out, "<g id=\"{}\">", glyph_id(kind, background, hollow));
         for layer in layers {
             let fill = layer.fill.map_or("none", colour);
             let _ = write!(out, "<path d=\"{}\" fill=\"{fill}\"", path_data(&layer.path));
             if let Some(GlyphOutline { ink, width, round, dashed }) = layer.edge {
-                let _ = write!(out, " stroke=\"{}\" stroke-width=\"{}\"", colour(ink), number(width));
+                let _ = write!(out, " stroke=\"{}\" stroke-width=\"{}\"", colour(ink), svg_number(width));
                 if dashed {
                     let [on, off] = EDGE_DASH;
-                    let _ = write!(out, " stroke-dasharray=\"{} {}\"", number(on), number(off));
+                    let _ = write!(out, " stroke-dasharray=\"{} {}\"", svg_number(on), svg_number(off));
                 }
                 if round {
-                    out.push_str(ROUND);
+                    out.push_str(ROUND_STROKE);
                 }
             }
             out.push_str("/>");
@@ -322,21 +327,27 @@ impl Painter<'_> {
     }
 }
 
-const ROUND: &str = " stroke-linecap=\"round\" stroke-linejoin=\"round\"";
+const ROUND_STROKE: &str = " stroke-linecap=\"round\" stroke-linejoin=\"round\"";
 
-fn rectangle(rect: &Rect) -> String {
+fn rect_tag(rect: &Rect) -> String {
     let Rect { x, y, w, h } = *rect;
     let (w, h) = (w.max(0.0), h.max(0.0));
-    format!("rect x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\"", number(x), number(y), number(w), number(h))
+    format!(
+        "rect x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\"",
+        svg_number(x),
+        svg_number(y),
+        svg_number(w),
+        svg_number(h)
+    )
 }
 
-fn glyph_id(kind: GlyphKind, ground: Tone, hollow: bool) -> String {
+fn glyph_id(kind: GlyphKind, background: Tone, hollow: bool) -> String {
     let hollow = if hollow { "-hollow" } else { "" };
-    format!("{kind:?}-{}{hollow}{OWN}", ground.property().trim_start_matches("--"))
+    format!("{kind:?}-{}{hollow}{ID_SUFFIX}", background.property().trim_start_matches("--"))
 }
 
 fn hatch_id(hatch: Hatch, tone: Tone) -> String {
-    format!("{hatch:?}-{}{OWN}", tone.property().trim_start_matches("--"))
+    format!("{hatch:?}-{}{ID_SUFFIX}", tone.property().trim_start_matches("--"))
 }
 
 #[cfg(test)]

@@ -10,32 +10,32 @@ pub struct Frame {
 }
 
 /// Pictures count their time from their cluster, in 16 bits with a sign, ms.
-const CLUSTER: u32 = 30_000;
+const MAX_CLUSTER_MS: u32 = 30_000;
 
 /// The file of a film in VP8 of this size in pixels, and as long as this in milliseconds. `frames` are in the order of their
 /// times, the first of them a key.
-pub fn webm((width, height): (u32, u32), length: u32, frames: &[Frame]) -> Vec<u8> {
+pub fn webm((width, height): (u32, u32), duration_ms: u32, frames: &[Frame]) -> Vec<u8> {
     let head = [
-        whole(&[0x42, 0x86], 1),
-        whole(&[0x42, 0xF7], 1),
-        whole(&[0x42, 0xF2], 4),
-        whole(&[0x42, 0xF3], 8),
+        uint_element(&[0x42, 0x86], 1),
+        uint_element(&[0x42, 0xF7], 1),
+        uint_element(&[0x42, 0xF2], 4),
+        uint_element(&[0x42, 0xF3], 8),
         element(&[0x42, 0x82], b"webm"),
-        whole(&[0x42, 0x87], 4),
-        whole(&[0x42, 0x85], 2),
+        uint_element(&[0x42, 0x87], 4),
+        uint_element(&[0x42, 0x85], 2),
     ];
     let info = [
         // Times are in milliseconds.
-        whole(&[0x2A, 0xD7, 0xB1], 1_000_000),
-        element(&[0x44, 0x89], &f64::from(length).to_be_bytes()),
+        uint_element(&[0x2A, 0xD7, 0xB1], 1_000_000),
+        element(&[0x44, 0x89], &f64::from(duration_ms).to_be_bytes()),
         element(&[0x4D, 0x80], b"Orrery"),
         element(&[0x57, 0x41], b"Orrery"),
     ];
-    let size = [whole(&[0xB0], width), whole(&[0xBA], height)];
+    let size = [uint_element(&[0xB0], width), uint_element(&[0xBA], height)];
     let track = [
-        whole(&[0xD7], 1),
-        whole(&[0x73, 0xC5], 1),
-        whole(&[0x83], 1),
+        uint_element(&[0xD7], 1),
+        uint_element(&[0x73, 0xC5], 1),
+        uint_element(&[0x83], 1),
         element(&[0x86], b"V_VP8"),
         element(&[0xE0], &size.concat()),
     ];
@@ -43,11 +43,11 @@ pub fn webm((width, height): (u32, u32), length: u32, frames: &[Frame]) -> Vec<u
     segment.extend(element(&[0x16, 0x54, 0xAE, 0x6B], &element(&[0xAE], &track.concat())));
     let mut rest = frames;
     while let Some(first) = rest.first() {
-        let ends = |frame: &Frame| frame.key || frame.at - first.at > CLUSTER;
+        let ends = |frame: &Frame| frame.key || frame.at - first.at > MAX_CLUSTER_MS;
         let count = 1 + rest[1..].iter().position(ends).unwrap_or(rest.len() - 1);
-        let (own, later) = rest.split_at(count);
-        let mut cluster = whole(&[0xE7], first.at);
-        for frame in own {
+        let (in_cluster, later) = rest.split_at(count);
+        let mut cluster = uint_element(&[0xE7], first.at);
+        for frame in in_cluster {
             let [high, low] = ((frame.at - first.at) as u16).to_be_bytes();
             let flags = if frame.key { 0x80 } else { 0 };
             cluster.extend(element(&[0xA3], &[&[0x81, high, low, flags], frame.data.as_slice()].concat()));
@@ -64,7 +64,7 @@ fn element(id: &[u8], content: &[u8]) -> Vec<u8> {
     [id, length.as_slice(), content].concat()
 }
 
-fn whole(id: &[u8], number: u32) -> Vec<u8> {
+fn uint_element(id: &[u8], number: u32) -> Vec<u8> {
     element(id, &number.to_be_bytes())
 }
 

@@ -1,15 +1,15 @@
 //! Reader of values without operators: names, numbers, brackets, calls.
 
-use super::cursor::{Cursor, Read, fail};
+use super::cursor::{Cursor, ParseResult, fail};
 use super::datum::Datum;
 use super::lexer::Token;
 use super::mistake::Problem;
-use super::phrases::{BUILTINS, METHODS, Method, foreign, meaning};
-use super::syntax::{CollectionForm, Comprehension, ComprehensionLoop, Local, Name, Node, NodeKind, Owner, Target};
+use super::phrases::{BUILTINS, METHODS, Method, foreign_word_hint, look_up};
+use super::syntax::{CollectionForm, Comprehension, ComprehensionLoop, Expr, ExprKind, Local, Name, Storage, Target};
 use crate::model::ProcessId;
 
 /// Process of this letter: A to I, as many as a program can have.
-pub fn process(name: &str) -> Option<ProcessId> {
+pub fn process_named(name: &str) -> Option<ProcessId> {
     match name.as_bytes() {
         [letter @ b'A'..=b'I'] => Some(ProcessId(u16::from(letter - b'A'))),
         _ => None,
@@ -17,257 +17,257 @@ pub fn process(name: &str) -> Option<ProcessId> {
 }
 
 /// Words that hold a line together, and can be no names.
-const KEY_WORDS: [&str; 17] = [
+const KEYWORDS: [&str; 17] = [
     "and", "or", "not", "in", "if", "elif", "else", "for", "while", "return", "break", "continue", "pass", "def",
     "True", "False", "None",
 ];
 
-pub fn is_key_word(name: &str) -> bool {
-    KEY_WORDS.contains(&name)
+pub fn is_keyword(name: &str) -> bool {
+    KEYWORDS.contains(&name)
 }
 
 /// What stands between two brackets.
-enum Contents {
-    Items(Vec<Node>),
+enum BracketContents {
+    Items(Vec<Expr>),
     /// Collection that is made with `for`.
-    Made(Node),
+    Comprehension(Expr),
 }
 
-impl Contents {
-    fn into_items(self) -> Vec<Node> {
+impl BracketContents {
+    fn into_items(self) -> Vec<Expr> {
         match self {
-            Contents::Items(items) => items,
-            Contents::Made(made) => vec![made],
+            BracketContents::Items(items) => items,
+            BracketContents::Comprehension(comprehension) => vec![comprehension],
         }
     }
 }
 
 /// Reports a mistake unless a call has as many values as it takes.
-fn check_count(name: &Name, given: usize, least: u16, most: u16) -> Read<()> {
+fn check_arity(name: &Name, given: usize, min: u16, max: u16) -> ParseResult<()> {
     let given = u16::try_from(given).unwrap_or(u16::MAX);
-    if (least..=most).contains(&given) {
+    if (min..=max).contains(&given) {
         return Ok(());
     }
-    let wanted = match (least, most) {
+    let wanted = match (min, max) {
         (0, 0) => "nothing".to_owned(),
         (1, 1) => "one value".to_owned(),
-        (least, most) if least == most => format!("{least} values"),
-        (least, u16::MAX) => format!("{least} or more values"),
-        (least, most) => format!("{least} to {most} values"),
+        (min, max) if min == max => format!("{min} values"),
+        (min, u16::MAX) => format!("{min} or more values"),
+        (min, max) => format!("{min} to {max} values"),
     };
-    fail(name.place, Problem::Count { name: name.name.clone(), wanted, given })
+    fail(name.location, Problem::WrongArity { name: name.name.clone(), wanted, given })
 }
 
 /// The variable or entry that a value names, so that it can be set.
-pub fn target(value: Node) -> Read<Target> {
+pub fn to_target(value: Expr) -> ParseResult<Target> {
     match value.kind {
-        NodeKind::Name(name) => {
-            Ok(Target { name: Name { name, place: value.place }, owner: Owner::Unknown, path: Vec::new() })
+        ExprKind::Name(name) => {
+            Ok(Target { name: Name { name, location: value.location }, storage: Storage::Unresolved, path: Vec::new() })
         }
-        NodeKind::Item(inner, index) => {
-            let mut target = target(*inner)?;
+        ExprKind::Index(inner, index) => {
+            let mut target = to_target(*inner)?;
             target.path.push(*index);
             Ok(target)
         }
-        NodeKind::Of(..) => fail(value.place, Problem::Foreseen),
-        _ => fail(value.place, Problem::NotSettable),
+        ExprKind::ProcessVariable(..) => fail(value.location, Problem::RemoteVariable),
+        _ => fail(value.location, Problem::NotAssignable),
     }
 }
 
 impl Cursor<'_, '_> {
     /// Reads the index after `value[`.
-    pub fn index(&mut self, value: Node) -> Read<NodeKind> {
+    pub fn parse_subscript(&mut self, value: Expr) -> ParseResult<ExprKind> {
         let value = Box::new(value);
-        let from = if self.peek() == Some(Token::Sign(":")) { None } else { Some(Box::new(self.value()?)) };
-        if self.take(":") {
-            let is_open = self.peek() == Some(Token::Sign("]"));
-            let to = if is_open { None } else { Some(Box::new(self.value()?)) };
+        let from = if self.peek() == Some(Token::Punct(":")) { None } else { Some(Box::new(self.parse_expr()?)) };
+        if self.eat(":") {
+            let is_open = self.peek() == Some(Token::Punct("]"));
+            let to = if is_open { None } else { Some(Box::new(self.parse_expr()?)) };
             self.expect("]")?;
-            return Ok(NodeKind::Slice(value, from, to));
+            return Ok(ExprKind::Slice(value, from, to));
         }
         self.expect("]")?;
         match from {
-            Some(index) => Ok(NodeKind::Item(value, index)),
-            None => self.missing("an index"),
+            Some(index) => Ok(ExprKind::Index(value, index)),
+            None => self.fail_expected("an index"),
         }
     }
 
     /// Reads the values after `object.method(`.
-    pub fn method(&mut self, object: Node, name: &Name) -> Read<Node> {
-        let arguments = self.arguments()?;
-        let (method, least, most) = match meaning(&name.name, METHODS) {
+    pub fn parse_method_call(&mut self, object: Expr, name: &Name) -> ParseResult<Expr> {
+        let arguments = self.parse_arguments()?;
+        let (method, min, max) = match look_up(&name.name, METHODS) {
             Ok(method) => method,
             Err(near) => {
-                let (name, place) = (name.name.clone(), name.place);
+                let (name, location) = (name.name.clone(), name.location);
                 return fail(
-                    place,
-                    match foreign(&name) {
-                        Some(instead) => Problem::Foreign { word: name, instead },
-                        None => Problem::Unknown { of: "method", name, near },
+                    location,
+                    match foreign_word_hint(&name) {
+                        Some(instead) => Problem::ForeignWord { word: name, instead },
+                        None => Problem::UnknownName { of: "method", name, near },
                     },
                 );
             }
         };
-        check_count(name, arguments.len(), least, most)?;
-        let place = object.place;
+        check_arity(name, arguments.len(), min, max)?;
+        let location = object.location;
         let kind = match method {
-            Method::Reads(method) => NodeKind::ReadMethod(Box::new(object), method, arguments),
-            Method::Changes(method) => NodeKind::ChangeMethod(Box::new(target(object)?), method, arguments),
+            Method::Reads(method) => ExprKind::ReadMethod(Box::new(object), method, arguments),
+            Method::Mutates(method) => ExprKind::MutatingMethod(Box::new(to_target(object)?), method, arguments),
         };
-        Ok(Node { place, kind })
+        Ok(Expr { location, kind })
     }
 
     /// Reads the values of a call, after its opening bracket.
-    pub fn arguments(&mut self) -> Read<Vec<Node>> {
-        Ok(self.contents(")", CollectionForm::List)?.into_items())
+    pub fn parse_arguments(&mut self) -> ParseResult<Vec<Expr>> {
+        Ok(self.parse_bracketed(")", CollectionForm::List)?.into_items())
     }
 
-    fn contents(&mut self, end: &'static str, form: CollectionForm) -> Read<Contents> {
+    fn parse_bracketed(&mut self, end: &'static str, form: CollectionForm) -> ParseResult<BracketContents> {
         let mut items = Vec::new();
-        while !self.take(end) {
-            let value = self.value()?;
+        while !self.eat(end) {
+            let value = self.parse_expr()?;
             if items.is_empty() && self.peek() == Some(Token::Name("for")) {
-                let made = self.comprehension(form, None, value)?;
+                let comprehension = self.parse_comprehension(form, None, value)?;
                 self.expect(end)?;
-                return Ok(Contents::Made(made));
+                return Ok(BracketContents::Comprehension(comprehension));
             }
             items.push(value);
-            if !self.take(",") && self.peek() != Some(Token::Sign(end)) {
-                return self.missing(&format!("“{end}”"));
+            if !self.eat(",") && self.peek() != Some(Token::Punct(end)) {
+                return self.fail_expected(&format!("“{end}”"));
             }
         }
-        Ok(Contents::Items(items))
+        Ok(BracketContents::Items(items))
     }
 
-    pub fn atom(&mut self) -> Read<Node> {
-        let place = self.place();
-        let Some(token) = self.peek() else { return fail(place, Problem::Missing { wanted: "a value".to_owned() }) };
-        self.next += 1;
+    pub fn parse_atom(&mut self) -> ParseResult<Expr> {
+        let location = self.location();
+        let Some(token) = self.peek() else { return fail(location, Problem::Missing { wanted: "a value".to_owned() }) };
+        self.next_index += 1;
         let kind = match token {
-            Token::Number { number, .. } => NodeKind::Constant(Datum::Number(number)),
-            Token::Text(text) => return fail(place, Problem::Quoted { word: text.to_owned() }),
-            Token::Name("True") => NodeKind::Constant(Datum::Truth(true)),
-            Token::Name("False") => NodeKind::Constant(Datum::Truth(false)),
-            Token::Name("None") => NodeKind::Constant(Datum::Nothing),
-            Token::Name(name) if is_key_word(name) => {
-                self.next -= 1;
-                return self.missing("a value");
+            Token::Number { number, .. } => ExprKind::Constant(Datum::Number(number)),
+            Token::Text(text) => return fail(location, Problem::QuotedWord { word: text.to_owned() }),
+            Token::Name("True") => ExprKind::Constant(Datum::Bool(true)),
+            Token::Name("False") => ExprKind::Constant(Datum::Bool(false)),
+            Token::Name("None") => ExprKind::Constant(Datum::Nothing),
+            Token::Name(name) if is_keyword(name) => {
+                self.next_index -= 1;
+                return self.fail_expected("a value");
             }
-            Token::Name(name) => return self.named(Name { name: name.to_owned(), place }),
-            Token::Sign("(") => {
-                let contents = self.contents(")", CollectionForm::List)?;
-                let before = self.tokens.get(self.next.saturating_sub(2)).map(|(token, _)| *token);
+            Token::Name(name) => return self.parse_name_or_call(Name { name: name.to_owned(), location }),
+            Token::Punct("(") => {
+                let contents = self.parse_bracketed(")", CollectionForm::List)?;
+                let before = self.tokens.get(self.next_index.saturating_sub(2)).map(|(token, _)| *token);
                 match contents {
-                    Contents::Made(made) => return Ok(made),
+                    BracketContents::Comprehension(comprehension) => return Ok(comprehension),
                     // A comma before the bracket makes a list of one value.
-                    Contents::Items(mut items) if items.len() == 1 && before != Some(Token::Sign(",")) => {
+                    BracketContents::Items(mut items) if items.len() == 1 && before != Some(Token::Punct(",")) => {
                         return Ok(items.remove(0));
                     }
-                    Contents::Items(items) => NodeKind::List(items),
+                    BracketContents::Items(items) => ExprKind::List(items),
                 }
             }
-            Token::Sign("[") => match self.contents("]", CollectionForm::List)? {
-                Contents::Made(made) => return Ok(made),
-                Contents::Items(items) => NodeKind::List(items),
+            Token::Punct("[") => match self.parse_bracketed("]", CollectionForm::List)? {
+                BracketContents::Comprehension(comprehension) => return Ok(comprehension),
+                BracketContents::Items(items) => ExprKind::List(items),
             },
-            Token::Sign("{") => return self.braces(),
-            Token::Sign(_) => {
-                self.next -= 1;
-                return self.missing("a value");
+            Token::Punct("{") => return self.parse_set_or_map(),
+            Token::Punct(_) => {
+                self.next_index -= 1;
+                return self.fail_expected("a value");
             }
         };
-        Ok(Node { place, kind })
+        Ok(Expr { location, kind })
     }
 
     /// Reads a value that begins with a name: a process, a call, or whatever the name turns out to mean.
-    fn named(&mut self, name: Name) -> Read<Node> {
-        let place = name.place;
-        if !self.take("(") {
-            let kind = process(&name.name).map(|process| NodeKind::Constant(Datum::Process(process)));
-            return Ok(Node { place, kind: kind.unwrap_or(NodeKind::Name(name.name)) });
+    fn parse_name_or_call(&mut self, name: Name) -> ParseResult<Expr> {
+        let location = name.location;
+        if !self.eat("(") {
+            let kind = process_named(&name.name).map(|process| ExprKind::Constant(Datum::Process(process)));
+            return Ok(Expr { location, kind: kind.unwrap_or(ExprKind::Name(name.name)) });
         }
-        let arguments = self.arguments()?;
-        let Ok(builtin) = meaning(&name.name, BUILTINS) else {
-            return Ok(Node { place, kind: NodeKind::Call(name, 0, arguments) });
+        let arguments = self.parse_arguments()?;
+        let Ok(builtin) = look_up(&name.name, BUILTINS) else {
+            return Ok(Expr { location, kind: ExprKind::Call(name, 0, arguments) });
         };
-        let (least, most) = builtin.takes();
-        check_count(&name, arguments.len(), least, most)?;
-        Ok(Node { place, kind: NodeKind::Builtin(builtin, arguments) })
+        let (min, max) = builtin.arity_range();
+        check_arity(&name, arguments.len(), min, max)?;
+        Ok(Expr { location, kind: ExprKind::BuiltinCall(builtin, arguments) })
     }
 
     /// Reads a set or a map, after its opening bracket.
-    fn braces(&mut self) -> Read<Node> {
-        let place = self.place();
-        if self.take("}") {
-            return Ok(Node { place, kind: NodeKind::Constant(Datum::empty()) });
+    fn parse_set_or_map(&mut self) -> ParseResult<Expr> {
+        let location = self.location();
+        if self.eat("}") {
+            return Ok(Expr { location, kind: ExprKind::Constant(Datum::empty()) });
         }
-        let first = self.value()?;
-        if !self.take(":") {
-            return self.rest_of_set(first);
+        let first = self.parse_expr()?;
+        if !self.eat(":") {
+            return self.parse_rest_of_set(first);
         }
-        let value = self.value()?;
+        let value = self.parse_expr()?;
         if self.peek() == Some(Token::Name("for")) {
-            let made = self.comprehension(CollectionForm::Map, Some(first), value)?;
+            let comprehension = self.parse_comprehension(CollectionForm::Map, Some(first), value)?;
             self.expect("}")?;
-            return Ok(made);
+            return Ok(comprehension);
         }
         let mut entries = vec![(first, value)];
-        while self.take(",") && self.peek() != Some(Token::Sign("}")) {
-            let key = self.value()?;
+        while self.eat(",") && self.peek() != Some(Token::Punct("}")) {
+            let key = self.parse_expr()?;
             self.expect(":")?;
-            entries.push((key, self.value()?));
+            entries.push((key, self.parse_expr()?));
         }
         self.expect("}")?;
-        Ok(Node { place, kind: NodeKind::Map(entries) })
+        Ok(Expr { location, kind: ExprKind::Map(entries) })
     }
 
-    fn rest_of_set(&mut self, first: Node) -> Read<Node> {
-        let place = first.place;
+    fn parse_rest_of_set(&mut self, first: Expr) -> ParseResult<Expr> {
+        let location = first.location;
         if self.peek() == Some(Token::Name("for")) {
-            let made = self.comprehension(CollectionForm::Set, None, first)?;
+            let comprehension = self.parse_comprehension(CollectionForm::Set, None, first)?;
             self.expect("}")?;
-            return Ok(made);
+            return Ok(comprehension);
         }
         let mut items = vec![first];
-        while self.take(",") && self.peek() != Some(Token::Sign("}")) {
-            items.push(self.value()?);
+        while self.eat(",") && self.peek() != Some(Token::Punct("}")) {
+            items.push(self.parse_expr()?);
         }
         self.expect("}")?;
-        Ok(Node { place, kind: NodeKind::Set(items) })
+        Ok(Expr { location, kind: ExprKind::Set(items) })
     }
 
     /// Reads `for … in … if …` after a value.
-    fn comprehension(&mut self, form: CollectionForm, key: Option<Node>, value: Node) -> Read<Node> {
-        let place = value.place;
+    fn parse_comprehension(&mut self, form: CollectionForm, key: Option<Expr>, value: Expr) -> ParseResult<Expr> {
+        let location = value.location;
         let mut loops = Vec::new();
         while self.peek() == Some(Token::Name("for")) {
             if loops.len() == 2 {
-                return fail(self.place(), Problem::ManyLoops);
+                return fail(self.location(), Problem::TooManyLoops);
             }
-            self.next += 1;
-            let names = self.locals("in")?;
-            let over = self.any()?;
+            self.next_index += 1;
+            let names = self.parse_locals_until("in")?;
+            let iterable = self.parse_or()?;
             let mut conditions = Vec::new();
-            while self.take("if") {
-                conditions.push(self.any()?);
+            while self.eat("if") {
+                conditions.push(self.parse_or()?);
             }
-            loops.push(ComprehensionLoop { names, over, conditions });
+            loops.push(ComprehensionLoop { names, iterable, conditions });
         }
-        let made = Comprehension { form, key, value, loops };
-        Ok(Node { place, kind: NodeKind::Comprehension(Box::new(made)) })
+        let comprehension = Comprehension { form, key, value, loops };
+        Ok(Expr { location, kind: ExprKind::Comprehension(Box::new(comprehension)) })
     }
 
     /// Reads names with commas between them, up to this word or sign.
-    pub fn locals(&mut self, end: &'static str) -> Read<Vec<Local>> {
+    pub fn parse_locals_until(&mut self, end: &'static str) -> ParseResult<Vec<Local>> {
         let mut names = Vec::new();
         loop {
-            let Name { name, place } = self.name("a name")?;
-            names.push(Local { name, place, slot: 0 });
-            if self.take(end) {
+            let Name { name, location } = self.expect_name("a name")?;
+            names.push(Local { name, location, slot: 0 });
+            if self.eat(end) {
                 return Ok(names);
             }
-            if !self.take(",") {
-                return self.missing(&format!("“{end}”"));
+            if !self.eat(",") {
+                return self.fail_expected(&format!("“{end}”"));
             }
         }
     }

@@ -6,32 +6,34 @@ use super::phrases::Operator;
 use crate::model::Map;
 
 /// Place of an element in a list; negative ones count from the end.
-fn place(length: usize, index: &Datum, words: &[String]) -> Result<usize, Problem> {
+fn list_offset(length: usize, index: &Datum, word_table: &[String]) -> Result<usize, Problem> {
     let Datum::Number(index) = *index else {
-        return Err(Problem::Kind { wanted: "a number", found: index.described(words) });
+        return Err(Problem::WrongType { wanted: "a number", found: index.describe(word_table) });
     };
     let from_end = || length.checked_sub(usize::try_from(index.unsigned_abs()).ok()?);
-    let place = if index < 0 { from_end() } else { usize::try_from(index).ok().filter(|place| *place < length) };
-    place.ok_or(Problem::NoElement { length: length as u64, index })
+    let offset = if index < 0 { from_end() } else { usize::try_from(index).ok().filter(|offset| *offset < length) };
+    offset.ok_or(Problem::NoElement { length: length as u64, index })
 }
 
 /// Element of a list, or entry of a map.
-pub fn item(object: &Datum, index: &Datum, words: &[String]) -> Result<Datum, Problem> {
+pub fn get_item(object: &Datum, index: &Datum, word_table: &[String]) -> Result<Datum, Problem> {
     match object {
         Datum::List(list) => {
-            let found = place(list.items.len(), index, words)?;
-            list.items.get(found).cloned().ok_or(Problem::Empty { what: "elements" })
+            let offset = list_offset(list.items.len(), index, word_table)?;
+            list.items.get(offset).cloned().ok_or(Problem::EmptyCollection { what: "elements" })
         }
-        Datum::Map(map) => map.items.get(index).cloned().ok_or_else(|| Problem::NoEntry { key: index.written(words) }),
-        Datum::Set(set) if set.items.is_empty() => Err(Problem::NoEntry { key: index.written(words) }),
-        other => Err(Problem::Kind { wanted: "a list or a map", found: other.described(words) }),
+        Datum::Map(map) => {
+            map.items.get(index).cloned().ok_or_else(|| Problem::NoEntry { key: index.to_source(word_table) })
+        }
+        Datum::Set(set) if set.items.is_empty() => Err(Problem::NoEntry { key: index.to_source(word_table) }),
+        other => Err(Problem::WrongType { wanted: "a list or a map", found: other.describe(word_table) }),
     }
 }
 
 /// Part of a list, from one place up to another; places beyond the ends are those of the ends.
-pub fn part(object: &Datum, from: Option<i64>, to: Option<i64>, words: &[String]) -> Result<Datum, Problem> {
+pub fn slice_list(object: &Datum, from: Option<i64>, to: Option<i64>, word_table: &[String]) -> Result<Datum, Problem> {
     let Datum::List(list) = object else {
-        return Err(Problem::Kind { wanted: "a list", found: object.described(words) });
+        return Err(Problem::WrongType { wanted: "a list", found: object.describe(word_table) });
     };
     let length = list.items.len();
     let bound = |bound: i64| {
@@ -43,7 +45,7 @@ pub fn part(object: &Datum, from: Option<i64>, to: Option<i64>, words: &[String]
 }
 
 /// What an operator makes of two collections; `None` if it does not work with them.
-pub fn merged(operator: Operator, left: &Datum, right: &Datum) -> Option<Result<Datum, Problem>> {
+pub fn combine_collections(operator: Operator, left: &Datum, right: &Datum) -> Option<Result<Datum, Problem>> {
     Some(match (operator, left, right) {
         (Operator::Plus, Datum::List(a), Datum::List(b)) => {
             Datum::list(a.items.iter().chain(&b.items).cloned().collect())
@@ -68,35 +70,40 @@ pub fn merged(operator: Operator, left: &Datum, right: &Datum) -> Option<Result<
 }
 
 /// Change of a collection, and what the line gets for it.
-pub type Change<'c> = &'c mut dyn FnMut(&mut Datum) -> Result<Datum, Problem>;
+pub type Mutation<'c> = &'c mut dyn FnMut(&mut Datum) -> Result<Datum, Problem>;
 
 /// Changes what stands at these indices inside a value. Where that fails, the value stays as it was.
-pub fn change_at(object: &mut Datum, path: &[Datum], words: &[String], change: Change<'_>) -> Result<Datum, Problem> {
+pub fn mutate_at(
+    object: &mut Datum,
+    path: &[Datum],
+    word_table: &[String],
+    change: Mutation<'_>,
+) -> Result<Datum, Problem> {
     let Some((index, rest)) = path.split_first() else { return change(object) };
-    let mut inner = item(object, index, words)?;
+    let mut inner = get_item(object, index, word_table)?;
     // The collection lets go of the part, so that it can be changed in its place.
-    set_entry(object, index, Datum::Nothing, words)?;
-    let found = change_at(&mut inner, rest, words, change);
-    set_entry(object, index, inner, words)?;
-    found
+    set_entry(object, index, Datum::Nothing, word_table)?;
+    let result = mutate_at(&mut inner, rest, word_table, change);
+    set_entry(object, index, inner, word_table)?;
+    result
 }
 
 /// Sets an element of a list, or an entry of a map.
-pub fn set_entry(object: &mut Datum, index: &Datum, value: Datum, words: &[String]) -> Result<(), Problem> {
+pub fn set_entry(object: &mut Datum, index: &Datum, value: Datum, word_table: &[String]) -> Result<(), Problem> {
     if let Datum::List(list) = object {
-        let found = place(list.items.len(), index, words)?;
+        let offset = list_offset(list.items.len(), index, word_table)?;
         let set = |items: &mut Vec<Datum>| {
-            if let Some(item) = items.get_mut(found) {
+            if let Some(item) = items.get_mut(offset) {
                 *item = value;
             }
             Ok(())
         };
-        return object.change_list(set).unwrap_or(Ok(()));
+        return object.mutate_list(set).unwrap_or(Ok(()));
     }
     let set = |items: &mut Map<Datum, Datum>| {
         items.insert(index.clone(), value);
         Ok(())
     };
-    let changed = object.change_map(set);
-    changed.unwrap_or_else(|| Err(Problem::Kind { wanted: "a list or a map", found: object.described(words) }))
+    let changed = object.mutate_map(set);
+    changed.unwrap_or_else(|| Err(Problem::WrongType { wanted: "a list or a map", found: object.describe(word_table) }))
 }

@@ -1,28 +1,28 @@
 //! Reading of one line, token by token.
 
 use super::lexer::Token;
-use super::limits::MAX_BRACKETS;
-use super::mistake::{Mistake, Place, Problem};
+use super::limits::MAX_EXPR_DEPTH;
+use super::mistake::{Mistake, Problem, SourceLocation};
 use super::syntax::Name;
 
 /// Result of reading a part of a line.
-pub type Read<T> = Result<T, Box<Mistake>>;
+pub type ParseResult<T> = Result<T, Box<Mistake>>;
 
-pub fn fail<T>(place: Place, problem: Problem) -> Read<T> {
-    Err(Box::new(Mistake { place, problem }))
+pub fn fail<T>(location: SourceLocation, problem: Problem) -> ParseResult<T> {
+    Err(Box::new(Mistake { place: location, problem }))
 }
 
 /// Tokens of one line, and how far they are read.
 pub struct Cursor<'l, 'a> {
-    pub tokens: &'l [(Token<'a>, Place)],
-    pub next: usize,
+    pub tokens: &'l [(Token<'a>, SourceLocation)],
+    pub next_index: usize,
     /// Number of brackets and signs that are open.
     nesting: u16,
 }
 
 impl<'l, 'a> Cursor<'l, 'a> {
-    pub fn new(tokens: &'l [(Token<'a>, Place)]) -> Cursor<'l, 'a> {
-        Cursor { tokens, next: 0, nesting: 0 }
+    pub fn new(tokens: &'l [(Token<'a>, SourceLocation)]) -> Cursor<'l, 'a> {
+        Cursor { tokens, next_index: 0, nesting: 0 }
     }
 
     pub fn peek(&self) -> Option<Token<'a>> {
@@ -30,99 +30,102 @@ impl<'l, 'a> Cursor<'l, 'a> {
     }
 
     pub fn peek_at(&self, ahead: usize) -> Option<Token<'a>> {
-        self.tokens.get(self.next + ahead).map(|(token, _)| *token)
+        self.tokens.get(self.next_index + ahead).map(|(token, _)| *token)
     }
 
-    pub fn is_done(&self) -> bool {
-        self.next >= self.tokens.len()
+    pub fn is_at_end(&self) -> bool {
+        self.next_index >= self.tokens.len()
     }
 
     /// Place of the next token; at the end, right after the last.
-    pub fn place(&self) -> Place {
-        let end = |&(_, last): &(Token<'_>, Place)| Place {
+    pub fn location(&self) -> SourceLocation {
+        let end = |&(_, last): &(Token<'_>, SourceLocation)| SourceLocation {
             column: last.column.saturating_add(last.length),
             length: 1,
             ..last
         };
-        let next = self.tokens.get(self.next).map(|(_, place)| *place);
+        let next = self.tokens.get(self.next_index).map(|(_, location)| *location);
         next.or_else(|| self.tokens.last().map(end)).unwrap_or_default()
     }
 
     /// Takes this sign or word, if it comes next.
-    pub fn take(&mut self, wanted: &str) -> bool {
+    pub fn eat(&mut self, wanted: &str) -> bool {
         let found = match self.peek() {
             Some(Token::Name(name)) => name == wanted,
-            Some(Token::Sign(sign)) => sign == wanted,
+            Some(Token::Punct(sign)) => sign == wanted,
             _ => false,
         };
-        self.next += usize::from(found);
+        self.next_index += usize::from(found);
         found
     }
 
     /// Says that something else should stand here.
-    pub fn missing<T>(&self, wanted: &str) -> Read<T> {
+    pub fn fail_expected<T>(&self, wanted: &str) -> ParseResult<T> {
         let wanted = wanted.to_owned();
         let found = match self.peek() {
-            None => return fail(self.place(), Problem::Missing { wanted }),
-            Some(Token::Sign("=")) => return fail(self.place(), Problem::OneEqualsSign),
+            None => return fail(self.location(), Problem::Missing { wanted }),
+            Some(Token::Punct("=")) => return fail(self.location(), Problem::OneEqualsSign),
             Some(Token::Name("is")) => {
-                return fail(self.place(), Problem::Foreign { word: "is".to_owned(), instead: "write == or !=" });
+                return fail(
+                    self.location(),
+                    Problem::ForeignWord { word: "is".to_owned(), instead: "write == or !=" },
+                );
             }
             Some(Token::Name(name)) => name.to_owned(),
-            Some(Token::Sign(sign)) => sign.to_owned(),
+            Some(Token::Punct(sign)) => sign.to_owned(),
             Some(Token::Text(text)) => text.to_owned(),
             Some(Token::Number { number, .. }) => number.to_string(),
         };
-        fail(self.place(), Problem::Expected { wanted, found })
+        fail(self.location(), Problem::Expected { wanted, found })
     }
 
-    pub fn expect(&mut self, wanted: &'static str) -> Read<()> {
-        if self.take(wanted) { Ok(()) } else { self.missing(&format!("“{wanted}”")) }
+    pub fn expect(&mut self, wanted: &'static str) -> ParseResult<()> {
+        if self.eat(wanted) { Ok(()) } else { self.fail_expected(&format!("“{wanted}”")) }
     }
 
-    pub fn name(&mut self, wanted: &'static str) -> Read<Name> {
-        let Some(Token::Name(name)) = self.peek() else { return self.missing(wanted) };
-        let place = self.place();
-        self.next += 1;
-        Ok(Name { name: name.to_owned(), place })
+    pub fn expect_name(&mut self, wanted: &'static str) -> ParseResult<Name> {
+        let Some(Token::Name(name)) = self.peek() else { return self.fail_expected(wanted) };
+        let location = self.location();
+        self.next_index += 1;
+        Ok(Name { name: name.to_owned(), location })
     }
 
     /// Reads a number, with a minus or without, and says whether it has a unit.
-    pub fn number(&mut self) -> Read<(i64, bool)> {
-        let sign = if self.take("-") { -1 } else { 1 };
-        let Some(Token::Number { number, has_unit }) = self.peek() else { return self.missing("a number") };
-        self.next += 1;
+    pub fn expect_number(&mut self) -> ParseResult<(i64, bool)> {
+        let sign = if self.eat("-") { -1 } else { 1 };
+        let Some(Token::Number { number, has_unit }) = self.peek() else { return self.fail_expected("a number") };
+        self.next_index += 1;
         Ok((sign * number, has_unit))
     }
 
     /// Says that nothing more should stand in the line.
-    pub fn end(&self) -> Read<()> {
+    pub fn expect_end(&self) -> ParseResult<()> {
         match self.peek() {
             None => Ok(()),
-            Some(Token::Sign("=")) => fail(self.place(), Problem::OneEqualsSign),
-            Some(_) => fail(self.place(), Problem::Rest),
+            Some(Token::Punct("=")) => fail(self.location(), Problem::OneEqualsSign),
+            Some(_) => fail(self.location(), Problem::TrailingTokens),
         }
     }
 
     /// Reads the colon at the end of a line that begins a block.
-    pub fn colon(&mut self) -> Read<()> {
-        if self.take(":") {
+    pub fn expect_colon(&mut self) -> ParseResult<()> {
+        if self.eat(":") {
             return Ok(());
         }
         match self.peek() {
-            None => fail(self.place(), Problem::NoColon),
-            Some(_) => self.missing("“:”"),
+            None => fail(self.location(), Problem::NoColon),
+            Some(_) => self.fail_expected("“:”"),
         }
     }
 
     /// Reads what is nested inside something else.
-    pub fn nested<T>(&mut self, read: impl FnOnce(&mut Self) -> Read<T>) -> Read<T> {
-        if self.nesting >= MAX_BRACKETS {
-            return fail(self.place(), Problem::Nested);
+    pub fn parse_nested<T>(&mut self, parse: impl FnOnce(&mut Self) -> ParseResult<T>) -> ParseResult<T> {
+        if self.nesting >= MAX_EXPR_DEPTH {
+            return fail(self.location(), Problem::NestedTooDeeply);
         }
         self.nesting += 1;
-        let found = read(self);
+        let result = parse(self);
         self.nesting -= 1;
-        found
+        result
     }
 }

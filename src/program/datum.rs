@@ -6,7 +6,7 @@
 use std::cmp::Ordering;
 use std::rc::Rc;
 
-use super::limits::{MAX_DEPTH, MAX_SIZE};
+use super::limits::{MAX_VALUE_DEPTH, MAX_VALUE_SIZE};
 use super::mistake::Problem;
 use crate::model::{Map, ProcessId, Set, Value};
 
@@ -14,10 +14,10 @@ use crate::model::{Map, ProcessId, Set, Value};
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Datum {
     Nothing,
-    Truth(bool),
+    Bool(bool),
     Number(i64),
     Process(ProcessId),
-    /// Word, by its place in [`Program::words`](super::Program::words).
+    /// Word, by its place in [`Program::word_table`](super::Program::word_table).
     Word(u16),
     List(Rc<Measured<Vec<Datum>>>),
     Set(Rc<Measured<Set<Datum>>>),
@@ -35,23 +35,23 @@ pub struct Measured<T> {
 }
 
 /// Measures of a collection of these parts.
-fn measures<'a>(parts: impl Iterator<Item = &'a Datum>) -> Result<(u32, u8), Problem> {
+fn measure<'a>(parts: impl Iterator<Item = &'a Datum>) -> Result<(u32, u8), Problem> {
     let (mut size, mut depth) = (1_u32, 1);
     for part in parts {
-        let (of_part, depth_of_part) = part.measures();
-        (size, depth) = (size.saturating_add(of_part), depth.max(depth_of_part + 1));
+        let (size_of_part, depth_of_part) = part.size_and_depth();
+        (size, depth) = (size.saturating_add(size_of_part), depth.max(depth_of_part + 1));
     }
-    if size > MAX_SIZE || depth > MAX_DEPTH { Err(Problem::Size) } else { Ok((size, depth)) }
+    if size > MAX_VALUE_SIZE || depth > MAX_VALUE_DEPTH { Err(Problem::ValueTooLarge) } else { Ok((size, depth)) }
 }
 
 impl Datum {
     pub fn list(items: Vec<Datum>) -> Result<Datum, Problem> {
-        let (size, depth) = measures(items.iter())?;
+        let (size, depth) = measure(items.iter())?;
         Ok(Datum::List(Rc::new(Measured { items, size, depth })))
     }
 
     pub fn set(items: Set<Datum>) -> Result<Datum, Problem> {
-        let (size, depth) = measures(items.iter())?;
+        let (size, depth) = measure(items.iter())?;
         Ok(Datum::Set(Rc::new(Measured { items, size, depth })))
     }
 
@@ -59,7 +59,7 @@ impl Datum {
         if items.is_empty() {
             return Datum::set(Set::new());
         }
-        let (size, depth) = measures(items.iter().flat_map(|(key, value)| [key, value]))?;
+        let (size, depth) = measure(items.iter().flat_map(|(key, value)| [key, value]))?;
         Ok(Datum::Map(Rc::new(Measured { items, size, depth })))
     }
 
@@ -74,35 +74,35 @@ impl Datum {
     }
 
     /// Changes a list in its place; it is copied first if it has another owner. `None` if it is none.
-    pub fn change_list<T>(
+    pub fn mutate_list<T>(
         &mut self,
         change: impl FnOnce(&mut Vec<Datum>) -> Result<T, Problem>,
     ) -> Option<Result<T, Problem>> {
         let Datum::List(list) = self else { return None };
         let list = Rc::make_mut(list);
-        let found = change(&mut list.items);
-        Some(found.and_then(|found| {
-            (list.size, list.depth) = measures(list.items.iter())?;
-            Ok(found)
+        let result = change(&mut list.items);
+        Some(result.and_then(|result| {
+            (list.size, list.depth) = measure(list.items.iter())?;
+            Ok(result)
         }))
     }
 
     /// Does the same with a set.
-    pub fn change_set<T>(
+    pub fn mutate_set<T>(
         &mut self,
         change: impl FnOnce(&mut Set<Datum>) -> Result<T, Problem>,
     ) -> Option<Result<T, Problem>> {
         let Datum::Set(set) = self else { return None };
         let set = Rc::make_mut(set);
-        let found = change(&mut set.items);
-        Some(found.and_then(|found| {
-            (set.size, set.depth) = measures(set.items.iter())?;
-            Ok(found)
+        let result = change(&mut set.items);
+        Some(result.and_then(|result| {
+            (set.size, set.depth) = measure(set.items.iter())?;
+            Ok(result)
         }))
     }
 
     /// Does the same with a map, which may be an empty set before or afterwards.
-    pub fn change_map<T>(
+    pub fn mutate_map<T>(
         &mut self,
         change: impl FnOnce(&mut Map<Datum, Datum>) -> Result<T, Problem>,
     ) -> Option<Result<T, Problem>> {
@@ -111,18 +111,18 @@ impl Datum {
         }
         let Datum::Map(map) = self else { return None };
         let map = Rc::make_mut(map);
-        let found = change(&mut map.items);
-        let measured = measures(map.items.iter().flat_map(|(key, value)| [key, value]));
+        let result = change(&mut map.items);
+        let measured = measure(map.items.iter().flat_map(|(key, value)| [key, value]));
         if let Ok(measured) = measured {
             (map.size, map.depth) = measured;
         }
         if map.items.is_empty() {
             *self = Datum::empty();
         }
-        Some(found.and_then(|found| measured.map(|_| found)))
+        Some(result.and_then(|result| measured.map(|_| result)))
     }
 
-    fn measures(&self) -> (u32, u8) {
+    fn size_and_depth(&self) -> (u32, u8) {
         match self {
             Datum::List(list) => (list.size, list.depth),
             Datum::Set(set) => (set.size, set.depth),
@@ -133,7 +133,7 @@ impl Datum {
 
     /// Number of plain values in it, which is how much work it is to go through it.
     pub fn size(&self) -> u32 {
-        self.measures().0
+        self.size_and_depth().0
     }
 
     /// Elements of a list or a set, keys of a map; `None` for what is no collection.
@@ -146,7 +146,7 @@ impl Datum {
         }
     }
 
-    pub fn count(&self) -> Option<u32> {
+    pub fn element_count(&self) -> Option<u32> {
         let len = match self {
             Datum::List(list) => list.items.len(),
             Datum::Set(set) => set.items.len(),
@@ -157,7 +157,7 @@ impl Datum {
     }
 
     /// Whether an element or a key is in it; `None` for what is no collection.
-    pub fn has(&self, element: &Datum) -> Option<bool> {
+    pub fn contains(&self, element: &Datum) -> Option<bool> {
         match self {
             Datum::List(list) => Some(list.items.contains(element)),
             Datum::Set(set) => Some(set.items.contains(element)),
@@ -167,14 +167,14 @@ impl Datum {
     }
 
     /// Which of two values is the greater: numbers, processes, and lists of them. `None` where there is no order.
-    pub fn order(&self, other: &Datum) -> Option<Ordering> {
+    pub fn compare(&self, other: &Datum) -> Option<Ordering> {
         match (self, other) {
             (Datum::Number(a), Datum::Number(b)) => Some(a.cmp(b)),
             (Datum::Process(a), Datum::Process(b)) => Some(a.cmp(b)),
             (Datum::List(a), Datum::List(b)) => {
                 // The first parts that differ decide; parts that are equal need no order.
                 if let Some((a, b)) = a.items.iter().zip(&b.items).find(|(a, b)| a != b) {
-                    return a.order(b);
+                    return a.compare(b);
                 }
                 Some(a.items.len().cmp(&b.items.len()))
             }
@@ -192,13 +192,13 @@ impl Datum {
     }
 
     /// The value in a sentence: “a number (1)”, “a set”.
-    pub fn described(&self, words: &[String]) -> String {
+    pub fn describe(&self, word_table: &[String]) -> String {
         match self {
             Datum::Nothing => "None".to_owned(),
-            Datum::Truth(truth) => if *truth { "True" } else { "False" }.to_owned(),
+            Datum::Bool(truth) => if *truth { "True" } else { "False" }.to_owned(),
             Datum::Number(number) => format!("a number ({number})"),
             Datum::Process(process) => format!("a process ({})", process.letter()),
-            Datum::Word(_) => format!("a word ({})", self.written(words)),
+            Datum::Word(_) => format!("a word ({})", self.to_source(word_table)),
             Datum::List(_) => "a list".to_owned(),
             Datum::Set(_) => "a set".to_owned(),
             Datum::Map(_) => "a map".to_owned(),
@@ -206,42 +206,43 @@ impl Datum {
     }
 
     /// The value as a program writes it.
-    pub fn written(&self, words: &[String]) -> String {
+    pub fn to_source(&self, word_table: &[String]) -> String {
         let joined = |parts: &mut dyn Iterator<Item = String>| parts.collect::<Vec<_>>().join(", ");
         match self {
             Datum::Number(number) => number.to_string(),
             Datum::Process(process) => process.to_string(),
-            Datum::Word(word) => words.get(usize::from(*word)).cloned().unwrap_or_default(),
-            Datum::List(list) => format!("[{}]", joined(&mut list.items.iter().map(|item| item.written(words)))),
-            Datum::Set(set) => format!("{{{}}}", joined(&mut set.items.iter().map(|item| item.written(words)))),
+            Datum::Word(word) => word_table.get(usize::from(*word)).cloned().unwrap_or_default(),
+            Datum::List(list) => format!("[{}]", joined(&mut list.items.iter().map(|item| item.to_source(word_table)))),
+            Datum::Set(set) => format!("{{{}}}", joined(&mut set.items.iter().map(|item| item.to_source(word_table)))),
             Datum::Map(map) => {
-                let entry =
-                    |(key, value): (&Datum, &Datum)| format!("{}: {}", key.written(words), value.written(words));
+                let entry = |(key, value): (&Datum, &Datum)| {
+                    format!("{}: {}", key.to_source(word_table), value.to_source(word_table))
+                };
                 format!("{{{}}}", joined(&mut map.items.iter().map(entry)))
             }
-            _ => self.described(words),
+            _ => self.describe(word_table),
         }
     }
 
     /// The value as the inspector and the pictures know it.
-    pub fn shown(&self, words: &[String]) -> Value {
+    pub fn to_value(&self, word_table: &[String]) -> Value {
         match self {
             Datum::Nothing => Value::Nothing,
-            Datum::Truth(truth) => Value::Truth(*truth),
+            Datum::Bool(truth) => Value::Truth(*truth),
             Datum::Number(number) => Value::Number(*number),
             Datum::Process(process) => Value::Process(*process),
             Datum::List(list) => match list.items.as_slice() {
                 &[Datum::Number(clock), Datum::Process(process)] if clock >= 0 => {
                     Value::Stamp { clock: clock.unsigned_abs(), process }
                 }
-                items => Value::List(items.iter().map(|item| item.shown(words)).collect()),
+                items => Value::List(items.iter().map(|item| item.to_value(word_table)).collect()),
             },
             Datum::Set(set) => {
                 let process = |item: &Datum| if let Datum::Process(process) = item { Some(*process) } else { None };
                 let processes: Option<Vec<ProcessId>> = set.items.iter().map(process).collect();
-                processes.map_or_else(|| Value::text(self.written(words)), Value::Processes)
+                processes.map_or_else(|| Value::text(self.to_source(word_table)), Value::Processes)
             }
-            Datum::Word(_) | Datum::Map(_) => Value::text(self.written(words)),
+            Datum::Word(_) | Datum::Map(_) => Value::text(self.to_source(word_table)),
         }
     }
 }
@@ -261,7 +262,7 @@ mod tests {
 
     #[test]
     fn no_value_outgrows_the_limits_by_holding_itself() {
-        assert!(Datum::list(numbers(4_999)).is_ok() && Datum::list(numbers(5_000)) == Err(Problem::Size));
+        assert!(Datum::list(numbers(4_999)).is_ok() && Datum::list(numbers(5_000)) == Err(Problem::ValueTooLarge));
         // Twice the same part, again and again: 4,096 numbers, then too many.
         let mut doubled = Datum::Number(1);
         let doublings = (0..99).take_while(|_| {
@@ -273,7 +274,7 @@ mod tests {
         while let Ok(next) = Datum::list(vec![nested.clone()]) {
             nested = next;
         }
-        assert_eq!(nested.measures(), (u32::from(MAX_DEPTH), MAX_DEPTH));
+        assert_eq!(nested.size_and_depth(), (u32::from(MAX_VALUE_DEPTH), MAX_VALUE_DEPTH));
     }
 
     #[test]
@@ -282,9 +283,9 @@ mod tests {
             let parts = vec![Datum::Number(clock), Datum::Process(ProcessId(process))];
             Datum::list(parts).expect("it is small")
         };
-        assert_eq!(stamp(1, 2).order(&stamp(2, 1)), Some(Ordering::Less));
-        assert_eq!(stamp(2, 2).order(&stamp(2, 1)), Some(Ordering::Greater));
-        assert_eq!(stamp(2, 2).order(&Datum::Number(1)), None);
+        assert_eq!(stamp(1, 2).compare(&stamp(2, 1)), Some(Ordering::Less));
+        assert_eq!(stamp(2, 2).compare(&stamp(2, 1)), Some(Ordering::Greater));
+        assert_eq!(stamp(2, 2).compare(&Datum::Number(1)), None);
         assert!(!stamp(1, 1).is_comparable(&Datum::Number(1)) && stamp(1, 1).is_comparable(&Datum::Nothing));
     }
 }

@@ -1,194 +1,218 @@
 //! Working out values.
 
-use super::collections::{item, merged, part};
+use super::collections::{combine_collections, get_item, slice_list};
 use super::datum::Datum;
-use super::interpreter::{Interpreter, Outcome, fault};
-use super::mistake::{Place, Problem};
-use super::phrases::{Comparison, Given, Operator};
-use super::syntax::{CollectionForm, Comprehension, Name, Node, NodeKind, Owner};
+use super::interpreter::{EvalResult, Interpreter, runtime_error};
+use super::mistake::{Problem, SourceLocation};
+use super::phrases::{BuiltinName, Comparison, Operator};
+use super::syntax::{CollectionForm, Comprehension, Expr, ExprKind, Name, Storage};
 use crate::model::{Map, ProcessId};
 
 impl<'p> Interpreter<'p, '_> {
-    pub fn value(&mut self, node: &'p Node) -> Outcome<Datum> {
-        self.work(node.place, 1)?;
-        match &node.kind {
-            NodeKind::Constant(datum) => Ok(datum.clone()),
-            NodeKind::Variable(owner) => self.read(*owner, node.place, ""),
-            _ => self.deeper(node.place, |run| run.worked_out(node)),
+    pub fn eval(&mut self, expr: &'p Expr) -> EvalResult<Datum> {
+        self.spend_fuel(expr.location, 1)?;
+        match &expr.kind {
+            ExprKind::Constant(datum) => Ok(datum.clone()),
+            ExprKind::Variable(storage) => self.read_variable(*storage, expr.location, ""),
+            _ => self.with_depth_limit(expr.location, |this| this.eval_compound(expr)),
         }
     }
 
-    fn worked_out(&mut self, node: &'p Node) -> Outcome<Datum> {
-        let place = node.place;
-        match &node.kind {
-            NodeKind::Constant(datum) => Ok(datum.clone()),
-            NodeKind::Name(name) => fault(place, Problem::Unset { name: name.clone() }),
-            NodeKind::Variable(owner) => self.read(*owner, place, ""),
-            NodeKind::Parameter(parameter) => {
-                let value = self.around.parameters().get(usize::from(*parameter)).copied();
+    fn eval_compound(&mut self, expr: &'p Expr) -> EvalResult<Datum> {
+        let location = expr.location;
+        match &expr.kind {
+            ExprKind::Constant(datum) => Ok(datum.clone()),
+            ExprKind::Name(name) => runtime_error(location, Problem::UnsetVariable { name: name.clone() }),
+            ExprKind::Variable(storage) => self.read_variable(*storage, location, ""),
+            ExprKind::Parameter(parameter) => {
+                let value = self.environment.parameters().get(usize::from(*parameter)).copied();
                 let default = || self.program.parameters.get(usize::from(*parameter)).map(|known| known.default);
                 Ok(Datum::Number(value.or_else(default).unwrap_or_default()))
             }
-            NodeKind::Given(given) => Ok(self.given(*given)),
-            NodeKind::Of(process, name, variable) => self.of(process, name, *variable),
-            NodeKind::Not(inner) => Ok(Datum::Truth(!self.truth(inner)?)),
-            NodeKind::Negative(inner) => {
-                let value = self.number(inner)?;
-                value.checked_neg().map_or_else(|| fault(place, Problem::Overflow), |value| Ok(Datum::Number(value)))
+            ExprKind::BuiltinName(builtin_name) => Ok(self.eval_builtin_name(*builtin_name)),
+            ExprKind::ProcessVariable(process, name, variable) => self.eval_process_variable(process, name, *variable),
+            ExprKind::Not(inner) => Ok(Datum::Bool(!self.eval_bool(inner)?)),
+            ExprKind::Negate(inner) => {
+                let value = self.eval_number(inner)?;
+                value
+                    .checked_neg()
+                    .map_or_else(|| runtime_error(location, Problem::Overflow), |value| Ok(Datum::Number(value)))
             }
-            NodeKind::All(parts) => self.until(parts, false),
-            NodeKind::Any(parts) => self.until(parts, true),
-            NodeKind::Compare(first, rest) => self.compare(first, rest),
-            NodeKind::Combine(first, rest) => {
-                let mut value = self.value(first)?;
-                for (operator, node) in rest {
-                    let other = self.value(node)?;
-                    value = self.combined(*operator, &value, &other, node.place)?;
+            ExprKind::And(parts) => self.eval_short_circuit(parts, false),
+            ExprKind::Or(parts) => self.eval_short_circuit(parts, true),
+            ExprKind::Compare(first, rest) => self.eval_comparisons(first, rest),
+            ExprKind::Binary(first, rest) => {
+                let mut value = self.eval(first)?;
+                for (operator, expr) in rest {
+                    let other = self.eval(expr)?;
+                    value = self.apply_operator(*operator, &value, &other, expr.location)?;
                 }
                 Ok(value)
             }
-            NodeKind::Choice(parts) => {
+            ExprKind::Conditional(parts) => {
                 let [condition, value, otherwise] = &**parts;
-                if self.truth(condition)? { self.value(value) } else { self.value(otherwise) }
+                if self.eval_bool(condition)? { self.eval(value) } else { self.eval(otherwise) }
             }
-            NodeKind::List(items) => self.all(items).and_then(|items| placed(place, Datum::list(items))),
-            NodeKind::Set(items) => {
-                let items = self.all(items)?.into_iter().collect();
-                placed(place, Datum::set(items))
+            ExprKind::List(items) => self.eval_all(items).and_then(|items| with_location(location, Datum::list(items))),
+            ExprKind::Set(items) => {
+                let items = self.eval_all(items)?.into_iter().collect();
+                with_location(location, Datum::set(items))
             }
-            NodeKind::Map(entries) => {
+            ExprKind::Map(entries) => {
                 let mut map = Map::new();
                 for (key, value) in entries {
-                    map.insert(self.value(key)?, self.value(value)?);
+                    map.insert(self.eval(key)?, self.eval(value)?);
                 }
-                placed(place, Datum::map(map))
+                with_location(location, Datum::map(map))
             }
-            NodeKind::Comprehension(made) => self.made(place, made),
-            NodeKind::Item(object, index) => {
-                let (object, index) = (self.value(object)?, self.value(index)?);
-                self.item(&object, &index, place)
+            ExprKind::Comprehension(comprehension) => self.eval_comprehension(location, comprehension),
+            ExprKind::Index(object, index) => {
+                let (object, index) = (self.eval(object)?, self.eval(index)?);
+                self.get_item(&object, &index, location)
             }
-            NodeKind::Slice(object, from, to) => {
-                let object = self.value(object)?;
-                let from = from.as_ref().map(|from| self.number(from)).transpose()?;
-                let to = to.as_ref().map(|to| self.number(to)).transpose()?;
-                self.work(place, object.size() / 8)?;
-                placed(place, part(&object, from, to, &self.program.words))
+            ExprKind::Slice(object, from, to) => {
+                let object = self.eval(object)?;
+                let from = from.as_ref().map(|from| self.eval_number(from)).transpose()?;
+                let to = to.as_ref().map(|to| self.eval_number(to)).transpose()?;
+                self.spend_fuel(location, object.size() / 8)?;
+                with_location(location, slice_list(&object, from, to, &self.program.word_table))
             }
-            NodeKind::Builtin(builtin, arguments) => self.builtin(place, *builtin, arguments),
-            NodeKind::Call(_, function, arguments) => self.call(place, *function, arguments),
-            NodeKind::ReadMethod(object, method, arguments) => {
-                let object = self.value(object)?;
-                let arguments = self.all(arguments)?;
-                self.asked(place, &object, *method, &arguments)
+            ExprKind::BuiltinCall(builtin, arguments) => self.call_builtin(location, *builtin, arguments),
+            ExprKind::Call(_, function, arguments) => self.call_function(location, *function, arguments),
+            ExprKind::ReadMethod(object, method, arguments) => {
+                let object = self.eval(object)?;
+                let arguments = self.eval_all(arguments)?;
+                self.call_read_method(location, &object, *method, &arguments)
             }
-            NodeKind::ChangeMethod(target, method, arguments) => self.changed(target, *method, arguments),
+            ExprKind::MutatingMethod(target, method, arguments) => {
+                self.call_mutating_method(target, *method, arguments)
+            }
         }
     }
 
     /// Value of a variable.
-    pub fn read(&self, owner: Owner, place: Place, name: &str) -> Outcome<Datum> {
-        let value = match owner {
-            Owner::Handler(slot) => self.locals.get(self.base + usize::from(slot)).and_then(Option::as_ref),
-            Owner::Process(variable) => self.variables.get(usize::from(variable)),
-            Owner::Observer(variable) => self.observed.get(usize::from(variable)),
-            Owner::Unknown => None,
+    pub fn read_variable(&self, storage: Storage, location: SourceLocation, name: &str) -> EvalResult<Datum> {
+        let value = match storage {
+            Storage::Local(slot) => self.locals.get(self.frame_base + usize::from(slot)).and_then(Option::as_ref),
+            Storage::Process(variable) => self.variables.get(usize::from(variable)),
+            Storage::Observer(variable) => self.observer_variables.get(usize::from(variable)),
+            Storage::Unresolved => None,
         };
         value.cloned().map_or_else(
             || {
-                let text = self.program.text.lines().nth(usize::from(place.line.saturating_sub(1))).unwrap_or_default();
-                let from = usize::from(place.column.saturating_sub(1));
-                let written = text.chars().skip(from).take(usize::from(place.length)).collect();
-                fault(place, Problem::Unset { name: if name.is_empty() { written } else { name.to_owned() } })
+                let text =
+                    self.program.text.lines().nth(usize::from(location.line.saturating_sub(1))).unwrap_or_default();
+                let from = usize::from(location.column.saturating_sub(1));
+                let source_name = text.chars().skip(from).take(usize::from(location.length)).collect();
+                runtime_error(
+                    location,
+                    Problem::UnsetVariable { name: if name.is_empty() { source_name } else { name.to_owned() } },
+                )
             },
             Ok,
         )
     }
 
-    fn given(&self, given: Given) -> Datum {
-        let me = self.around.me();
-        let is_up = |process: &ProcessId| me.is_some() || self.around.variables(*process).is_some();
-        let all = ProcessId::all(self.around.count()).filter(is_up);
-        match given {
-            Given::Me => me.map_or(Datum::Nothing, Datum::Process),
-            Given::Others => Datum::processes(all.filter(|process| Some(*process) != me)),
-            Given::Processes => Datum::processes(all),
-            Given::Majority => Datum::Number(i64::from(self.around.count() / 2 + 1)),
-            Given::Now => Datum::Number(self.around.now()),
+    fn eval_builtin_name(&self, name: BuiltinName) -> Datum {
+        let me = self.environment.me();
+        let is_up = |process: &ProcessId| me.is_some() || self.environment.variables(*process).is_some();
+        let all = ProcessId::all(self.environment.process_count()).filter(is_up);
+        match name {
+            BuiltinName::Me => me.map_or(Datum::Nothing, Datum::Process),
+            BuiltinName::Others => Datum::processes(all.filter(|process| Some(*process) != me)),
+            BuiltinName::Processes => Datum::processes(all),
+            BuiltinName::Majority => Datum::Number(i64::from(self.environment.process_count() / 2 + 1)),
+            BuiltinName::Now => Datum::Number(self.environment.now()),
         }
     }
 
     /// Variable of a process, in a property.
-    fn of(&mut self, process: &'p Node, name: &Name, variable: u16) -> Outcome<Datum> {
-        let process = match self.value(process)? {
+    fn eval_process_variable(&mut self, process: &'p Expr, name: &Name, variable: u16) -> EvalResult<Datum> {
+        let process = match self.eval(process)? {
             Datum::Process(process) => process,
             other => {
-                return fault(process.place, Problem::Kind { wanted: "a process", found: self.described(&other) });
+                return runtime_error(
+                    process.location,
+                    Problem::WrongType { wanted: "a process", found: self.describe(&other) },
+                );
             }
         };
-        if process.0 >= self.around.count() {
-            return fault(name.place, Problem::NoProcess { process: process.letter() });
+        if process.0 >= self.environment.process_count() {
+            return runtime_error(name.location, Problem::NoProcess { process: process.letter() });
         }
-        let variables = self.around.variables(process);
+        let variables = self.environment.variables(process);
         match variables.and_then(|variables| variables.get(usize::from(variable))) {
             Some(value) => Ok(value.clone()),
-            None => fault(name.place, Problem::Down { process: process.letter() }),
+            None => runtime_error(name.location, Problem::ProcessDown { process: process.letter() }),
         }
     }
 
-    pub fn all(&mut self, nodes: &'p [Node]) -> Outcome<Vec<Datum>> {
-        nodes.iter().map(|node| self.value(node)).collect()
+    pub fn eval_all(&mut self, exprs: &'p [Expr]) -> EvalResult<Vec<Datum>> {
+        exprs.iter().map(|expr| self.eval(expr)).collect()
     }
 
-    /// Works out conditions until one is `end`.
-    fn until(&mut self, parts: &'p [Node], end: bool) -> Outcome<Datum> {
+    /// Works out conditions until one is `decisive`.
+    fn eval_short_circuit(&mut self, parts: &'p [Expr], decisive: bool) -> EvalResult<Datum> {
         for part in parts {
-            if self.truth(part)? == end {
-                return Ok(Datum::Truth(end));
+            if self.eval_bool(part)? == decisive {
+                return Ok(Datum::Bool(decisive));
             }
         }
-        Ok(Datum::Truth(!end))
+        Ok(Datum::Bool(!decisive))
     }
 
-    pub fn number(&mut self, node: &'p Node) -> Outcome<i64> {
-        match self.value(node)? {
+    pub fn eval_number(&mut self, expr: &'p Expr) -> EvalResult<i64> {
+        match self.eval(expr)? {
             Datum::Number(number) => Ok(number),
-            other => fault(node.place, Problem::Kind { wanted: "a number", found: self.described(&other) }),
+            other => {
+                runtime_error(expr.location, Problem::WrongType { wanted: "a number", found: self.describe(&other) })
+            }
         }
     }
 
     /// Elements of a collection, in order.
-    pub fn elements(&mut self, node: &'p Node) -> Outcome<Vec<Datum>> {
-        let value = self.value(node)?;
-        self.work(node.place, value.size() / 8)?;
+    pub fn eval_elements(&mut self, expr: &'p Expr) -> EvalResult<Vec<Datum>> {
+        let value = self.eval(expr)?;
+        self.spend_fuel(expr.location, value.size() / 8)?;
         value.elements().map_or_else(
-            || fault(node.place, Problem::Kind { wanted: "a list, set or map", found: self.described(&value) }),
+            || {
+                runtime_error(
+                    expr.location,
+                    Problem::WrongType { wanted: "a list, set or map", found: self.describe(&value) },
+                )
+            },
             Ok,
         )
     }
 
-    fn compare(&mut self, first: &'p Node, rest: &'p [(Comparison, Node)]) -> Outcome<Datum> {
-        let mut left = self.value(first)?;
-        for (comparison, node) in rest {
-            let right = self.value(node)?;
-            self.work(node.place, left.size().min(right.size()) / 8)?;
-            if !self.compared(*comparison, &left, &right, node.place)? {
-                return Ok(Datum::Truth(false));
+    fn eval_comparisons(&mut self, first: &'p Expr, rest: &'p [(Comparison, Expr)]) -> EvalResult<Datum> {
+        let mut left = self.eval(first)?;
+        for (comparison, expr) in rest {
+            let right = self.eval(expr)?;
+            self.spend_fuel(expr.location, left.size().min(right.size()) / 8)?;
+            if !self.apply_comparison(*comparison, &left, &right, expr.location)? {
+                return Ok(Datum::Bool(false));
             }
             left = right;
         }
-        Ok(Datum::Truth(true))
+        Ok(Datum::Bool(true))
     }
 
-    fn compared(&self, comparison: Comparison, left: &Datum, right: &Datum, place: Place) -> Outcome<bool> {
+    fn apply_comparison(
+        &self,
+        comparison: Comparison,
+        left: &Datum,
+        right: &Datum,
+        location: SourceLocation,
+    ) -> EvalResult<bool> {
         let is_at_most = |a: &Datum, b: &Datum| match (a, b) {
             (Datum::Set(a), Datum::Set(b)) => Some(a.items.is_subset(&b.items)),
-            (a, b) => a.order(b).map(std::cmp::Ordering::is_le),
+            (a, b) => a.compare(b).map(std::cmp::Ordering::is_le),
         };
-        let found = match comparison {
+        let result = match comparison {
             Comparison::Equal | Comparison::Unequal if !left.is_comparable(right) => {
-                let (left, right) = (self.described(left), self.described(right));
-                return fault(place, Problem::NeverEqual { left, right });
+                let (left, right) = (self.describe(left), self.describe(right));
+                return runtime_error(location, Problem::NeverEqual { left, right });
             }
             Comparison::Equal => Some(left == right),
             Comparison::Unequal => Some(left != right),
@@ -196,26 +220,40 @@ impl<'p> Interpreter<'p, '_> {
             Comparison::AtLeast => is_at_most(right, left),
             Comparison::Less => is_at_most(left, right).map(|is_at_most| is_at_most && left != right),
             Comparison::Greater => is_at_most(right, left).map(|is_at_most| is_at_most && left != right),
-            Comparison::In => right.has(left),
-            Comparison::NotIn => right.has(left).map(|has| !has),
+            Comparison::In => right.contains(left),
+            Comparison::NotIn => right.contains(left).map(|has| !has),
         };
-        found.map_or_else(|| self.unfit(comparison.sign(), left, right, place), Ok)
+        result.map_or_else(|| self.operand_error(comparison.symbol(), left, right, location), Ok)
     }
 
     /// Says that an operator does not work with these values.
-    fn unfit<T>(&self, sign: &'static str, left: &Datum, right: &Datum, place: Place) -> Outcome<T> {
-        let (left, right) = (self.described(left), self.described(right));
-        fault(place, Problem::Operands { sign, left, right })
+    fn operand_error<T>(
+        &self,
+        sign: &'static str,
+        left: &Datum,
+        right: &Datum,
+        location: SourceLocation,
+    ) -> EvalResult<T> {
+        let (left, right) = (self.describe(left), self.describe(right));
+        runtime_error(location, Problem::InvalidOperands { sign, left, right })
     }
 
-    pub fn combined(&mut self, operator: Operator, left: &Datum, right: &Datum, place: Place) -> Outcome<Datum> {
+    pub fn apply_operator(
+        &mut self,
+        operator: Operator,
+        left: &Datum,
+        right: &Datum,
+        location: SourceLocation,
+    ) -> EvalResult<Datum> {
         if let (Datum::Number(a), Datum::Number(b)) = (left, right) {
             let (a, b) = (*a, *b);
-            let found = match operator {
+            let result = match operator {
                 Operator::Plus => a.checked_add(b),
                 Operator::Minus => a.checked_sub(b),
                 Operator::Times => a.checked_mul(b),
-                Operator::Quotient | Operator::Remainder if b == 0 => return fault(place, Problem::DivisionByZero),
+                Operator::Quotient | Operator::Remainder if b == 0 => {
+                    return runtime_error(location, Problem::DivisionByZero);
+                }
                 // As in Python, the quotient is rounded down, and the remainder has the sign of the divisor.
                 Operator::Quotient => {
                     a.checked_div(b).map(|quotient| quotient - i64::from(a % b != 0 && (a < 0) != (b < 0)))
@@ -223,56 +261,64 @@ impl<'p> Interpreter<'p, '_> {
                 Operator::Remainder => {
                     a.checked_rem(b).map(|rest| if rest != 0 && (rest < 0) != (b < 0) { rest + b } else { rest })
                 }
-                Operator::Union | Operator::Intersection => return self.unfit(operator.sign(), left, right, place),
+                Operator::Union | Operator::Intersection => {
+                    return self.operand_error(operator.symbol(), left, right, location);
+                }
             };
-            return found.map_or_else(|| fault(place, Problem::Overflow), |number| Ok(Datum::Number(number)));
+            return result
+                .map_or_else(|| runtime_error(location, Problem::Overflow), |number| Ok(Datum::Number(number)));
         }
-        self.work(place, left.size().saturating_add(right.size()) / 8)?;
-        match merged(operator, left, right) {
-            Some(found) => placed(place, found),
-            None => self.unfit(operator.sign(), left, right, place),
+        self.spend_fuel(location, left.size().saturating_add(right.size()) / 8)?;
+        match combine_collections(operator, left, right) {
+            Some(result) => with_location(location, result),
+            None => self.operand_error(operator.symbol(), left, right, location),
         }
     }
 
     /// Element of a list or entry of a map.
-    pub fn item(&self, object: &Datum, index: &Datum, place: Place) -> Outcome<Datum> {
-        placed(place, item(object, index, &self.program.words))
+    pub fn get_item(&self, object: &Datum, index: &Datum, location: SourceLocation) -> EvalResult<Datum> {
+        with_location(location, get_item(object, index, &self.program.word_table))
     }
 
-    fn made(&mut self, place: Place, made: &'p Comprehension) -> Outcome<Datum> {
-        let mut found = Vec::new();
-        self.made_by(made, 0, &mut found)?;
-        placed(
-            place,
-            match made.form {
-                CollectionForm::List => Datum::list(found.into_iter().map(|(_, value)| value).collect()),
-                CollectionForm::Set => Datum::set(found.into_iter().map(|(_, value)| value).collect()),
-                CollectionForm::Map => Datum::map(found.into_iter().collect()),
+    fn eval_comprehension(&mut self, location: SourceLocation, comprehension: &'p Comprehension) -> EvalResult<Datum> {
+        let mut entries = Vec::new();
+        self.run_comprehension_loops(comprehension, 0, &mut entries)?;
+        with_location(
+            location,
+            match comprehension.form {
+                CollectionForm::List => Datum::list(entries.into_iter().map(|(_, value)| value).collect()),
+                CollectionForm::Set => Datum::set(entries.into_iter().map(|(_, value)| value).collect()),
+                CollectionForm::Map => Datum::map(entries.into_iter().collect()),
             },
         )
     }
 
     /// Runs the loops of a comprehension from this one on.
-    fn made_by(&mut self, made: &'p Comprehension, depth: usize, found: &mut Vec<(Datum, Datum)>) -> Outcome<()> {
-        let Some(part) = made.loops.get(depth) else {
-            let key = made.key.as_ref().map_or(Ok(Datum::Nothing), |key| self.value(key))?;
-            found.push((key, self.value(&made.value)?));
+    fn run_comprehension_loops(
+        &mut self,
+        comprehension: &'p Comprehension,
+        depth: usize,
+        entries: &mut Vec<(Datum, Datum)>,
+    ) -> EvalResult<()> {
+        let Some(clause) = comprehension.loops.get(depth) else {
+            let key = comprehension.key.as_ref().map_or(Ok(Datum::Nothing), |key| self.eval(key))?;
+            entries.push((key, self.eval(&comprehension.value)?));
             return Ok(());
         };
-        'items: for item in self.elements(&part.over)? {
-            self.bind(&part.names, item)?;
-            for condition in &part.conditions {
-                if !self.truth(condition)? {
+        'items: for item in self.eval_elements(&clause.iterable)? {
+            self.bind_loop_variables(&clause.names, item)?;
+            for condition in &clause.conditions {
+                if !self.eval_bool(condition)? {
                     continue 'items;
                 }
             }
-            self.made_by(made, depth + 1, found)?;
+            self.run_comprehension_loops(comprehension, depth + 1, entries)?;
         }
         Ok(())
     }
 }
 
 /// Gives a problem its place.
-pub fn placed<T>(place: Place, found: Result<T, Problem>) -> Outcome<T> {
-    found.or_else(|problem| fault(place, problem))
+pub fn with_location<T>(location: SourceLocation, result: Result<T, Problem>) -> EvalResult<T> {
+    result.or_else(|problem| runtime_error(location, problem))
 }

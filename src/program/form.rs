@@ -2,7 +2,7 @@
 
 /// Whether a text is meant as a program: its first line that says something begins a part of one.
 pub fn is_program(text: &str) -> bool {
-    let line = text.lines().map(without_remark).find(|line| !line.is_empty()).unwrap_or_default();
+    let line = text.lines().map(strip_comment).find(|line| !line.is_empty()).unwrap_or_default();
     let (word, rest) = line.split_once(' ').unwrap_or((line, ""));
     match word {
         "algorithm" => rest.trim_start().starts_with('"'),
@@ -13,7 +13,7 @@ pub fn is_program(text: &str) -> bool {
     }
 }
 
-fn without_remark(line: &str) -> &str {
+fn strip_comment(line: &str) -> &str {
     line.split('#').next().unwrap_or_default().trim_end()
 }
 

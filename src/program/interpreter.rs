@@ -3,24 +3,24 @@
 use std::rc::Rc;
 
 use super::datum::Datum;
-use super::limits::{MAX_EFFECTS, MAX_LEVELS, MAX_ROUNDS, MAX_STEPS};
-use super::mistake::{Mistake, Place, Problem};
-use super::syntax::{Handler, Local, Node, Program, Promise, VariableDeclaration};
+use super::limits::{MAX_EFFECTS, MAX_EVAL_DEPTH, MAX_FUEL, MAX_RULE_ROUNDS};
+use super::mistake::{Mistake, Problem, SourceLocation};
+use super::syntax::{Expr, Handler, Local, Program, PropertyDeclaration, VariableDeclaration};
 use crate::model::ProcessId;
 
 /// Result of running a part of a program.
-pub type Outcome<T> = Result<T, Box<Mistake>>;
+pub type EvalResult<T> = Result<T, Box<Mistake>>;
 
-pub fn fault<T>(place: Place, problem: Problem) -> Outcome<T> {
-    Err(Box::new(Mistake { place, problem }))
+pub fn runtime_error<T>(location: SourceLocation, problem: Problem) -> EvalResult<T> {
+    Err(Box::new(Mistake { place: location, problem }))
 }
 
 /// What a program can read around it.
-pub trait Surroundings {
+pub trait Environment {
     /// Process whose event it is; `None` for a property, which is about all.
     fn me(&self) -> Option<ProcessId>;
     /// Number of processes in the run.
-    fn count(&self) -> u16;
+    fn process_count(&self) -> u16;
     /// Microseconds on the clock of the process, or true time for a property.
     fn now(&self) -> i64;
     /// Random number below `bound`, which is at least 1.
@@ -33,7 +33,7 @@ pub trait Surroundings {
 
 /// Message or indication: its kind, and the values that go with it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Note {
+pub struct TaggedValues {
     pub kind: u16,
     pub fields: Vec<Datum>,
 }
@@ -43,7 +43,7 @@ pub struct Note {
 pub enum ProgramEffect {
     Send {
         to: ProcessId,
-        message: Rc<Note>,
+        message: Rc<TaggedValues>,
         line: u16,
     },
     SetTimer {
@@ -55,14 +55,14 @@ pub enum ProgramEffect {
     },
     /// Writes the durable variables, in their order.
     Store(Vec<Datum>),
-    Indicate(Note),
+    Indicate(TaggedValues),
     /// Ends the operation of the client at this process.
     Answer(Datum),
 }
 
 /// Line that an event went through, with the value that it left.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Passage {
+pub struct LineTrace {
     pub line: u16,
     /// What the variable was afterwards, whether the condition was true, to whom a message went; empty for other lines.
     pub value: String,
@@ -73,213 +73,223 @@ pub struct Passage {
 /// Interpreter for one event, one condition or one property.
 pub struct Interpreter<'p, 's> {
     pub(super) program: &'p Program,
-    pub(super) around: &'s mut dyn Surroundings,
+    pub(super) environment: &'s mut dyn Environment,
     /// Variables of the process; empty for a property.
     pub(super) variables: &'s mut Vec<Datum>,
-    pub(super) observed: &'s mut Vec<Datum>,
+    pub(super) observer_variables: &'s mut Vec<Datum>,
     /// What the process asks for.
     pub effects: Vec<ProgramEffect>,
     /// Lines that were run, each once, in the order of their first time.
-    pub lines: Vec<u16>,
-    /// The same with values, if [`Interpreter::explain`] was called.
-    pub passages: Option<Vec<Passage>>,
+    pub executed_lines: Vec<u16>,
+    /// The same with values, if [`Interpreter::enable_tracing`] was called.
+    pub line_traces: Option<Vec<LineTrace>>,
     /// Steps so far.
-    pub steps: u32,
-    levels: u16,
-    pub(super) calls: u16,
+    pub fuel_used: u32,
+    eval_depth: u16,
+    pub(super) call_depth: u16,
     /// Names of the handlers and functions that are under way, and where those of the innermost begin.
     pub(super) locals: Vec<Option<Datum>>,
-    pub(super) base: usize,
+    pub(super) frame_base: usize,
     /// Whether a durable variable has changed since the last write.
-    pub(super) unsaved: bool,
+    pub(super) has_unsaved_changes: bool,
 }
 
 impl<'p, 's> Interpreter<'p, 's> {
     pub fn new(
         program: &'p Program,
-        around: &'s mut dyn Surroundings,
+        environment: &'s mut dyn Environment,
         variables: &'s mut Vec<Datum>,
-        observed: &'s mut Vec<Datum>,
+        observer_variables: &'s mut Vec<Datum>,
     ) -> Interpreter<'p, 's> {
         Interpreter {
             program,
-            around,
+            environment,
             variables,
-            observed,
+            observer_variables,
             effects: Vec::new(),
-            lines: Vec::new(),
-            passages: None,
-            steps: 0,
-            levels: 0,
-            calls: 0,
+            executed_lines: Vec::new(),
+            line_traces: None,
+            fuel_used: 0,
+            eval_depth: 0,
+            call_depth: 0,
             locals: Vec::new(),
-            base: 0,
-            unsaved: false,
+            frame_base: 0,
+            has_unsaved_changes: false,
         }
     }
 
     /// Notes from here on what value each line leaves.
-    pub fn explain(&mut self) {
-        self.passages = Some(Vec::new());
+    pub fn enable_tracing(&mut self) {
+        self.line_traces = Some(Vec::new());
     }
 
     /// Starts the process; with a stored record it recovers instead.
-    pub fn begin(&mut self, stored: Option<&[Datum]>) -> Outcome<()> {
+    pub fn start_or_recover(&mut self, stored: Option<&[Datum]>) -> EvalResult<()> {
         let program = self.program;
-        *self.variables = self.first_values(&program.variables)?;
+        *self.variables = self.eval_initial_values(&program.variables)?;
         if let Some(stored) = stored {
-            let durable = program.variables.iter().zip(self.variables.iter_mut()).filter(|(known, _)| known.durable);
+            let durable =
+                program.variables.iter().zip(self.variables.iter_mut()).filter(|(declaration, _)| declaration.durable);
             durable.zip(stored).for_each(|((_, variable), stored)| variable.clone_from(stored));
         }
         let recovery = program.recover.as_ref().filter(|_| stored.is_some());
         match recovery.or(program.start.as_ref()) {
             Some(handler) => self.handle(handler, &[]).map(|_| ()),
-            None => self.settle(),
+            None => self.run_rules_and_save(),
         }
     }
 
     /// Values that variables have at first.
-    pub fn first_values(&mut self, variables: &'p [VariableDeclaration]) -> Outcome<Vec<Datum>> {
-        variables.iter().map(|variable| self.framed(variable.locals, &[], |run| run.value(&variable.first))).collect()
+    pub fn eval_initial_values(&mut self, variables: &'p [VariableDeclaration]) -> EvalResult<Vec<Datum>> {
+        variables
+            .iter()
+            .map(|variable| self.with_frame(variable.local_count, &[], |this| this.eval(&variable.initial)))
+            .collect()
     }
 
     /// Runs a handler, unless its condition is false: then nothing happens, and the answer is false.
-    pub fn handle(&mut self, handler: &'p Handler, brings: &[Datum]) -> Outcome<bool> {
-        if !self.allows(handler, brings)? {
+    pub fn handle(&mut self, handler: &'p Handler, arguments: &[Datum]) -> EvalResult<bool> {
+        if !self.guard_holds(handler, arguments)? {
             return Ok(false);
         }
-        self.run(handler, brings)?;
-        self.settle()?;
+        self.run_body(handler, arguments)?;
+        self.run_rules_and_save()?;
         Ok(true)
     }
 
     /// Whether the condition of a handler is true.
-    pub fn allows(&mut self, handler: &'p Handler, brings: &[Datum]) -> Outcome<bool> {
+    pub fn guard_holds(&mut self, handler: &'p Handler, arguments: &[Datum]) -> EvalResult<bool> {
         let Some(condition) = &handler.condition else { return Ok(true) };
-        self.framed(handler.locals, brings, |run| run.truth(condition))
+        self.with_frame(handler.local_count, arguments, |this| this.eval_bool(condition))
     }
 
     /// Runs the lines of a handler or a function. Returns what a function returns.
-    pub(super) fn run(&mut self, handler: &'p Handler, brings: &[Datum]) -> Outcome<Datum> {
-        self.pass(handler.place, |run| {
-            let named = |(local, value): (&Local, &Datum)| format!("{} = {}", local.name, run.written(value));
-            handler.brings.iter().zip(brings).map(named).collect::<Vec<_>>().join(", ")
+    pub(super) fn run_body(&mut self, handler: &'p Handler, arguments: &[Datum]) -> EvalResult<Datum> {
+        self.trace_line(handler.location, |this| {
+            let named = |(local, value): (&Local, &Datum)| format!("{} = {}", local.name, this.source_text(value));
+            handler.parameters.iter().zip(arguments).map(named).collect::<Vec<_>>().join(", ")
         });
-        self.framed(handler.locals, brings, |run| run.lines(&handler.body)).map(|flow| flow.returned())
+        self.with_frame(handler.local_count, arguments, |this| this.exec_block(&handler.body))
+            .map(|flow| flow.into_return_value())
     }
 
     /// Runs something with names of its own.
-    pub(super) fn framed<T>(
+    pub(super) fn with_frame<T>(
         &mut self,
-        locals: u16,
-        brings: &[Datum],
-        run: impl FnOnce(&mut Self) -> Outcome<T>,
-    ) -> Outcome<T> {
-        let before = std::mem::replace(&mut self.base, self.locals.len());
-        self.locals.extend(brings.iter().cloned().map(Some));
-        self.locals.resize(self.base + usize::from(locals).max(brings.len()), None);
-        let found = run(self);
-        self.locals.truncate(self.base);
-        self.base = before;
-        found
+        local_count: u16,
+        arguments: &[Datum],
+        body: impl FnOnce(&mut Self) -> EvalResult<T>,
+    ) -> EvalResult<T> {
+        let outer_base = std::mem::replace(&mut self.frame_base, self.locals.len());
+        self.locals.extend(arguments.iter().cloned().map(Some));
+        self.locals.resize(self.frame_base + usize::from(local_count).max(arguments.len()), None);
+        let result = body(self);
+        self.locals.truncate(self.frame_base);
+        self.frame_base = outer_base;
+        result
     }
 
     /// Runs the rules until no condition is true, and writes what changed.
-    fn settle(&mut self) -> Outcome<()> {
+    fn run_rules_and_save(&mut self) -> EvalResult<()> {
         let rules = &self.program.rules;
         for round in 0.. {
             let mut last = None;
             for rule in rules {
-                if self.allows(rule, &[])? {
-                    self.run(rule, &[])?;
+                if self.guard_holds(rule, &[])? {
+                    self.run_body(rule, &[])?;
                     last = Some(rule);
                 }
             }
             let Some(rule) = last else { break };
-            if round >= MAX_ROUNDS {
-                return fault(rule.place, Problem::Forever);
+            if round >= MAX_RULE_ROUNDS {
+                return runtime_error(rule.location, Problem::EndlessRule);
             }
         }
-        self.save()
+        self.save_durable()
     }
 
     /// Writes the durable variables, if one has changed.
-    pub(super) fn save(&mut self) -> Outcome<()> {
-        if !std::mem::take(&mut self.unsaved) {
+    pub(super) fn save_durable(&mut self) -> EvalResult<()> {
+        if !std::mem::take(&mut self.has_unsaved_changes) {
             return Ok(());
         }
-        let durable = self.program.variables.iter().zip(self.variables.iter()).filter(|(known, _)| known.durable);
+        let durable =
+            self.program.variables.iter().zip(self.variables.iter()).filter(|(declaration, _)| declaration.durable);
         let record = durable.map(|(_, value)| value.clone()).collect();
         // A write is no line of its own: it belongs to the one that was run last.
-        let place = Place { line: self.lines.last().copied().unwrap_or(1), column: 1, length: 0 };
-        self.push_effect(place, ProgramEffect::Store(record))
+        let location = SourceLocation { line: self.executed_lines.last().copied().unwrap_or(1), column: 1, length: 0 };
+        self.push_effect(location, ProgramEffect::Store(record))
     }
 
-    pub(super) fn push_effect(&mut self, place: Place, effect: ProgramEffect) -> Outcome<()> {
+    pub(super) fn push_effect(&mut self, location: SourceLocation, effect: ProgramEffect) -> EvalResult<()> {
         if self.effects.len() >= MAX_EFFECTS {
-            return fault(place, Problem::Effects { most: MAX_EFFECTS });
+            return runtime_error(location, Problem::TooManyEffects { most: MAX_EFFECTS });
         }
         self.effects.push(effect);
         Ok(())
     }
 
     /// Whether a property is true.
-    pub fn holds(&mut self, promise: &'p Promise) -> Outcome<bool> {
-        self.framed(promise.locals, &[], |run| run.truth(&promise.condition))
+    pub fn property_holds(&mut self, property: &'p PropertyDeclaration) -> EvalResult<bool> {
+        self.with_frame(property.local_count, &[], |this| this.eval_bool(&property.condition))
     }
 
     /// Lets the observer look at all processes after an event.
-    pub fn observe(&mut self) -> Outcome<()> {
+    pub fn run_observer(&mut self) -> EvalResult<()> {
         let Some(observer) = &self.program.observer else { return Ok(()) };
-        self.run(observer, &[]).map(|_| ())
+        self.run_body(observer, &[]).map(|_| ())
     }
 
     /// Notes that a line is run, with its value if anybody asks for that.
-    pub(super) fn pass(&mut self, place: Place, value: impl FnOnce(&Self) -> String) {
-        if !self.lines.contains(&place.line) {
-            self.lines.push(place.line);
+    pub(super) fn trace_line(&mut self, location: SourceLocation, value: impl FnOnce(&Self) -> String) {
+        if !self.executed_lines.contains(&location.line) {
+            self.executed_lines.push(location.line);
         }
-        if self.passages.is_none() {
+        if self.line_traces.is_none() {
             return;
         }
         let value = value(self);
-        let passages = self.passages.get_or_insert_default();
-        match passages.iter_mut().find(|passage| passage.line == place.line) {
-            Some(passage) => (passage.value, passage.times) = (value, passage.times.saturating_add(1)),
-            None => passages.push(Passage { line: place.line, value, times: 1 }),
+        let traces = self.line_traces.get_or_insert_default();
+        match traces.iter_mut().find(|trace| trace.line == location.line) {
+            Some(trace) => (trace.value, trace.times) = (value, trace.times.saturating_add(1)),
+            None => traces.push(LineTrace { line: location.line, value, times: 1 }),
         }
     }
 
-    pub(super) fn written(&self, value: &Datum) -> String {
-        value.written(&self.program.words)
+    pub(super) fn source_text(&self, value: &Datum) -> String {
+        value.to_source(&self.program.word_table)
     }
 
-    pub(super) fn described(&self, value: &Datum) -> String {
-        value.described(&self.program.words)
+    pub(super) fn describe(&self, value: &Datum) -> String {
+        value.describe(&self.program.word_table)
     }
 
     /// Counts steps, and ends what takes too many.
-    pub(super) fn work(&mut self, place: Place, steps: u32) -> Outcome<()> {
-        self.steps = self.steps.saturating_add(steps);
-        if self.steps > MAX_STEPS { fault(place, Problem::Steps) } else { Ok(()) }
+    pub(super) fn spend_fuel(&mut self, location: SourceLocation, steps: u32) -> EvalResult<()> {
+        self.fuel_used = self.fuel_used.saturating_add(steps);
+        if self.fuel_used > MAX_FUEL { runtime_error(location, Problem::OutOfFuel) } else { Ok(()) }
     }
 
     /// Does a part of something larger, unless too many parts are under way.
-    pub(super) fn deeper<T>(&mut self, place: Place, run: impl FnOnce(&mut Self) -> Outcome<T>) -> Outcome<T> {
-        if self.levels >= MAX_LEVELS {
-            return fault(place, Problem::Calls);
+    pub(super) fn with_depth_limit<T>(
+        &mut self,
+        location: SourceLocation,
+        body: impl FnOnce(&mut Self) -> EvalResult<T>,
+    ) -> EvalResult<T> {
+        if self.eval_depth >= MAX_EVAL_DEPTH {
+            return runtime_error(location, Problem::RecursionLimit);
         }
-        self.levels += 1;
-        let found = run(self);
-        self.levels -= 1;
-        found
+        self.eval_depth += 1;
+        let result = body(self);
+        self.eval_depth -= 1;
+        result
     }
 
     /// Works out a condition.
-    pub(super) fn truth(&mut self, node: &'p Node) -> Outcome<bool> {
-        match self.value(node)? {
-            Datum::Truth(truth) => Ok(truth),
-            other => fault(node.place, Problem::NotTruth { found: self.described(&other) }),
+    pub(super) fn eval_bool(&mut self, expr: &'p Expr) -> EvalResult<bool> {
+        match self.eval(expr)? {
+            Datum::Bool(truth) => Ok(truth),
+            other => runtime_error(expr.location, Problem::NotBool { found: self.describe(&other) }),
         }
     }
 }

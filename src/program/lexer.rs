@@ -1,7 +1,7 @@
 //! Lexer: from a text to lines of names, numbers, texts and signs.
 
-use super::limits::{MAX_LINE, MAX_LINES, MAX_TEXT};
-use super::mistake::{Mistake, Place, Problem};
+use super::limits::{MAX_LINE_CHARS, MAX_LINES, MAX_SOURCE_BYTES};
+use super::mistake::{Mistake, Problem, SourceLocation};
 use crate::model::{MILLISECOND, SECOND};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -13,7 +13,7 @@ pub enum Token<'a> {
         has_unit: bool,
     },
     Text(&'a str),
-    Sign(&'static str),
+    Punct(&'static str),
 }
 
 /// Line of a program: a line of the text, or several where a bracket is open.
@@ -21,17 +21,17 @@ pub enum Token<'a> {
 pub struct TokenLine<'a> {
     /// Number of blanks before it.
     pub indent: u16,
-    pub tokens: Vec<(Token<'a>, Place)>,
+    pub tokens: Vec<(Token<'a>, SourceLocation)>,
 }
 
 /// Signs of the language, longer ones before their beginnings.
-const SIGNS: [&str; 29] = [
+const PUNCTUATION: [&str; 29] = [
     "==", "!=", "<=", ">=", "+=", "-=", "*=", "|=", "&=", "//", "..", "(", ")", "[", "]", "{", "}", ",", ":", "=", "<",
     ">", "+", "-", "*", "%", "|", "&", ".",
 ];
 
 /// Signs that are written differently elsewhere, or pasted from a paper, with those to write instead.
-const FOREIGN: [(&str, &str); 21] = [
+const FOREIGN_PUNCTUATION: [(&str, &str); 21] = [
     ("++", "+= 1"),
     ("--", "-= 1"),
     ("&&", "and"),
@@ -56,7 +56,7 @@ const FOREIGN: [(&str, &str); 21] = [
 ];
 
 /// Words that begin a part of a program. At the beginning of a line they end whatever bracket is still open.
-const PARTS: [&str; 14] = [
+const SECTION_KEYWORDS: [&str; 14] = [
     "algorithm",
     "run",
     "assumes",
@@ -74,10 +74,10 @@ const PARTS: [&str; 14] = [
 ];
 
 /// Splits a text into lines. What cannot be read is left out, with a mistake for it.
-pub fn lines<'a>(text: &'a str, mistakes: &mut Vec<Mistake>) -> Vec<TokenLine<'a>> {
-    let first = Place { line: 1, column: 1, length: 0 };
-    if text.len() > MAX_TEXT {
-        mistakes.push(Mistake { place: first, problem: Problem::TooLong { most: MAX_TEXT, of: "letters" } });
+pub fn tokenise<'a>(text: &'a str, mistakes: &mut Vec<Mistake>) -> Vec<TokenLine<'a>> {
+    let first = SourceLocation { line: 1, column: 1, length: 0 };
+    if text.len() > MAX_SOURCE_BYTES {
+        mistakes.push(Mistake { place: first, problem: Problem::TooLong { most: MAX_SOURCE_BYTES, of: "letters" } });
         return Vec::new();
     }
     if text.lines().count() > MAX_LINES {
@@ -85,50 +85,59 @@ pub fn lines<'a>(text: &'a str, mistakes: &mut Vec<Mistake>) -> Vec<TokenLine<'a
         return Vec::new();
     }
     let mut lines: Vec<TokenLine<'a>> = Vec::new();
-    let mut open: Vec<(&'static str, Place)> = Vec::new();
+    let mut open_brackets: Vec<(&'static str, SourceLocation)> = Vec::new();
     for (number, line) in (1..).zip(text.lines()) {
-        let mut reader = LineReader { rest: line, line: number, column: 1, tokens: Vec::new() };
-        if line.chars().count() > MAX_LINE {
-            let problem = Problem::TooLong { most: MAX_LINE, of: "letters in this line" };
-            mistakes.push(Mistake { place: reader.place(1), problem });
+        let mut lexer = LineLexer { rest: line, line: number, column: 1, tokens: Vec::new() };
+        if line.chars().count() > MAX_LINE_CHARS {
+            let problem = Problem::TooLong { most: MAX_LINE_CHARS, of: "letters in this line" };
+            mistakes.push(Mistake { place: lexer.location(1), problem });
             continue;
         }
-        if let Err(error) = reader.read() {
+        if let Err(error) = lexer.lex_line() {
             mistakes.push(*error);
         }
-        let Some((token, place)) = reader.tokens.first().copied() else { continue };
-        let begins_part = place.column == 1 && matches!(token, Token::Name(word) if PARTS.contains(&word));
-        if begins_part {
-            close(&mut lines, &mut open, mistakes);
+        let Some((token, location)) = lexer.tokens.first().copied() else { continue };
+        let begins_section =
+            location.column == 1 && matches!(token, Token::Name(word) if SECTION_KEYWORDS.contains(&word));
+        if begins_section {
+            report_unclosed(&mut lines, &mut open_brackets, mistakes);
         }
-        let goes_on = !open.is_empty();
-        match_brackets(&reader.tokens, &mut open, mistakes);
-        match lines.last_mut().filter(|_| goes_on) {
-            Some(last) => last.tokens.append(&mut reader.tokens),
-            None => lines.push(TokenLine { indent: place.column - 1, tokens: reader.tokens }),
+        let is_continuation = !open_brackets.is_empty();
+        match_brackets(&lexer.tokens, &mut open_brackets, mistakes);
+        match lines.last_mut().filter(|_| is_continuation) {
+            Some(last) => last.tokens.append(&mut lexer.tokens),
+            None => lines.push(TokenLine { indent: location.column - 1, tokens: lexer.tokens }),
         }
     }
-    close(&mut lines, &mut open, mistakes);
+    report_unclosed(&mut lines, &mut open_brackets, mistakes);
     lines
 }
 
 /// Says that a bracket is still open, and leaves out the lines that it has swallowed.
-fn close(lines: &mut [TokenLine<'_>], open: &mut Vec<(&'static str, Place)>, mistakes: &mut Vec<Mistake>) {
-    let Some((sign, place)) = open.first().copied() else { return };
-    mistakes.push(Mistake { place, problem: Problem::OpenBracket { sign } });
+fn report_unclosed(
+    lines: &mut [TokenLine<'_>],
+    open_brackets: &mut Vec<(&'static str, SourceLocation)>,
+    mistakes: &mut Vec<Mistake>,
+) {
+    let Some((sign, location)) = open_brackets.first().copied() else { return };
+    mistakes.push(Mistake { place: location, problem: Problem::UnclosedBracket { sign } });
     if let Some(last) = lines.last_mut() {
-        last.tokens.retain(|(_, token)| token.line <= place.line);
+        last.tokens.retain(|(_, token)| token.line <= location.line);
     }
-    open.clear();
+    open_brackets.clear();
 }
 
 /// Notes the brackets that a line opens and closes.
-fn match_brackets(tokens: &[(Token<'_>, Place)], open: &mut Vec<(&'static str, Place)>, mistakes: &mut Vec<Mistake>) {
-    for &(token, place) in tokens {
-        let Token::Sign(sign) = token else { continue };
+fn match_brackets(
+    tokens: &[(Token<'_>, SourceLocation)],
+    open_brackets: &mut Vec<(&'static str, SourceLocation)>,
+    mistakes: &mut Vec<Mistake>,
+) {
+    for &(token, location) in tokens {
+        let Token::Punct(sign) = token else { continue };
         let opening = match sign {
             "(" | "[" | "{" => {
-                open.push((sign, place));
+                open_brackets.push((sign, location));
                 continue;
             }
             ")" => "(",
@@ -136,87 +145,87 @@ fn match_brackets(tokens: &[(Token<'_>, Place)], open: &mut Vec<(&'static str, P
             "}" => "{",
             _ => continue,
         };
-        if open.pop_if(|(sign, _)| *sign == opening).is_none() {
-            mistakes.push(Mistake { place, problem: Problem::StrayBracket { sign } });
+        if open_brackets.pop_if(|(sign, _)| *sign == opening).is_none() {
+            mistakes.push(Mistake { place: location, problem: Problem::StrayBracket { sign } });
         }
     }
 }
 
 /// Reader of one line of the text.
-struct LineReader<'a> {
+struct LineLexer<'a> {
     rest: &'a str,
     line: u16,
     column: u16,
-    tokens: Vec<(Token<'a>, Place)>,
+    tokens: Vec<(Token<'a>, SourceLocation)>,
 }
 
-impl<'a> LineReader<'a> {
+impl<'a> LineLexer<'a> {
     /// Place of what comes next, of this length.
-    fn place(&self, length: usize) -> Place {
-        Place { line: self.line, column: self.column, length: u16::try_from(length).unwrap_or(u16::MAX) }
+    fn location(&self, length: usize) -> SourceLocation {
+        SourceLocation { line: self.line, column: self.column, length: u16::try_from(length).unwrap_or(u16::MAX) }
     }
 
     /// Takes the next `bytes` bytes. They must end at a character boundary.
-    fn take(&mut self, bytes: usize) -> (&'a str, Place) {
+    fn take(&mut self, bytes: usize) -> (&'a str, SourceLocation) {
         let (taken, rest) = self.rest.split_at_checked(bytes).unwrap_or((self.rest, ""));
-        let place = self.place(taken.chars().count());
-        (self.rest, self.column) = (rest, self.column.saturating_add(place.length));
-        (taken, place)
+        let location = self.location(taken.chars().count());
+        (self.rest, self.column) = (rest, self.column.saturating_add(location.length));
+        (taken, location)
     }
 
-    fn take_while(&mut self, belongs: impl Fn(char) -> bool) -> (&'a str, Place) {
+    fn take_while(&mut self, belongs: impl Fn(char) -> bool) -> (&'a str, SourceLocation) {
         self.take(self.rest.find(|letter| !belongs(letter)).unwrap_or(self.rest.len()))
     }
 
-    fn read(&mut self) -> Result<(), Box<Mistake>> {
+    fn lex_line(&mut self) -> Result<(), Box<Mistake>> {
         while let Some(letter) = self.rest.chars().next() {
-            let fail = |place, problem| Err(Box::new(Mistake { place, problem }));
+            let fail = |location, problem| Err(Box::new(Mistake { place: location, problem }));
             match letter {
                 '#' => return Ok(()),
-                '\t' if self.tokens.is_empty() => return fail(self.place(1), Problem::Tab),
+                '\t' if self.tokens.is_empty() => return fail(self.location(1), Problem::Tab),
                 letter if letter.is_whitespace() => _ = self.take(letter.len_utf8()),
                 letter if letter.is_alphabetic() || letter == '_' => {
-                    let (name, place) = self.take_while(|letter| letter.is_alphanumeric() || letter == '_');
-                    self.tokens.push((Token::Name(name), place));
+                    let (name, location) = self.take_while(|letter| letter.is_alphanumeric() || letter == '_');
+                    self.tokens.push((Token::Name(name), location));
                 }
-                '0'..='9' => self.number()?,
+                '0'..='9' => self.lex_number()?,
                 '"' => {
                     let start = self.take(1).1;
-                    let Some(end) = self.rest.find('"') else { return fail(start, Problem::OpenText) };
-                    let (text, place) = self.take(end);
+                    let Some(end) = self.rest.find('"') else { return fail(start, Problem::UnclosedQuote) };
+                    let (text, location) = self.take(end);
                     self.take(1);
-                    self.tokens.push((Token::Text(text), Place { length: place.length + 2, ..start }));
+                    self.tokens.push((Token::Text(text), SourceLocation { length: location.length + 2, ..start }));
                 }
-                letter => self.sign(letter)?,
+                letter => self.lex_punctuation(letter)?,
             }
         }
         Ok(())
     }
 
-    fn sign(&mut self, letter: char) -> Result<(), Box<Mistake>> {
-        let known = SIGNS.iter().find(|sign| self.rest.starts_with(**sign));
-        let foreign = FOREIGN.iter().find(|(sign, _)| self.rest.starts_with(*sign));
+    fn lex_punctuation(&mut self, letter: char) -> Result<(), Box<Mistake>> {
+        let known = PUNCTUATION.iter().find(|sign| self.rest.starts_with(**sign));
+        let foreign = FOREIGN_PUNCTUATION.iter().find(|(sign, _)| self.rest.starts_with(*sign));
         let foreign = foreign.filter(|(sign, _)| known.is_none_or(|known| known.len() < sign.len()));
         let mut length = 1;
         let problem = match (known, foreign) {
             (_, Some(&(sign, write))) => {
                 length = sign.chars().count();
-                Problem::ForeignSign { sign: sign.to_owned(), write }
+                Problem::ForeignPunct { sign: sign.to_owned(), write }
             }
             (Some(sign), None) => {
-                let (_, place) = self.take(sign.len());
-                self.tokens.push((Token::Sign(sign), place));
+                let (_, location) = self.take(sign.len());
+                self.tokens.push((Token::Punct(sign), location));
                 return Ok(());
             }
-            (None, None) => Problem::StrangeSign { sign: letter },
+            (None, None) => Problem::UnknownCharacter { sign: letter },
         };
-        Err(Box::new(Mistake { place: self.place(length), problem }))
+        Err(Box::new(Mistake { place: self.location(length), problem }))
     }
 
     /// Reads a number, with its unit if it has one.
-    fn number(&mut self) -> Result<(), Box<Mistake>> {
-        let (digits, place) = self.take_while(|letter| letter.is_ascii_digit() || letter == '_');
-        let fail = |problem| Err(Box::new(Mistake { place, problem }));
+    fn lex_number(&mut self) -> Result<(), Box<Mistake>> {
+        let (digits, location) = self.take_while(|letter| letter.is_ascii_digit() || letter == '_');
+        let fail = |problem| Err(Box::new(Mistake { place: location, problem }));
         let is_fraction =
             self.rest.strip_prefix('.').is_some_and(|rest| rest.starts_with(|next: char| next.is_ascii_digit()));
         if is_fraction {
@@ -236,12 +245,12 @@ impl<'a> LineReader<'a> {
         let factor = unit.and_then(|unit| i64::try_from(unit).ok()).unwrap_or(1);
         let number = digits.replace('_', "").parse().ok().and_then(|number: i64| number.checked_mul(factor));
         let Some(number) = number else { return fail(Problem::LargeNumber) };
-        let mut length = place.length;
+        let mut length = location.length;
         if unit.is_some() {
             let (_, unit) = self.take(self.rest.len() - after.len() + end);
             length += unit.length;
         }
-        self.tokens.push((Token::Number { number, has_unit: unit.is_some() }, Place { length, ..place }));
+        self.tokens.push((Token::Number { number, has_unit: unit.is_some() }, SourceLocation { length, ..location }));
         Ok(())
     }
 }

@@ -1,310 +1,314 @@
 //! Looking up the names in lines and values.
 
-use super::cursor::{Read, fail};
+use super::cursor::{ParseResult, fail};
 use super::datum::Datum;
-use super::mistake::{Place, Problem};
-use super::phrases::{BUILTINS, Builtin, Comparison, foreign};
-use super::scope::{Region, Scope, position};
-use super::suggestion::nearest;
-use super::syntax::{Act, Comprehension, Line, Name, Node, NodeKind, Owner, Target};
+use super::mistake::{Problem, SourceLocation};
+use super::phrases::{BUILTINS, Builtin, Comparison, foreign_word_hint};
+use super::scope::{Region, Scope, index_of};
+use super::suggestion::nearest_name;
+use super::syntax::{Comprehension, Expr, ExprKind, Name, Statement, StatementKind, Storage, Target};
 
 impl Scope<'_> {
-    pub fn lines(&mut self, lines: &mut [Line]) {
-        for line in lines {
-            let read = self.line(line);
-            self.note(read);
+    pub fn resolve_block(&mut self, block: &mut [Statement]) {
+        for statement in block {
+            let result = self.resolve_statement(statement);
+            self.report_if_err(result);
         }
     }
 
-    fn line(&mut self, line: &mut Line) -> Read<()> {
-        let place = line.place;
-        self.at = place;
-        match &mut line.act {
-            Act::Set(targets, value) => {
-                self.node(value);
+    fn resolve_statement(&mut self, statement: &mut Statement) -> ParseResult<()> {
+        let location = statement.location;
+        self.location = location;
+        match &mut statement.kind {
+            StatementKind::Assign(targets, value) => {
+                self.resolve_expr(value);
                 for target in targets.iter_mut() {
-                    self.target(target, true)?;
-                    self.check_word(target, value)?;
+                    self.resolve_target(target, true)?;
+                    self.check_assigned_word(target, value)?;
                 }
             }
-            Act::Change(target, _, value) => {
-                self.node(value);
-                self.target(target, false)?;
+            StatementKind::CompoundAssign(target, _, value) => {
+                self.resolve_expr(value);
+                self.resolve_target(target, false)?;
             }
-            Act::Send { message, kind, fields, to } => {
-                self.nodes(fields.iter_mut());
-                self.node(to);
-                self.acts("a message")?;
-                *kind = self.message(message, fields.len())?;
+            StatementKind::Send { message, kind, fields, to } => {
+                self.resolve_exprs(fields.iter_mut());
+                self.resolve_expr(to);
+                self.check_effect_allowed("a message")?;
+                *kind = self.resolve_message(message, fields.len())?;
             }
-            Act::SetTimer { timer, key, after } => {
-                self.in_timer = true;
-                self.node(after);
-                self.in_timer = false;
-                self.acts("a timer")?;
-                *key = self.timer(timer)?;
+            StatementKind::SetTimer { timer, key, after } => {
+                self.in_timer_delay = true;
+                self.resolve_expr(after);
+                self.in_timer_delay = false;
+                self.check_effect_allowed("a timer")?;
+                *key = self.resolve_timer(timer)?;
             }
-            Act::CancelTimer { timer, key } => {
-                self.acts("a timer")?;
-                *key = self.timer(timer)?;
+            StatementKind::CancelTimer { timer, key } => {
+                self.check_effect_allowed("a timer")?;
+                *key = self.resolve_timer(timer)?;
             }
-            Act::Indicate { name, kind, fields } => {
-                self.nodes(fields.iter_mut());
-                self.acts("an indication")?;
-                let known = position(self.indications.iter().map(String::as_str), &name.name);
+            StatementKind::Indicate { name, kind, fields } => {
+                self.resolve_exprs(fields.iter_mut());
+                self.check_effect_allowed("an indication")?;
+                let known = index_of(self.indications.iter().map(String::as_str), &name.name);
                 *kind = known.unwrap_or_else(|| {
                     self.indications.push(name.name.clone());
                     u16::try_from(self.indications.len() - 1).unwrap_or(u16::MAX)
                 });
             }
-            Act::Answer(value) => {
-                self.nodes(value);
-                self.acts("an answer")?;
+            StatementKind::Answer(value) => {
+                self.resolve_exprs(value);
+                self.check_effect_allowed("an answer")?;
                 if !self.declared.has_clients {
-                    return fail(place, Problem::NobodyAsks);
+                    return fail(location, Problem::AnswerWithoutClients);
                 }
             }
-            Act::Call(value) => self.node(value),
-            Act::If { arms, otherwise } => {
+            StatementKind::Call(value) => self.resolve_expr(value),
+            StatementKind::If { arms, otherwise } => {
                 for (condition, body) in arms {
-                    self.node(condition);
-                    self.lines(body);
+                    self.resolve_expr(condition);
+                    self.resolve_block(body);
                 }
-                self.lines(otherwise);
+                self.resolve_block(otherwise);
             }
-            Act::For { names, over, body } => {
-                self.node(over);
+            StatementKind::For { names, iterable, body } => {
+                self.resolve_expr(iterable);
                 for name in names {
-                    if let Some(what) = self.declared.taken(&name.name) {
-                        return fail(name.place, Problem::Taken { name: name.name.clone(), what });
+                    if let Some(what) = self.declared.taken_as(&name.name) {
+                        return fail(name.location, Problem::NameTaken { name: name.name.clone(), what });
                     }
-                    name.slot = self.set_local(&Name { name: name.name.clone(), place: name.place });
+                    name.slot = self.find_or_add_local(&Name { name: name.name.clone(), location: name.location });
                 }
-                self.repeated(body);
+                self.resolve_loop_body(body);
             }
-            Act::While(condition, body) => {
-                self.node(condition);
-                self.repeated(body);
+            StatementKind::While(condition, body) => {
+                self.resolve_expr(condition);
+                self.resolve_loop_body(body);
             }
-            Act::Return(value) => {
-                self.nodes(value.iter_mut());
+            StatementKind::Return(value) => {
+                self.resolve_exprs(value.iter_mut());
                 if value.is_some() && self.region != Region::Function {
-                    return fail(place, Problem::OutsideFunction);
+                    return fail(location, Problem::OutsideFunction);
                 }
             }
-            Act::Break if self.loops == 0 => return fail(place, Problem::OutsideLoop { word: "break" }),
-            Act::Continue if self.loops == 0 => return fail(place, Problem::OutsideLoop { word: "continue" }),
-            Act::Break | Act::Continue | Act::Pass => {}
+            StatementKind::Break if self.loop_depth == 0 => {
+                return fail(location, Problem::OutsideLoop { word: "break" });
+            }
+            StatementKind::Continue if self.loop_depth == 0 => {
+                return fail(location, Problem::OutsideLoop { word: "continue" });
+            }
+            StatementKind::Break | StatementKind::Continue | StatementKind::Pass => {}
         }
         Ok(())
     }
 
-    fn repeated(&mut self, body: &mut [Line]) {
-        self.loops += 1;
-        self.lines(body);
-        self.loops -= 1;
+    fn resolve_loop_body(&mut self, body: &mut [Statement]) {
+        self.loop_depth += 1;
+        self.resolve_block(body);
+        self.loop_depth -= 1;
     }
 
     /// Notes that this line has an effect, and reports a mistake where none is allowed.
-    fn acts(&mut self, what: &str) -> Read<()> {
-        self.needs.to_act = true;
+    fn check_effect_allowed(&mut self, what: &str) -> ParseResult<()> {
+        self.needs.effects = true;
         match self.region {
             Region::Handler | Region::Function => Ok(()),
-            _ => fail(self.at, Problem::OnlyLooks { what: what.to_owned() }),
+            _ => fail(self.location, Problem::EffectNotAllowed { what: what.to_owned() }),
         }
     }
 
-    fn message(&self, message: &Name, given: usize) -> Read<u16> {
+    fn resolve_message(&self, message: &Name, given: usize) -> ParseResult<u16> {
         let messages = self.declared.messages.iter();
         let names = || messages.clone().map(|(name, _)| name.name.as_str());
-        let Some(kind) = position(names(), &message.name) else {
-            let (name, near) = (message.name.clone(), nearest(&message.name, names()));
-            return fail(message.place, Problem::Unknown { of: "“on …:” for the message", name, near });
+        let Some(kind) = index_of(names(), &message.name) else {
+            let (name, near) = (message.name.clone(), nearest_name(&message.name, names()));
+            return fail(message.location, Problem::UnknownName { of: "“on …:” for the message", name, near });
         };
         let wanted = self.declared.messages.get(usize::from(kind)).map_or(0, |(_, fields)| *fields);
-        check_count(message, wanted, given)?;
+        check_arity(message, wanted, given)?;
         Ok(kind)
     }
 
-    fn timer(&self, timer: &Name) -> Read<u16> {
+    fn resolve_timer(&self, timer: &Name) -> ParseResult<u16> {
         let names = || self.declared.timers.iter().map(|timer| timer.name.as_str());
-        position(names(), &timer.name).map_or_else(
+        index_of(names(), &timer.name).map_or_else(
             || {
-                let (name, near) = (timer.name.clone(), nearest(&timer.name, names()));
-                fail(timer.place, Problem::Unknown { of: "“on timer …:” for", name, near })
+                let (name, near) = (timer.name.clone(), nearest_name(&timer.name, names()));
+                fail(timer.location, Problem::UnknownName { of: "“on timer …:” for", name, near })
             },
             Ok,
         )
     }
 
-    /// Looks up what is set. `whole` says that the old value does not matter.
-    fn target(&mut self, target: &mut Target, whole: bool) -> Read<()> {
-        let Target { name, owner, path } = target;
-        self.nodes(path.iter_mut());
-        let is_whole = whole && path.is_empty();
-        *owner = match self.declared.value(&name.name) {
-            None if is_whole => match self.declared.taken(&name.name) {
-                Some(what) => return fail(name.place, Problem::Taken { name: name.name.clone(), what }),
-                None => Owner::Handler(self.set_local(name)),
+    /// Looks up what is set. `overwrites` says that the old value does not matter.
+    fn resolve_target(&mut self, target: &mut Target, overwrites: bool) -> ParseResult<()> {
+        let Target { name, storage, path } = target;
+        self.resolve_exprs(path.iter_mut());
+        let overwrites_variable = overwrites && path.is_empty();
+        *storage = match self.declared.resolve_global(&name.name) {
+            None if overwrites_variable => match self.declared.taken_as(&name.name) {
+                Some(what) => return fail(name.location, Problem::NameTaken { name: name.name.clone(), what }),
+                None => Storage::Local(self.find_or_add_local(name)),
             },
-            None => match self.value(&name.name, name.place)? {
-                NodeKind::Variable(owner) => owner,
-                _ => return fail(name.place, Problem::NotSettable),
+            None => match self.resolve_name(&name.name, name.location)? {
+                ExprKind::Variable(storage) => storage,
+                _ => return fail(name.location, Problem::NotAssignable),
             },
-            Some(NodeKind::Variable(owner)) => owner,
+            Some(ExprKind::Variable(storage)) => storage,
             Some(_) => {
-                let what = self.declared.taken(&name.name).unwrap_or("a name");
-                return fail(name.place, Problem::Taken { name: name.name.clone(), what });
+                let what = self.declared.taken_as(&name.name).unwrap_or("a name");
+                return fail(name.location, Problem::NameTaken { name: name.name.clone(), what });
             }
         };
-        match (*owner, self.region) {
-            (Owner::Observer(_), Region::Observer) | (Owner::Handler(_), _) => Ok(()),
-            (Owner::Process(_), Region::Observer) => fail(name.place, Problem::ObserverSets),
-            (Owner::Observer(_), _) => fail(name.place, Problem::Observed { name: name.name.clone() }),
-            (Owner::Process(_) | Owner::Unknown, _) => {
-                self.needs.a_process = true;
-                self.at = name.place;
-                self.acts("a change")
+        match (*storage, self.region) {
+            (Storage::Observer(_), Region::Observer) | (Storage::Local(_), _) => Ok(()),
+            (Storage::Process(_), Region::Observer) => fail(name.location, Problem::ObserverSetsState),
+            (Storage::Observer(_), _) => fail(name.location, Problem::ObserverOnly { name: name.name.clone() }),
+            (Storage::Process(_) | Storage::Unresolved, _) => {
+                self.needs.own_process = true;
+                self.location = name.location;
+                self.check_effect_allowed("a change")
             }
         }
     }
 
     /// Reports a mistake where a variable is set to a word that it can never be.
-    fn check_word(&self, target: &Target, value: &Node) -> Read<()> {
-        match (target.owner, &value.kind) {
-            (Owner::Process(variable), NodeKind::Constant(Datum::Word(word))) if target.path.is_empty() => {
-                self.can_be(variable, *word, value.place)
+    fn check_assigned_word(&self, target: &Target, value: &Expr) -> ParseResult<()> {
+        match (target.storage, &value.kind) {
+            (Storage::Process(variable), ExprKind::Constant(Datum::Word(word))) if target.path.is_empty() => {
+                self.check_word_allowed(variable, *word, value.location)
             }
             _ => Ok(()),
         }
     }
 
-    fn can_be(&self, variable: u16, word: u16, place: Place) -> Read<()> {
-        let words = self.declared.words_of.get(usize::from(variable)).map_or(&[][..], Vec::as_slice);
+    fn check_word_allowed(&self, variable: u16, word: u16, location: SourceLocation) -> ParseResult<()> {
+        let words = self.declared.allowed_words.get(usize::from(variable)).map_or(&[][..], Vec::as_slice);
         if words.is_empty() || words.contains(&word) {
             return Ok(());
         }
-        let written = |word: &u16| self.declared.words.get(usize::from(*word)).cloned().unwrap_or_default();
-        let known = words.iter().map(written).collect::<Vec<_>>().join(" or ");
+        let name_of = |word: &u16| self.declared.word_table.get(usize::from(*word)).cloned().unwrap_or_default();
+        let known = words.iter().map(name_of).collect::<Vec<_>>().join(" or ");
         let variable = self.declared.variables.get(usize::from(variable)).map_or(String::new(), |it| it.name.clone());
-        fail(place, Problem::NeverThis { variable, word: written(&word), known })
+        fail(location, Problem::WordNotAllowed { variable, word: name_of(&word), known })
     }
 
-    pub fn nodes<'n>(&mut self, nodes: impl IntoIterator<Item = &'n mut Node>) {
-        nodes.into_iter().for_each(|node| self.node(node));
+    pub fn resolve_exprs<'n>(&mut self, exprs: impl IntoIterator<Item = &'n mut Expr>) {
+        exprs.into_iter().for_each(|expr| self.resolve_expr(expr));
     }
 
     /// Looks up the names in a value.
-    pub fn node(&mut self, node: &mut Node) {
-        let read = self.look_at(node);
-        self.note(read);
+    pub fn resolve_expr(&mut self, expr: &mut Expr) {
+        let result = self.try_resolve_expr(expr);
+        self.report_if_err(result);
     }
 
-    fn look_at(&mut self, node: &mut Node) -> Read<()> {
-        let place = node.place;
-        match &mut node.kind {
-            NodeKind::Name(name) => {
+    fn try_resolve_expr(&mut self, expr: &mut Expr) -> ParseResult<()> {
+        let location = expr.location;
+        match &mut expr.kind {
+            ExprKind::Name(name) => {
                 let name = std::mem::take(name);
-                node.kind = self.value(&name, place)?;
+                expr.kind = self.resolve_name(&name, location)?;
             }
-            NodeKind::Of(process, name, variable) => {
-                self.node(process);
+            ExprKind::ProcessVariable(process, name, variable) => {
+                self.resolve_expr(process);
                 self.needs.all_processes = true;
-                if !self.region.sees_all() && self.region != Region::Function {
-                    return fail(name.place, Problem::Foreseen);
+                if !self.region.sees_all_processes() && self.region != Region::Function {
+                    return fail(name.location, Problem::RemoteVariable);
                 }
                 let names = || self.declared.variables.iter().map(|variable| variable.name.as_str());
-                let Some(found) = position(names(), &name.name) else {
-                    let (name, near, place) = (name.name.clone(), nearest(&name.name, names()), name.place);
-                    return fail(place, Problem::Unknown { of: "variable", name, near });
+                let Some(found) = index_of(names(), &name.name) else {
+                    let (name, near, location) = (name.name.clone(), nearest_name(&name.name, names()), name.location);
+                    return fail(location, Problem::UnknownName { of: "variable", name, near });
                 };
                 *variable = found;
-                self.reads(found);
+                self.record_read(found);
             }
-            NodeKind::Not(inner) | NodeKind::Negative(inner) => self.node(inner),
-            NodeKind::All(parts) | NodeKind::Any(parts) | NodeKind::List(parts) | NodeKind::Set(parts) => {
-                self.nodes(parts);
+            ExprKind::Not(inner) | ExprKind::Negate(inner) => self.resolve_expr(inner),
+            ExprKind::And(parts) | ExprKind::Or(parts) | ExprKind::List(parts) | ExprKind::Set(parts) => {
+                self.resolve_exprs(parts);
             }
-            NodeKind::Compare(first, rest) => {
-                self.node(first);
-                self.nodes(rest.iter_mut().map(|(_, node)| node));
+            ExprKind::Compare(first, rest) => {
+                self.resolve_expr(first);
+                self.resolve_exprs(rest.iter_mut().map(|(_, expr)| expr));
                 return self.check_comparison(first, rest);
             }
-            NodeKind::Combine(first, rest) => {
-                self.node(first);
-                self.nodes(rest.iter_mut().map(|(_, node)| node));
+            ExprKind::Binary(first, rest) => {
+                self.resolve_expr(first);
+                self.resolve_exprs(rest.iter_mut().map(|(_, expr)| expr));
             }
-            NodeKind::Choice(parts) => self.nodes(parts.iter_mut()),
-            NodeKind::Map(entries) => self.nodes(entries.iter_mut().flat_map(|(key, value)| [key, value])),
-            NodeKind::Comprehension(made) => self.comprehension(made),
-            NodeKind::Item(object, index) => self.nodes([&mut **object, &mut **index]),
-            NodeKind::Slice(object, from, to) => {
-                self.node(object);
-                self.nodes(from.iter_mut().chain(to).map(|bound| &mut **bound));
+            ExprKind::Conditional(parts) => self.resolve_exprs(parts.iter_mut()),
+            ExprKind::Map(entries) => self.resolve_exprs(entries.iter_mut().flat_map(|(key, value)| [key, value])),
+            ExprKind::Comprehension(comprehension) => self.resolve_comprehension(comprehension),
+            ExprKind::Index(object, index) => self.resolve_exprs([&mut **object, &mut **index]),
+            ExprKind::Slice(object, from, to) => {
+                self.resolve_expr(object);
+                self.resolve_exprs(from.iter_mut().chain(to).map(|bound| &mut **bound));
             }
-            NodeKind::Builtin(builtin, arguments) => {
-                self.nodes(arguments);
+            ExprKind::BuiltinCall(builtin, arguments) => {
+                self.resolve_exprs(arguments);
                 if *builtin == Builtin::Random {
-                    self.random_reaches_state |= !self.in_timer;
-                    self.at = place;
-                    return self.acts("chance");
+                    self.random_reaches_state |= !self.in_timer_delay;
+                    self.location = location;
+                    return self.check_effect_allowed("chance");
                 }
             }
-            NodeKind::Call(name, function, arguments) => {
-                self.nodes(arguments.iter_mut());
-                *function = self.function(name, arguments.len())?;
-                self.calls.push((*function, place));
+            ExprKind::Call(name, function, arguments) => {
+                self.resolve_exprs(arguments.iter_mut());
+                *function = self.resolve_function(name, arguments.len())?;
+                self.calls.push((*function, location));
             }
-            NodeKind::ReadMethod(object, _, arguments) => {
-                self.node(object);
-                self.nodes(arguments);
+            ExprKind::ReadMethod(object, _, arguments) => {
+                self.resolve_expr(object);
+                self.resolve_exprs(arguments);
             }
-            NodeKind::ChangeMethod(target, _, arguments) => {
-                self.nodes(arguments);
-                return self.target(target, false);
+            ExprKind::MutatingMethod(target, _, arguments) => {
+                self.resolve_exprs(arguments);
+                return self.resolve_target(target, false);
             }
-            NodeKind::Constant(_) | NodeKind::Variable(_) | NodeKind::Parameter(_) | NodeKind::Given(_) => {}
+            ExprKind::Constant(_) | ExprKind::Variable(_) | ExprKind::Parameter(_) | ExprKind::BuiltinName(_) => {}
         }
         Ok(())
     }
 
-    fn comprehension(&mut self, made: &mut Comprehension) {
-        let mark = self.mark();
-        for part in &mut made.loops {
-            self.node(&mut part.over);
-            part.names.iter_mut().for_each(|name| self.declare(name));
-            self.nodes(&mut part.conditions);
+    fn resolve_comprehension(&mut self, comprehension: &mut Comprehension) {
+        let outer_count = self.binding_count();
+        for clause in &mut comprehension.loops {
+            self.resolve_expr(&mut clause.iterable);
+            clause.names.iter_mut().for_each(|name| self.declare(name));
+            self.resolve_exprs(&mut clause.conditions);
         }
-        self.nodes(&mut made.key);
-        self.node(&mut made.value);
-        self.forget(mark);
+        self.resolve_exprs(&mut comprehension.key);
+        self.resolve_expr(&mut comprehension.value);
+        self.truncate_bindings(outer_count);
     }
 
-    fn function(&self, name: &Name, given: usize) -> Read<u16> {
+    fn resolve_function(&self, name: &Name, given: usize) -> ParseResult<u16> {
         let names = || self.declared.functions.iter().map(|(name, _)| name.name.as_str());
-        let Some(function) = position(names(), &name.name) else {
-            if let Some(instead) = foreign(&name.name) {
-                return fail(name.place, Problem::Foreign { word: name.name.clone(), instead });
+        let Some(function) = index_of(names(), &name.name) else {
+            if let Some(instead) = foreign_word_hint(&name.name) {
+                return fail(name.location, Problem::ForeignWord { word: name.name.clone(), instead });
             }
-            let near = nearest(&name.name, names().chain(BUILTINS.iter().map(|(name, _)| *name)));
-            return fail(name.place, Problem::Unknown { of: "function", name: name.name.clone(), near });
+            let near = nearest_name(&name.name, names().chain(BUILTINS.iter().map(|(name, _)| *name)));
+            return fail(name.location, Problem::UnknownName { of: "function", name: name.name.clone(), near });
         };
-        let wanted = self.declared.functions.get(usize::from(function)).map_or(0, |(_, takes)| *takes);
-        check_count(name, wanted, given)?;
+        let wanted = self.declared.functions.get(usize::from(function)).map_or(0, |(_, arity)| *arity);
+        check_arity(name, wanted, given)?;
         Ok(function)
     }
 
     /// Reports a mistake where a variable is compared with a word that it can never be.
-    fn check_comparison(&self, first: &Node, rest: &[(Comparison, Node)]) -> Read<()> {
+    fn check_comparison(&self, first: &Expr, rest: &[(Comparison, Expr)]) -> ParseResult<()> {
         let [(Comparison::Equal | Comparison::Unequal, second)] = rest else { return Ok(()) };
         let (variable, word) = match (&first.kind, &second.kind) {
-            (variable, NodeKind::Constant(Datum::Word(word))) => (variable, *word),
-            (NodeKind::Constant(Datum::Word(word)), variable) => (variable, *word),
+            (variable, ExprKind::Constant(Datum::Word(word))) => (variable, *word),
+            (ExprKind::Constant(Datum::Word(word)), variable) => (variable, *word),
             _ => return Ok(()),
         };
         match variable {
-            NodeKind::Variable(Owner::Process(variable)) | NodeKind::Of(_, _, variable) => {
-                self.can_be(*variable, word, second.place)
+            ExprKind::Variable(Storage::Process(variable)) | ExprKind::ProcessVariable(_, _, variable) => {
+                self.check_word_allowed(*variable, word, second.location)
             }
             _ => Ok(()),
         }
@@ -312,7 +316,7 @@ impl Scope<'_> {
 }
 
 /// Reports a mistake unless a message or a function gets as many values as it takes.
-fn check_count(name: &Name, wanted: u16, given: usize) -> Read<()> {
+fn check_arity(name: &Name, wanted: u16, given: usize) -> ParseResult<()> {
     let given = u16::try_from(given).unwrap_or(u16::MAX);
     if wanted == given {
         return Ok(());
@@ -322,5 +326,5 @@ fn check_count(name: &Name, wanted: u16, given: usize) -> Read<()> {
         1 => "one value".to_owned(),
         wanted => format!("{wanted} values"),
     };
-    fail(name.place, Problem::Count { name: name.name.clone(), wanted, given })
+    fail(name.location, Problem::WrongArity { name: name.name.clone(), wanted, given })
 }

@@ -4,7 +4,7 @@ use thiserror::Error;
 
 /// Place in the text of a program. Lines and columns are counted from 1, columns and lengths in characters.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, PartialOrd, Ord)]
-pub struct Place {
+pub struct SourceLocation {
     pub line: u16,
     pub column: u16,
     pub length: u16,
@@ -14,12 +14,12 @@ pub struct Place {
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Error)]
 #[error("line {}, column {}: {problem}", place.line, place.column)]
 pub struct Mistake {
-    pub place: Place,
+    pub place: SourceLocation,
     pub problem: Problem,
 }
 
 /// Puts mistakes in the order of their places, one for each place.
-pub fn in_order(mistakes: &mut Vec<Mistake>) {
+pub fn sort_and_dedup(mistakes: &mut Vec<Mistake>) {
     mistakes.sort_by_key(|mistake| mistake.place);
     mistakes.dedup_by_key(|mistake| mistake.place);
 }
@@ -28,10 +28,10 @@ impl Mistake {
     /// What to write at the place instead, where that is known.
     pub fn correction(&self) -> Option<&str> {
         match &self.problem {
-            Problem::Unknown { near, .. } | Problem::NeverRead { near, .. } => near.as_deref(),
+            Problem::UnknownName { near, .. } | Problem::NeverRead { near, .. } => near.as_deref(),
             Problem::OneEqualsSign => Some("=="),
-            Problem::ForeignSign { write, .. } => Some(write),
-            Problem::Quoted { word } => Some(word),
+            Problem::ForeignPunct { write, .. } => Some(write),
+            Problem::QuotedWord { word } => Some(word),
             _ => None,
         }
     }
@@ -47,15 +47,15 @@ fn did_you_mean(near: Option<&String>) -> String {
 pub enum Problem {
     // The text.
     #[error("this program is in version {given} of the language, which is newer than this Orrery")]
-    Language { given: u8 },
+    UnsupportedVersion { given: u8 },
     #[error("the text has more than {most} {of}; make it shorter")]
     TooLong { most: usize, of: &'static str },
     #[error("“{sign}” is not a sign of the language")]
-    StrangeSign { sign: char },
+    UnknownCharacter { sign: char },
     #[error("write “{write}” instead of “{sign}”")]
-    ForeignSign { sign: String, write: &'static str },
+    ForeignPunct { sign: String, write: &'static str },
     #[error("the text has no end; write “\"” after it, on the same line")]
-    OpenText,
+    UnclosedQuote,
     #[error("there are no fractions; write a whole number, such as 1500 ms for 1.5 s")]
     Fraction,
     #[error("this number is larger than 64 bits can hold")]
@@ -65,7 +65,7 @@ pub enum Problem {
     #[error("indent with spaces, not with tabs")]
     Tab,
     #[error("this “{sign}” is never closed")]
-    OpenBracket { sign: &'static str },
+    UnclosedBracket { sign: &'static str },
     #[error("this “{sign}” closes nothing")]
     StrayBracket { sign: &'static str },
     #[error("this line is indented, but the line before begins no block")]
@@ -79,7 +79,7 @@ pub enum Problem {
     #[error("{wanted} is missing before “{found}”")]
     Expected { wanted: String, found: String },
     #[error("the line should end here")]
-    Rest,
+    TrailingTokens,
     #[error("the line should end with “:”")]
     NoColon,
     #[error("write what to do after “:”, or in indented lines below; “pass” does nothing")]
@@ -87,31 +87,31 @@ pub enum Problem {
     #[error("“=” sets a variable; to compare, write “==”")]
     OneEqualsSign,
     #[error("“{word}” does not begin a part of a program; parts begin with state, on, when, def, always …")]
-    NoPart { word: String },
+    UnknownSection { word: String },
     #[error("this line belongs into a handler, such as “on start:”")]
-    LineOutside,
+    OutsideHandler,
     #[error("“{word}” begins a part of its own; write it without indentation")]
-    PartInside { word: String },
+    IndentedSection { word: String },
     #[error("“{word}” follows an “if” with the same indentation")]
-    Branch { word: String },
+    ElseWithoutIf { word: String },
     #[error("a value alone does nothing; set a variable to it, or delete it")]
-    IdleValue,
+    UnusedValue,
     #[error("“{word}” is not in this language; {instead}")]
-    Foreign { word: String, instead: &'static str },
+    ForeignWord { word: String, instead: &'static str },
     #[error("this is nested too deeply; give a part of it a name of its own")]
-    Nested,
+    NestedTooDeeply,
     #[error("“{word}” stands inside a loop only")]
     OutsideLoop { word: &'static str },
     #[error("“return” with a value stands inside a function only")]
     OutsideFunction,
     #[error("a word needs no quotes; write {word}")]
-    Quoted { word: String },
+    QuotedWord { word: String },
     #[error("only a variable can be set, or an entry of one")]
-    NotSettable,
+    NotAssignable,
     #[error("this has no unit; write {number} ms or {number} s")]
     NoUnit { number: i64 },
     #[error("a range goes up: the first number is the smallest")]
-    Range,
+    DescendingRange,
     #[error("a request takes a number from 0 to 4294967295")]
     RequestRange,
     #[error("the three numbers of a parameter have a unit, or none has")]
@@ -119,43 +119,43 @@ pub enum Problem {
     #[error("the value at first lies outside the range")]
     OutOfRange,
     #[error("a program runs with 2 to 9 processes")]
-    Processes,
+    ProcessCount,
     #[error("“{phrase}” is no {of}; there are {known}")]
-    Phrase { phrase: String, of: &'static str, known: String },
+    UnknownPhrase { phrase: String, of: &'static str, known: String },
     #[error("a comprehension has at most two “for”")]
-    ManyLoops,
+    TooManyLoops,
 
     // Names.
     #[error("“{name}” stands twice; the other one is in line {line}")]
-    Twice { name: String, line: u16 },
+    DuplicateName { name: String, line: u16 },
     #[error("there is no {of} “{name}”{}", did_you_mean(near.as_ref()))]
-    Unknown { of: &'static str, name: String, near: Option<String> },
+    UnknownName { of: &'static str, name: String, near: Option<String> },
     #[error("“{name}” is {what} already; take another name")]
-    Taken { name: String, what: &'static str },
+    NameTaken { name: String, what: &'static str },
     #[error("{name} takes {wanted} in brackets; here it has {given}")]
-    Count { name: String, wanted: String, given: u16 },
+    WrongArity { name: String, wanted: String, given: u16 },
     #[error("“{variable}” is never “{word}”; it is {known}")]
-    NeverThis { variable: String, word: String, known: String },
+    WordNotAllowed { variable: String, word: String, known: String },
     #[error("a process cannot see the variables of another one; only a property can")]
-    Foreseen,
+    RemoteVariable,
     #[error("every process has its own {name}; a property writes p.{name} for a process p")]
-    WhoseVariable { name: String },
+    VariableNeedsProcess { name: String },
     #[error("{name}() asks about one process; a property is about all of them")]
-    WhoseFunction { name: String },
+    FunctionNeedsProcess { name: String },
     #[error("a property is about all processes, so “{name}” means nobody here")]
-    Nobody { name: String },
+    NoCurrentProcess { name: String },
     #[error("a variable begins with a value that no other variable decides; set “{name}” in “on start:”")]
-    FirstOfAnother { name: String },
+    VariableInInitialiser { name: String },
     #[error("a condition after “when” cannot ask for the time; set a timer")]
     ClockInCondition,
     #[error("only the observer and properties know “{name}”")]
-    Observed { name: String },
+    ObserverOnly { name: String },
     #[error("{what} cannot stand here: a property, an observer and a condition after “when” only look")]
-    OnlyLooks { what: String },
+    EffectNotAllowed { what: String },
     #[error("the observer sets its own variables only")]
-    ObserverSets,
+    ObserverSetsState,
     #[error("“answer” needs a line such as “clients see register”")]
-    NobodyAsks,
+    AnswerWithoutClients,
     #[error("clients need a request {known}; write “on request …:”")]
     NoOperation { known: String },
 
@@ -167,23 +167,23 @@ pub enum Problem {
 
     // While it runs.
     #[error("this takes too long; is there a loop that never ends?")]
-    Steps,
+    OutOfFuel,
     #[error("functions call one another too deeply")]
-    Calls,
+    RecursionLimit,
     #[error("this goes on for ever: after its lines, the condition is still true")]
-    Forever,
+    EndlessRule,
     #[error("this does too much in one event: more than {most} messages, timers and indications")]
-    Effects { most: usize },
+    TooManyEffects { most: usize },
     #[error("this value grows too large")]
-    Size,
+    ValueTooLarge,
     #[error("a condition is True or False, not {found}; compare it with something")]
-    NotTruth { found: String },
+    NotBool { found: String },
     #[error("“{sign}” does not work with {left} and {right}")]
-    Operands { sign: &'static str, left: String, right: String },
+    InvalidOperands { sign: &'static str, left: String, right: String },
     #[error("{left} is never equal to {right}; did you mean len(…)?")]
     NeverEqual { left: String, right: String },
     #[error("{wanted} is needed here, not {found}")]
-    Kind { wanted: &'static str, found: String },
+    WrongType { wanted: &'static str, found: String },
     #[error("this number leaves 64 bits")]
     Overflow,
     #[error("nothing can be divided by 0")]
@@ -195,13 +195,13 @@ pub enum Problem {
     #[error("{key} cannot be removed, because it is not there")]
     NotIn { key: String },
     #[error("an empty collection has no {what}")]
-    Empty { what: &'static str },
+    EmptyCollection { what: &'static str },
     #[error("“{name}” has no value yet")]
-    Unset { name: String },
+    UnsetVariable { name: String },
     #[error("a list of {wanted} values is needed here, not one of {given}")]
     Unpacking { wanted: u64, given: u64 },
     #[error("there is no process {process} in this run")]
     NoProcess { process: String },
     #[error("{process} is down")]
-    Down { process: String },
+    ProcessDown { process: String },
 }

@@ -1,6 +1,6 @@
 //! Programs: algorithms that people write as a text.
 //!
-//! [`read()`] turns a text into a [`Program`], or says all that is wrong with it. An [`Interpreter`] runs one event of one
+//! [`parse_program()`] turns a text into a [`Program`], or says all that is wrong with it. An [`Interpreter`] runs one event of one
 //! process and notes what the process asks for. `docs/language.md` describes the language.
 //!
 //! Read in this order: what a program consists of (`syntax.rs`), how a text becomes one (`lexer.rs`, `parts.rs`, `names.rs`),
@@ -39,22 +39,23 @@ mod tests;
 
 pub use datum::Datum;
 pub use form::is_program;
-pub use interpreter::{Interpreter, Note, Outcome, Passage, ProgramEffect, Surroundings};
-pub use limits::MAX_TEXT;
-pub use mistake::{Mistake, Place, Problem};
+pub use interpreter::{Environment, EvalResult, Interpreter, LineTrace, ProgramEffect, TaggedValues};
+pub use limits::MAX_SOURCE_BYTES;
+pub use mistake::{Mistake, Problem, SourceLocation};
 pub use phrases::ClientsObject;
-pub use suggestion::nearest;
+pub use suggestion::nearest_name;
 pub use syntax::{
-    Handler, MessageHandler, ParameterDeclaration, Program, Promise, PromiseKind, RequestHandler, VariableDeclaration,
+    Handler, MessageHandler, ParameterDeclaration, Program, PropertyDeclaration, RequestHandler, TemporalOperator,
+    VariableDeclaration,
 };
 
 use serde::{Deserialize, Serialize};
 
 /// Id of every algorithm that follows a program.
-pub const ALGORITHM: &str = "program";
+pub const ALGORITHM_ID: &str = "program";
 
 /// Version of the language. A later version knows more forms; what an earlier one knows means the same in it.
-pub const LANGUAGE: u8 = 1;
+pub const LANGUAGE_VERSION: u8 = 1;
 
 /// Text of a program with the version of the language that it was written in, as a document keeps it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -67,22 +68,22 @@ pub struct ProgramText {
 impl ProgramText {
     /// Text in the language of today.
     pub fn new(text: impl Into<String>) -> ProgramText {
-        ProgramText { language: LANGUAGE, text: text.into() }
+        ProgramText { language: LANGUAGE_VERSION, text: text.into() }
     }
 
     /// Reads the program. The error lists the mistakes in the order of their places, twenty at most.
-    pub fn read(&self) -> Result<Program, Vec<Mistake>> {
-        if !(1..=LANGUAGE).contains(&self.language) {
-            let problem = Problem::Language { given: self.language };
-            return Err(vec![Mistake { place: Place::default(), problem }]);
+    pub fn parse(&self) -> Result<Program, Vec<Mistake>> {
+        if !(1..=LANGUAGE_VERSION).contains(&self.language) {
+            let problem = Problem::UnsupportedVersion { given: self.language };
+            return Err(vec![Mistake { place: SourceLocation::default(), problem }]);
         }
-        read(&self.text)
+        parse_program(&self.text)
     }
 }
 
 /// Reads a program in the language of today. The error lists the mistakes in the order of their places, twenty at most.
-pub fn read(text: &str) -> Result<Program, Vec<Mistake>> {
+pub fn parse_program(text: &str) -> Result<Program, Vec<Mistake>> {
     let mut program = parts::parse(text)?;
-    names::look_up(&mut program)?;
+    names::resolve_names(&mut program)?;
     Ok(program)
 }

@@ -1,36 +1,37 @@
 //! Checking a whole program: every name has one meaning, and every piece only does what it may.
 
 use super::limits::MAX_MISTAKES;
-use super::mistake::{Mistake, Place, Problem, in_order};
-use super::phrases::{BUILTINS, Given, meaning};
-use super::scope::{Declared, Needs, Region, Scope};
-use super::syntax::{Act, Handler, Line, Name, Node, NodeKind, Owner, Program};
+use super::mistake::{Mistake, Problem, SourceLocation, sort_and_dedup};
+use super::phrases::{BUILTINS, BuiltinName, look_up};
+use super::scope::{Declarations, Needs, Region, Scope};
+use super::syntax::{Expr, ExprKind, Handler, Name, Program, Statement, StatementKind, Storage};
 
 /// Looks up the names of a program.
-pub fn look_up(program: &mut Program) -> Result<(), Vec<Mistake>> {
-    let declared = Declared::of(program);
-    let mut checks = Checks { declared: &declared, found: Found::default(), needs: Vec::new(), calls: Vec::new() };
-    checks.declarations(program);
-    checks.functions(program);
-    checks.handlers(program);
-    checks.values(program);
-    checks.calls();
-    let Found { mut mistakes, mut remarks, indications, reads_clock, random_reaches_state } = checks.found;
-    in_order(&mut mistakes);
+pub fn resolve_names(program: &mut Program) -> Result<(), Vec<Mistake>> {
+    let declared = Declarations::of(program);
+    let mut resolver =
+        Resolver { declared: &declared, findings: Findings::default(), function_needs: Vec::new(), calls: Vec::new() };
+    resolver.check_declarations(program);
+    resolver.resolve_functions(program);
+    resolver.resolve_handlers(program);
+    resolver.resolve_top_level_exprs(program);
+    resolver.check_calls();
+    let Findings { mut mistakes, mut warnings, indications, reads_clock, random_reaches_state } = resolver.findings;
+    sort_and_dedup(&mut mistakes);
     mistakes.truncate(MAX_MISTAKES);
     if !mistakes.is_empty() {
         return Err(mistakes);
     }
-    let sent = Sent::of(program);
+    let sent = SentKinds::of(program);
     for (message, kind) in program.messages.iter_mut().zip(0..) {
-        message.is_answer = sent.back.contains(&kind) && !sent.to_all.contains(&kind);
-        if !sent.ever.contains(&kind) {
+        message.is_reply = sent.to_sender.contains(&kind) && !sent.to_all.contains(&kind);
+        if !sent.to_anyone.contains(&kind) {
             let problem = Problem::NeverSent { name: message.name.name.clone() };
-            remarks.push(Mistake { place: message.name.place, problem });
+            warnings.push(Mistake { place: message.name.location, problem });
         }
     }
-    in_order(&mut remarks);
-    program.remarks = remarks;
+    sort_and_dedup(&mut warnings);
+    program.warnings = warnings;
     (program.indications, program.reads_clock) = (indications, reads_clock);
     program.random_reaches_state = random_reaches_state;
     Ok(())
@@ -38,78 +39,80 @@ pub fn look_up(program: &mut Program) -> Result<(), Vec<Mistake>> {
 
 /// What the checks have found so far.
 #[derive(Default)]
-struct Found {
+struct Findings {
     mistakes: Vec<Mistake>,
-    remarks: Vec<Mistake>,
+    warnings: Vec<Mistake>,
     indications: Vec<String>,
     reads_clock: bool,
     random_reaches_state: bool,
 }
 
-struct Checks<'d> {
-    declared: &'d Declared,
-    found: Found,
+struct Resolver<'d> {
+    declared: &'d Declarations,
+    findings: Findings,
     /// What each function needs, and which functions it calls.
-    needs: Vec<(Needs, Vec<u16>)>,
+    function_needs: Vec<(Needs, Vec<u16>)>,
     /// Calls of functions from elsewhere.
-    calls: Vec<(Region, u16, Place)>,
+    calls: Vec<(Region, u16, SourceLocation)>,
 }
 
-impl Checks<'_> {
-    fn report(&mut self, place: Place, problem: Problem) {
-        self.found.mistakes.push(Mistake { place, problem });
+impl Resolver<'_> {
+    fn report(&mut self, location: SourceLocation, problem: Problem) {
+        self.findings.mistakes.push(Mistake { place: location, problem });
     }
 
     /// Checks that no name is declared twice.
-    fn declarations(&mut self, program: &Program) {
+    fn check_declarations(&mut self, program: &Program) {
         let declared = self.declared;
-        let values = declared.variables.iter().chain(&declared.observed).chain(&declared.parameters);
-        self.once(values.clone());
-        self.once(declared.messages.iter().map(|(name, _)| name));
-        self.once(declared.functions.iter().map(|(name, _)| name));
-        self.once(&declared.timers);
-        self.once(program.requests.iter().map(|request| &request.name));
-        self.once(program.promises.iter().map(|promise| &promise.name));
-        let own_names = Declared::default();
+        let values = declared.variables.iter().chain(&declared.observer_variables).chain(&declared.parameters);
+        self.check_unique(values.clone());
+        self.check_unique(declared.messages.iter().map(|(name, _)| name));
+        self.check_unique(declared.functions.iter().map(|(name, _)| name));
+        self.check_unique(&declared.timers);
+        self.check_unique(program.requests.iter().map(|request| &request.name));
+        self.check_unique(program.properties.iter().map(|property| &property.name));
+        let reserved = Declarations::default();
         for name in values {
-            let word = declared.words.contains(&name.name).then_some("a word of a variable");
-            if let Some(what) = own_names.taken(&name.name).or(word) {
-                self.report(name.place, Problem::Taken { name: name.name.clone(), what });
+            let word = declared.word_table.contains(&name.name).then_some("a word of a variable");
+            if let Some(what) = reserved.taken_as(&name.name).or(word) {
+                self.report(name.location, Problem::NameTaken { name: name.name.clone(), what });
             }
         }
-        for (variable, word) in program.variables.iter().flat_map(|it| it.words.iter().map(move |word| (it, word))) {
-            let Some(word) = declared.words.get(usize::from(*word)) else { continue };
-            if let Some(what) = own_names.taken(word) {
-                self.report(variable.name.place, Problem::Taken { name: word.clone(), what });
+        for (variable, word) in
+            program.variables.iter().flat_map(|it| it.allowed_words.iter().map(move |word| (it, word)))
+        {
+            let Some(word) = declared.word_table.get(usize::from(*word)) else { continue };
+            if let Some(what) = reserved.taken_as(word) {
+                self.report(variable.name.location, Problem::NameTaken { name: word.clone(), what });
             }
         }
         for (name, _) in &declared.functions {
-            if meaning(&name.name, BUILTINS).is_ok() {
+            if look_up(&name.name, BUILTINS).is_ok() {
                 let what = "a function of the language";
-                self.report(name.place, Problem::Taken { name: name.name.clone(), what });
+                self.report(name.location, Problem::NameTaken { name: name.name.clone(), what });
             }
         }
-        for (word, _) in &program.looks {
-            if !declared.words.contains(&word.name) {
-                let near = super::suggestion::nearest(&word.name, declared.words.iter().map(String::as_str));
-                self.report(word.place, Problem::Unknown { of: "word", name: word.name.clone(), near });
+        for (word, _) in &program.role_styles {
+            if !declared.word_table.contains(&word.name) {
+                let near = super::suggestion::nearest_name(&word.name, declared.word_table.iter().map(String::as_str));
+                self.report(word.location, Problem::UnknownName { of: "word", name: word.name.clone(), near });
             }
         }
-        if let Some((object, _, place)) = program.clients_see {
+        if let Some((object, _, location)) = program.clients_object {
             let missing = |name: &&str| !program.requests.iter().any(|request| request.name.name == **name);
             if object.operations().iter().all(missing) {
-                self.report(place, Problem::NoOperation { known: object.operations().join(" or ") });
+                self.report(location, Problem::NoOperation { known: object.operations().join(" or ") });
             }
         }
     }
 
-    fn once<'n>(&mut self, names: impl IntoIterator<Item = &'n Name>) {
+    fn check_unique<'n>(&mut self, names: impl IntoIterator<Item = &'n Name>) {
         let mut known: Vec<&Name> = Vec::new();
         for name in names {
             match known.iter().find(|other| other.name == name.name) {
                 Some(first) => {
-                    let line = first.place.line;
-                    self.report(name.place, Problem::Twice { name: name.name.clone(), line });
+                    let line = first.location.line;
+                    self.report(name.location, Problem::DuplicateName { name: name.name.clone(), line });
                 }
                 None => known.push(name),
             }
@@ -117,143 +120,147 @@ impl Checks<'_> {
     }
 
     /// Looks up names in one piece of the program. Returns the number of its own names, and the variables that it reads.
-    fn piece(&mut self, region: Region, resolve: impl FnOnce(&mut Scope<'_>)) -> (u16, Vec<u16>) {
+    fn resolve_region(&mut self, region: Region, resolve: impl FnOnce(&mut Scope<'_>)) -> (u16, Vec<u16>) {
         let mut scope = Scope::new(self.declared, region);
-        scope.indications = std::mem::take(&mut self.found.indications);
+        scope.indications = std::mem::take(&mut self.findings.indications);
         resolve(&mut scope);
-        scope.remark_unread();
-        let Scope { mistakes, remarks, indications, calls, slots, needs, reads, .. } = scope;
-        self.found.reads_clock |= scope.reads_clock && !region.sees_all();
-        self.found.random_reaches_state |= scope.random_reaches_state;
-        self.found.mistakes.extend(mistakes);
-        self.found.remarks.extend(remarks);
-        self.found.indications = indications;
+        scope.warn_unread();
+        let Scope { mistakes, warnings, indications, calls, slot_count, needs, variables_read, .. } = scope;
+        self.findings.reads_clock |= scope.reads_clock && !region.sees_all_processes();
+        self.findings.random_reaches_state |= scope.random_reaches_state;
+        self.findings.mistakes.extend(mistakes);
+        self.findings.warnings.extend(warnings);
+        self.findings.indications = indications;
         if region == Region::Function {
-            self.needs.push((needs, calls.iter().map(|(function, _)| *function).collect()));
+            self.function_needs.push((needs, calls.iter().map(|(function, _)| *function).collect()));
         } else {
-            self.calls.extend(calls.into_iter().map(|(function, place)| (region, function, place)));
+            self.calls.extend(calls.into_iter().map(|(function, location)| (region, function, location)));
         }
-        (slots, reads)
+        (slot_count, variables_read)
     }
 
-    fn handler(&mut self, region: Region, handler: &mut Handler) {
-        let Handler { brings, condition, body, locals, .. } = handler;
+    fn resolve_handler(&mut self, region: Region, handler: &mut Handler) {
+        let Handler { parameters, condition, body, local_count, .. } = handler;
         // The condition knows the names that the event brings, and comes before all others.
-        let asked = condition.as_mut().map_or(0, |condition| {
-            let (slots, _) = self.piece(Region::Condition, |scope| {
-                brings.iter_mut().for_each(|local| scope.declare(local));
+        let guard_slots = condition.as_mut().map_or(0, |condition| {
+            let (slot_count, _) = self.resolve_region(Region::Condition, |scope| {
+                parameters.iter_mut().for_each(|local| scope.declare(local));
                 scope.mistakes.clear();
-                scope.node(condition);
+                scope.resolve_expr(condition);
             });
-            slots
+            slot_count
         });
-        let (slots, _) = self.piece(region, |scope| {
-            brings.iter_mut().for_each(|local| scope.declare(local));
-            scope.lines(body);
+        let (slot_count, _) = self.resolve_region(region, |scope| {
+            parameters.iter_mut().for_each(|local| scope.declare(local));
+            scope.resolve_block(body);
         });
-        *locals = slots.max(asked);
+        *local_count = slot_count.max(guard_slots);
     }
 
-    fn functions(&mut self, program: &mut Program) {
-        program.functions.iter_mut().for_each(|function| self.handler(Region::Function, &mut function.handler));
+    fn resolve_functions(&mut self, program: &mut Program) {
+        program.functions.iter_mut().for_each(|function| self.resolve_handler(Region::Function, &mut function.handler));
         // What a called function needs, the calling one needs too; a chain is as long as there are functions at most.
-        for _ in 0..self.needs.len() {
-            for function in 0..self.needs.len() {
-                let (mut needs, calls) = self.needs[function].clone();
+        for _ in 0..self.function_needs.len() {
+            for function in 0..self.function_needs.len() {
+                let (mut needs, calls) = self.function_needs[function].clone();
                 for called in &calls {
-                    let Some((other, _)) = self.needs.get(usize::from(*called)) else { continue };
-                    needs.a_process |= other.a_process;
+                    let Some((other, _)) = self.function_needs.get(usize::from(*called)) else { continue };
+                    needs.own_process |= other.own_process;
                     needs.all_processes |= other.all_processes;
-                    needs.to_act |= other.to_act;
+                    needs.effects |= other.effects;
                 }
-                self.needs[function].0 = needs;
+                self.function_needs[function].0 = needs;
             }
         }
     }
 
-    fn handlers(&mut self, program: &mut Program) {
+    fn resolve_handlers(&mut self, program: &mut Program) {
         let events = program.start.iter_mut().chain(&mut program.recover);
         let events = events.chain(program.requests.iter_mut().map(|request| &mut request.handler));
         let events = events.chain(program.messages.iter_mut().map(|message| &mut message.handler));
         let events = events.chain(program.timers.iter_mut().map(|timer| &mut timer.handler));
-        events.chain(&mut program.rules).for_each(|handler| self.handler(Region::Handler, handler));
+        events.chain(&mut program.rules).for_each(|handler| self.resolve_handler(Region::Handler, handler));
         if let Some(observer) = &mut program.observer {
-            self.handler(Region::Observer, observer);
+            self.resolve_handler(Region::Observer, observer);
         }
     }
 
     /// Looks up the names in properties and in first values.
-    fn values(&mut self, program: &mut Program) {
-        for promise in &mut program.promises {
-            let condition = &mut promise.condition;
-            (promise.locals, promise.reads) = self.piece(Region::Property, |scope| scope.node(condition));
+    fn resolve_top_level_exprs(&mut self, program: &mut Program) {
+        for property in &mut program.properties {
+            let condition = &mut property.condition;
+            (property.local_count, property.variables_read) =
+                self.resolve_region(Region::Property, |scope| scope.resolve_expr(condition));
         }
-        for variable in program.variables.iter_mut().chain(&mut program.observed) {
-            (variable.locals, _) = self.piece(Region::First, |scope| scope.node(&mut variable.first));
+        for variable in program.variables.iter_mut().chain(&mut program.observer_variables) {
+            (variable.local_count, _) =
+                self.resolve_region(Region::Initialiser, |scope| scope.resolve_expr(&mut variable.initial));
         }
     }
 
     /// Checks that each function is called only where it may do what it does.
-    fn calls(&mut self) {
-        for (region, function, place) in std::mem::take(&mut self.calls) {
-            let Some((needs, _)) = self.needs.get(usize::from(function)) else { continue };
+    fn check_calls(&mut self) {
+        for (region, function, location) in std::mem::take(&mut self.calls) {
+            let Some((needs, _)) = self.function_needs.get(usize::from(function)) else { continue };
             let name = self.declared.functions.get(usize::from(function)).map_or("", |(name, _)| name.name.as_str());
-            let problem = if needs.to_act && region != Region::Handler {
-                Problem::OnlyLooks { what: format!("{name}(), which changes something,") }
-            } else if needs.all_processes && !region.sees_all() {
-                Problem::Foreseen
-            } else if needs.a_process && region.sees_all() {
-                Problem::WhoseFunction { name: name.to_owned() }
+            let problem = if needs.effects && region != Region::Handler {
+                Problem::EffectNotAllowed { what: format!("{name}(), which changes something,") }
+            } else if needs.all_processes && !region.sees_all_processes() {
+                Problem::RemoteVariable
+            } else if needs.own_process && region.sees_all_processes() {
+                Problem::FunctionNeedsProcess { name: name.to_owned() }
             } else {
                 continue;
             };
-            self.report(place, problem);
+            self.report(location, problem);
         }
     }
 }
 
 /// Where messages are sent, by their kinds.
 #[derive(Default)]
-struct Sent {
-    ever: Vec<u16>,
+struct SentKinds {
+    to_anyone: Vec<u16>,
     /// To the process whose message has just arrived.
-    back: Vec<u16>,
+    to_sender: Vec<u16>,
     to_all: Vec<u16>,
 }
 
-impl Sent {
-    fn of(program: &Program) -> Sent {
-        let mut sent = Sent::default();
+impl SentKinds {
+    fn of(program: &Program) -> SentKinds {
+        let mut sent = SentKinds::default();
         for message in &program.messages {
-            let sender = u16::try_from(message.fields.len()).ok();
-            sent.lines(&message.handler.body, sender);
+            let sender_slot = u16::try_from(message.fields.len()).ok();
+            sent.scan_block(&message.handler.body, sender_slot);
         }
         let others = program.start.iter().chain(&program.recover).chain(&program.rules);
         let others = others.chain(program.requests.iter().map(|request| &request.handler));
         let others = others.chain(program.timers.iter().map(|timer| &timer.handler));
         others
             .chain(program.functions.iter().map(|function| &function.handler))
-            .for_each(|handler| sent.lines(&handler.body, None));
+            .for_each(|handler| sent.scan_block(&handler.body, None));
         sent
     }
 
-    /// `sender` is the place of the name for the sender of the message that arrives.
-    fn lines(&mut self, lines: &[Line], sender: Option<u16>) {
-        for line in lines {
-            match &line.act {
-                Act::Send { kind, to: Node { kind: to, .. }, .. } => {
-                    self.ever.push(*kind);
+    /// `sender_slot` is the place of the name for the sender of the message that arrives.
+    fn scan_block(&mut self, block: &[Statement], sender_slot: Option<u16>) {
+        for statement in block {
+            match &statement.kind {
+                StatementKind::Send { kind, to: Expr { kind: to, .. }, .. } => {
+                    self.to_anyone.push(*kind);
                     match to {
-                        NodeKind::Variable(Owner::Handler(to)) if Some(*to) == sender => self.back.push(*kind),
-                        NodeKind::Given(Given::Others | Given::Processes) => self.to_all.push(*kind),
+                        ExprKind::Variable(Storage::Local(to)) if Some(*to) == sender_slot => {
+                            self.to_sender.push(*kind)
+                        }
+                        ExprKind::BuiltinName(BuiltinName::Others | BuiltinName::Processes) => self.to_all.push(*kind),
                         _ => {}
                     }
                 }
-                Act::If { arms, otherwise } => {
-                    arms.iter().for_each(|(_, body)| self.lines(body, sender));
-                    self.lines(otherwise, sender);
+                StatementKind::If { arms, otherwise } => {
+                    arms.iter().for_each(|(_, body)| self.scan_block(body, sender_slot));
+                    self.scan_block(otherwise, sender_slot);
                 }
-                Act::For { body, .. } | Act::While(_, body) => self.lines(body, sender),
+                StatementKind::For { body, .. } | StatementKind::While(_, body) => self.scan_block(body, sender_slot),
                 _ => {}
             }
         }

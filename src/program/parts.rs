@@ -1,122 +1,123 @@
 //! Reader of a whole program, part by part. What the names in it mean is looked up later.
 
-use super::cursor::{Cursor, Read, fail};
+use super::cursor::{Cursor, ParseResult, fail};
 use super::datum::Datum;
 use super::lexer::{self, Token, TokenLine};
 use super::limits::{MAX_DECLARATIONS, MAX_MISTAKES};
-use super::lines::{LineReader, first_place};
-use super::mistake::{Mistake, Place, Problem, in_order};
-use super::phrases::{ASSUMPTIONS, Assumption, LOOKS, OBJECTS, foreign, listed, meaning};
-use super::suggestion::nearest;
+use super::lines::{BlockParser, start_location};
+use super::mistake::{Mistake, Problem, SourceLocation, sort_and_dedup};
+use super::phrases::{ASSUMPTIONS, Assumption, CLIENT_OBJECTS, ROLE_STYLES, foreign_word_hint, join_names, look_up};
+use super::suggestion::nearest_name;
 use super::syntax::{
-    Function, Handler, Local, MessageHandler, Name, Node, NodeKind, ParameterDeclaration, Program, Promise,
-    PromiseKind, RequestHandler, TimerHandler, VariableDeclaration,
+    Expr, ExprKind, Function, Handler, Local, MessageHandler, Name, ParameterDeclaration, Program, PropertyDeclaration,
+    RequestHandler, TemporalOperator, TimerHandler, VariableDeclaration,
 };
 
 /// Greatest number of a request that names no range.
-const USUAL_GREATEST: u32 = 99;
+const DEFAULT_MAX_ARGUMENT: u32 = 99;
 
 /// Reads all parts of a program.
 pub fn parse(text: &str) -> Result<Program, Vec<Mistake>> {
     let mut mistakes = Vec::new();
-    let lines = lexer::lines(text, &mut mistakes);
+    let lines = lexer::tokenise(text, &mut mistakes);
     if mistakes.iter().any(|mistake| matches!(mistake.problem, Problem::TooLong { .. })) {
         // Without these lines others would look wrong that are not.
-        in_order(&mut mistakes);
+        sort_and_dedup(&mut mistakes);
         mistakes.truncate(MAX_MISTAKES);
         return Err(mistakes);
     }
-    let mut reader = PartReader {
-        text: text.lines().collect(),
-        lines: LineReader::new(&lines, mistakes),
+    let mut parser = SectionParser {
+        source_lines: text.lines().collect(),
+        blocks: BlockParser::new(&lines, mistakes),
         program: Program { text: text.to_owned(), ..Program::default() },
     };
-    while let Some(line) = lines.get(reader.lines.next) {
-        reader.lines.next += 1;
-        let read = reader.part(line);
-        reader.lines.kept(read, line.indent);
+    while let Some(line) = lines.get(parser.blocks.next_index) {
+        parser.blocks.next_index += 1;
+        let parsed = parser.parse_section(line);
+        parser.blocks.ok_or_recover(parsed, line.indent);
     }
-    let PartReader { lines: LineReader { mut mistakes, .. }, program, .. } = reader;
-    in_order(&mut mistakes);
+    let SectionParser { blocks: BlockParser { mut mistakes, .. }, program, .. } = parser;
+    sort_and_dedup(&mut mistakes);
     if mistakes.is_empty() { Ok(program) } else { Err(mistakes) }
 }
 
-struct PartReader<'l, 'a> {
+struct SectionParser<'l, 'a> {
     /// Lines of the text, for conditions that are shown as they are written.
-    text: Vec<&'a str>,
-    lines: LineReader<'l, 'a>,
+    source_lines: Vec<&'a str>,
+    blocks: BlockParser<'l, 'a>,
     program: Program,
 }
 
 /// Whose variables a block declares.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Declared {
+enum VariableSection {
     State,
     Durable,
     Observer,
 }
 
-impl PartReader<'_, '_> {
-    fn part(&mut self, line: &TokenLine<'_>) -> Read<()> {
-        let place = first_place(line);
+impl SectionParser<'_, '_> {
+    fn parse_section(&mut self, line: &TokenLine<'_>) -> ParseResult<()> {
+        let location = start_location(line);
         if line.indent > 0 {
-            return fail(place, Problem::StrayIndent);
+            return fail(location, Problem::StrayIndent);
         }
         let mut cursor = Cursor::new(&line.tokens);
         let cursor = &mut cursor;
-        let Some(Token::Name(word)) = cursor.peek() else { return cursor.missing("a part such as “state:”") };
-        cursor.next += 1;
+        let Some(Token::Name(word)) = cursor.peek() else { return cursor.fail_expected("a part such as “state:”") };
+        cursor.next_index += 1;
         match word {
-            "algorithm" => self.title(cursor),
+            "algorithm" => self.parse_title(cursor),
             "run" => {
-                let (place, number) = (cursor.place(), cursor.number()?.0);
-                self.program.processes = match u16::try_from(number) {
+                let (location, number) = (cursor.location(), cursor.expect_number()?.0);
+                self.program.process_count = match u16::try_from(number) {
                     Ok(number @ 2..=9) => number,
-                    _ => return fail(place, Problem::Processes),
+                    _ => return fail(location, Problem::ProcessCount),
                 };
                 cursor.expect("processes")?;
-                cursor.end()
+                cursor.expect_end()
             }
-            "assumes" => self.assumptions(cursor),
-            "parameters" => self.parameters(cursor),
-            "state" => self.variables(cursor, Declared::State),
-            "durable" => self.variables(cursor, Declared::Durable),
-            "observer" => self.variables(cursor, Declared::Observer),
-            "on" => self.event(cursor, place),
+            "assumes" => self.parse_assumptions(cursor),
+            "parameters" => self.parse_parameters(cursor),
+            "state" => self.parse_variables(cursor, VariableSection::State),
+            "durable" => self.parse_variables(cursor, VariableSection::Durable),
+            "observer" => self.parse_variables(cursor, VariableSection::Observer),
+            "on" => self.parse_event_handler(cursor, location),
             "when" => {
-                let condition = cursor.value()?;
-                let handler = self.handler(cursor, place, Vec::new(), Some(condition))?;
-                push(&mut self.program.rules, handler, place)
+                let condition = cursor.parse_expr()?;
+                let handler = self.parse_handler(cursor, location, Vec::new(), Some(condition))?;
+                push_bounded(&mut self.program.rules, handler, location)
             }
             "after" => {
                 cursor.expect("every")?;
                 cursor.expect("event")?;
-                let handler = self.handler(cursor, place, Vec::new(), None)?;
-                self.once(|program| &mut program.observer, handler, "after every event")
+                let handler = self.parse_handler(cursor, location, Vec::new(), None)?;
+                self.set_once(|program| &mut program.observer, handler, "after every event")
             }
             "def" => {
-                let name = cursor.name("the name of the function")?;
+                let name = cursor.expect_name("the name of the function")?;
                 cursor.expect("(")?;
-                let brings = if cursor.take(")") { Vec::new() } else { cursor.locals(")")? };
-                let handler = self.handler(cursor, place, brings, None)?;
-                push(&mut self.program.functions, Function { name, handler }, place)
+                let parameters = if cursor.eat(")") { Vec::new() } else { cursor.parse_locals_until(")")? };
+                let handler = self.parse_handler(cursor, location, parameters, None)?;
+                push_bounded(&mut self.program.functions, Function { name, handler }, location)
             }
-            "always" => self.promise(cursor, PromiseKind::Always),
-            "eventually" => self.promise(cursor, PromiseKind::Eventually),
-            "clients" => self.clients(cursor, place),
-            "show" => self.looks(cursor),
-            word @ ("processes" | "nodes") => {
-                fail(cursor.place(), Problem::Foreign { word: format!("{word} …"), instead: "write “run 4 processes”" })
-            }
-            word => self.no_part(word, cursor),
+            "always" => self.parse_property(cursor, TemporalOperator::Always),
+            "eventually" => self.parse_property(cursor, TemporalOperator::Eventually),
+            "clients" => self.parse_clients(cursor, location),
+            "show" => self.parse_role_styles(cursor),
+            word @ ("processes" | "nodes") => fail(
+                cursor.location(),
+                Problem::ForeignWord { word: format!("{word} …"), instead: "write “run 4 processes”" },
+            ),
+            word => self.fail_unknown_section(word, cursor),
         }
     }
 
     /// Says why a line begins no part.
-    fn no_part(&self, word: &str, cursor: &Cursor<'_, '_>) -> Read<()> {
-        const LINES: [&str; 12] =
+    fn fail_unknown_section(&self, word: &str, cursor: &Cursor<'_, '_>) -> ParseResult<()> {
+        const STATEMENT_KEYWORDS: [&str; 12] =
             ["send", "timer", "cancel", "indicate", "answer", "if", "for", "while", "return", "pass", "elif", "else"];
-        const PARTS: [&str; 14] = [
+        const SECTION_KEYWORDS: [&str; 14] = [
             "algorithm",
             "run",
             "assumes",
@@ -132,160 +133,168 @@ impl PartReader<'_, '_> {
             "eventually",
             "show",
         ];
-        let (word, place) = (word.to_owned(), cursor.tokens.first().map(|(_, place)| *place).unwrap_or_default());
-        let is_set = matches!(cursor.peek(), Some(Token::Sign("=" | "+=" | "-=" | "." | "[")));
-        if LINES.contains(&word.as_str()) || is_set && word != "self" {
-            return fail(place, Problem::LineOutside);
+        let (word, location) =
+            (word.to_owned(), cursor.tokens.first().map(|(_, location)| *location).unwrap_or_default());
+        let is_assignment = matches!(cursor.peek(), Some(Token::Punct("=" | "+=" | "-=" | "." | "[")));
+        if STATEMENT_KEYWORDS.contains(&word.as_str()) || is_assignment && word != "self" {
+            return fail(location, Problem::OutsideHandler);
         }
-        if let Some(instead) = foreign(&word) {
-            return fail(place, Problem::Foreign { word, instead });
+        if let Some(instead) = foreign_word_hint(&word) {
+            return fail(location, Problem::ForeignWord { word, instead });
         }
-        match nearest(&word, PARTS) {
-            Some(near) => fail(place, Problem::Unknown { of: "part", name: word, near: Some(near) }),
-            None => fail(place, Problem::NoPart { word }),
+        match nearest_name(&word, SECTION_KEYWORDS) {
+            Some(near) => fail(location, Problem::UnknownName { of: "part", name: word, near: Some(near) }),
+            None => fail(location, Problem::UnknownSection { word }),
         }
     }
 
-    fn title(&mut self, cursor: &mut Cursor<'_, '_>) -> Read<()> {
-        self.program.name = text(cursor)?.name;
-        if cursor.take(":") {
-            self.program.purpose = text(cursor)?.name;
+    fn parse_title(&mut self, cursor: &mut Cursor<'_, '_>) -> ParseResult<()> {
+        self.program.name = expect_quoted(cursor)?.name;
+        if cursor.eat(":") {
+            self.program.purpose = expect_quoted(cursor)?.name;
         }
-        cursor.end()
+        cursor.expect_end()
     }
 
-    fn assumptions(&mut self, cursor: &mut Cursor<'_, '_>) -> Read<()> {
+    fn parse_assumptions(&mut self, cursor: &mut Cursor<'_, '_>) -> ParseResult<()> {
         loop {
-            let place = cursor.place();
+            let location = cursor.location();
             let mut phrase = String::new();
             while let Some(token) = cursor.peek() {
                 match token {
                     Token::Name(word) if phrase.is_empty() || phrase.ends_with('-') => phrase += word,
                     Token::Name(word) => phrase = format!("{phrase} {word}"),
-                    Token::Sign("-") => phrase.push('-'),
+                    Token::Punct("-") => phrase.push('-'),
                     _ => break,
                 }
-                cursor.next += 1;
+                cursor.next_index += 1;
             }
             let assumptions = &mut self.program.assumptions;
-            match meaning(&phrase.to_lowercase(), ASSUMPTIONS) {
+            match look_up(&phrase.to_lowercase(), ASSUMPTIONS) {
                 Ok(Assumption::Timing(timing)) => assumptions.timing = Some(timing),
                 Ok(Assumption::Failures(failures)) => assumptions.failures = Some(failures),
                 Ok(Assumption::Links(links)) => assumptions.links = Some(links),
                 Err(_) => {
-                    return fail(place, Problem::Phrase { phrase, of: "assumption", known: listed(ASSUMPTIONS) });
+                    return fail(
+                        location,
+                        Problem::UnknownPhrase { phrase, of: "assumption", known: join_names(ASSUMPTIONS) },
+                    );
                 }
             }
-            if !cursor.take(",") {
-                return cursor.end();
+            if !cursor.eat(",") {
+                return cursor.expect_end();
             }
         }
     }
 
     /// Reads the lines of a block that declares something.
-    fn declarations(
+    fn parse_declarations(
         &mut self,
         cursor: &mut Cursor<'_, '_>,
-        mut declare: impl FnMut(&mut Program, &mut Cursor<'_, '_>) -> Read<()>,
-    ) -> Read<()> {
-        cursor.colon()?;
-        cursor.end()?;
-        let mut inner = None;
-        while let Some(line) = self.lines.next_inside(0, &mut inner) {
+        mut declare: impl FnMut(&mut Program, &mut Cursor<'_, '_>) -> ParseResult<()>,
+    ) -> ParseResult<()> {
+        cursor.expect_colon()?;
+        cursor.expect_end()?;
+        let mut block_indent = None;
+        while let Some(line) = self.blocks.next_in_block(0, &mut block_indent) {
             let mut cursor = Cursor::new(&line.tokens);
-            let read = declare(&mut self.program, &mut cursor).and_then(|()| cursor.end());
-            self.lines.kept(read, line.indent);
+            let parsed = declare(&mut self.program, &mut cursor).and_then(|()| cursor.expect_end());
+            self.blocks.ok_or_recover(parsed, line.indent);
         }
         Ok(())
     }
 
-    fn parameters(&mut self, cursor: &mut Cursor<'_, '_>) -> Read<()> {
-        self.declarations(cursor, |program, cursor| {
-            let name = cursor.name("the name of a parameter")?;
+    fn parse_parameters(&mut self, cursor: &mut Cursor<'_, '_>) -> ParseResult<()> {
+        self.parse_declarations(cursor, |program, cursor| {
+            let name = cursor.expect_name("the name of a parameter")?;
             cursor.expect("=")?;
-            let (default, has_unit) = cursor.number()?;
+            let (default, has_unit) = cursor.expect_number()?;
             cursor.expect("in")?;
-            let place = cursor.place();
-            let (min, min_has_unit) = cursor.number()?;
+            let location = cursor.location();
+            let (min, min_has_unit) = cursor.expect_number()?;
             cursor.expect("..")?;
-            let (max, max_has_unit) = cursor.number()?;
+            let (max, max_has_unit) = cursor.expect_number()?;
             let problem = if min_has_unit != has_unit || max_has_unit != has_unit {
                 Problem::MixedUnits
             } else if min > max {
-                Problem::Range
+                Problem::DescendingRange
             } else if !(min..=max).contains(&default) {
                 Problem::OutOfRange
             } else {
-                let place = name.place;
+                let location = name.location;
                 let parameter = ParameterDeclaration { name, default, min, max, has_unit };
-                return push(&mut program.parameters, parameter, place);
+                return push_bounded(&mut program.parameters, parameter, location);
             };
-            fail(place, problem)
+            fail(location, problem)
         })
     }
 
-    fn variables(&mut self, cursor: &mut Cursor<'_, '_>, declared: Declared) -> Read<()> {
-        self.declarations(cursor, |program, cursor| {
-            let name = cursor.name("the name of a variable")?;
-            let place = name.place;
-            let mut words = Vec::new();
-            let first = if cursor.take(":") {
+    fn parse_variables(&mut self, cursor: &mut Cursor<'_, '_>, section: VariableSection) -> ParseResult<()> {
+        self.parse_declarations(cursor, |program, cursor| {
+            let name = cursor.expect_name("the name of a variable")?;
+            let location = name.location;
+            let mut allowed_words = Vec::new();
+            let initial = if cursor.eat(":") {
                 loop {
-                    let word = cursor.name("a word")?;
-                    let known = program.words.iter().position(|known| *known == word.name);
-                    let number = known.unwrap_or(program.words.len());
+                    let word = cursor.expect_name("a word")?;
+                    let known = program.word_table.iter().position(|known| *known == word.name);
+                    let number = known.unwrap_or(program.word_table.len());
                     if known.is_none() {
-                        push(&mut program.words, word.name, word.place)?;
+                        push_bounded(&mut program.word_table, word.name, word.location)?;
                     }
-                    words.push(u16::try_from(number).unwrap_or(u16::MAX));
-                    if !cursor.take("|") {
+                    allowed_words.push(u16::try_from(number).unwrap_or(u16::MAX));
+                    if !cursor.eat("|") {
                         break;
                     }
                 }
-                let first = words.first().copied().unwrap_or_default();
-                Node { place, kind: NodeKind::Constant(Datum::Word(first)) }
+                let initial = allowed_words.first().copied().unwrap_or_default();
+                Expr { location, kind: ExprKind::Constant(Datum::Word(initial)) }
             } else {
-                if !cursor.take("=") {
-                    return cursor.missing("“= value” or “: word | word”");
+                if !cursor.eat("=") {
+                    return cursor.fail_expected("“= value” or “: word | word”");
                 }
-                cursor.values()?
+                cursor.parse_expr_list()?
             };
-            let durable = declared == Declared::Durable;
-            let variable = VariableDeclaration { name, durable, words, first, locals: 0 };
-            let variables = if declared == Declared::Observer { &mut program.observed } else { &mut program.variables };
-            push(variables, variable, place)
+            let durable = section == VariableSection::Durable;
+            let variable = VariableDeclaration { name, durable, allowed_words, initial, local_count: 0 };
+            let variables = if section == VariableSection::Observer {
+                &mut program.observer_variables
+            } else {
+                &mut program.variables
+            };
+            push_bounded(variables, variable, location)
         })
     }
 
     /// Reads `:` and what is done.
-    fn handler(
+    fn parse_handler(
         &mut self,
         cursor: &mut Cursor<'_, '_>,
-        place: Place,
-        brings: Vec<Local>,
-        condition: Option<Node>,
-    ) -> Read<Handler> {
-        cursor.colon()?;
-        let body = self.lines.block(cursor, 0);
-        Ok(Handler { place, brings, condition, body, locals: 0 })
+        location: SourceLocation,
+        parameters: Vec<Local>,
+        condition: Option<Expr>,
+    ) -> ParseResult<Handler> {
+        cursor.expect_colon()?;
+        let body = self.blocks.parse_block(cursor, 0);
+        Ok(Handler { location, parameters, condition, body, local_count: 0 })
     }
 
     /// Reads a condition after `when`, if there is one, with its text.
-    fn guard(&self, cursor: &mut Cursor<'_, '_>) -> Read<(Option<Node>, String)> {
-        if !cursor.take("when") {
+    fn parse_guard(&self, cursor: &mut Cursor<'_, '_>) -> ParseResult<(Option<Expr>, String)> {
+        if !cursor.eat("when") {
             return Ok((None, String::new()));
         }
-        let from = cursor.next;
-        let condition = cursor.value()?;
-        Ok((Some(condition), self.written(cursor, from)))
+        let from = cursor.next_index;
+        let condition = cursor.parse_expr()?;
+        Ok((Some(condition), self.source_since(cursor, from)))
     }
 
     /// Text of the tokens from this one up to the next, on one line.
-    fn written(&self, cursor: &Cursor<'_, '_>, from: usize) -> String {
-        let tokens = cursor.tokens.get(from..cursor.next).unwrap_or_default();
+    fn source_since(&self, cursor: &Cursor<'_, '_>, from: usize) -> String {
+        let tokens = cursor.tokens.get(from..cursor.next_index).unwrap_or_default();
         let (Some((_, first)), Some((_, last))) = (tokens.first(), tokens.last()) else { return String::new() };
         let lines = (first.line..=last.line).filter_map(|line| {
-            let text = self.text.get(usize::from(line).checked_sub(1)?)?;
+            let text = self.source_lines.get(usize::from(line).checked_sub(1)?)?;
             let from = if line == first.line { usize::from(first.column - 1) } else { 0 };
             let to = if line == last.line { last.column - 1 + last.length } else { u16::MAX };
             let part: String = text.chars().take(usize::from(to)).skip(from).collect();
@@ -295,153 +304,164 @@ impl PartReader<'_, '_> {
     }
 
     /// Reads what is done upon an event.
-    fn event(&mut self, cursor: &mut Cursor<'_, '_>, place: Place) -> Read<()> {
-        let name = cursor.name("an event, such as “start” or the name of a message")?;
+    fn parse_event_handler(&mut self, cursor: &mut Cursor<'_, '_>, location: SourceLocation) -> ParseResult<()> {
+        let name = cursor.expect_name("an event, such as “start” or the name of a message")?;
         match (name.name.as_str(), cursor.peek()) {
-            ("start", Some(Token::Sign(":"))) => {
-                let handler = self.handler(cursor, place, Vec::new(), None)?;
-                self.once(|program| &mut program.start, handler, "on start")
+            ("start", Some(Token::Punct(":"))) => {
+                let handler = self.parse_handler(cursor, location, Vec::new(), None)?;
+                self.set_once(|program| &mut program.start, handler, "on start")
             }
-            ("recover", Some(Token::Sign(":"))) => {
-                let handler = self.handler(cursor, place, Vec::new(), None)?;
-                self.once(|program| &mut program.recover, handler, "on recover")
+            ("recover", Some(Token::Punct(":"))) => {
+                let handler = self.parse_handler(cursor, location, Vec::new(), None)?;
+                self.set_once(|program| &mut program.recover, handler, "on recover")
             }
             ("timer", Some(Token::Name(_))) => {
-                let name = cursor.name("the name of a timer")?;
-                let handler = self.handler(cursor, place, Vec::new(), None)?;
-                push(&mut self.program.timers, TimerHandler { name, handler }, place)
+                let name = cursor.expect_name("the name of a timer")?;
+                let handler = self.parse_handler(cursor, location, Vec::new(), None)?;
+                push_bounded(&mut self.program.timers, TimerHandler { name, handler }, location)
             }
-            ("request", Some(Token::Name(_))) => self.request(cursor, place),
+            ("request", Some(Token::Name(_))) => self.parse_request_handler(cursor, location),
             ("message" | "receive", Some(Token::Name(_))) => {
                 let instead = "write the name of the message alone, as in “on HELLO from q:”";
-                fail(name.place, Problem::Foreign { word: name.name, instead })
+                fail(name.location, Problem::ForeignWord { word: name.name, instead })
             }
-            _ => self.message(cursor, name, place),
+            _ => self.parse_message_handler(cursor, name, location),
         }
     }
 
-    fn request(&mut self, cursor: &mut Cursor<'_, '_>, place: Place) -> Read<()> {
-        let name = cursor.name("the name of a request")?;
-        let (mut brings, mut argument) = (Vec::new(), None);
-        if cursor.take("(") {
-            let Name { name, place } = cursor.name("a name for the number")?;
-            let (mut min, mut max) = (0, USUAL_GREATEST);
-            if cursor.take("in") {
-                let place = cursor.place();
-                let from = cursor.number()?.0;
+    fn parse_request_handler(&mut self, cursor: &mut Cursor<'_, '_>, location: SourceLocation) -> ParseResult<()> {
+        let name = cursor.expect_name("the name of a request")?;
+        let (mut parameters, mut argument) = (Vec::new(), None);
+        if cursor.eat("(") {
+            let Name { name, location } = cursor.expect_name("a name for the number")?;
+            let (mut min, mut max) = (0, DEFAULT_MAX_ARGUMENT);
+            if cursor.eat("in") {
+                let location = cursor.location();
+                let from = cursor.expect_number()?.0;
                 cursor.expect("..")?;
-                let to = cursor.number()?.0;
+                let to = cursor.expect_number()?.0;
                 let (Ok(from), Ok(to)) = (u32::try_from(from), u32::try_from(to)) else {
-                    return fail(place, Problem::RequestRange);
+                    return fail(location, Problem::RequestRange);
                 };
                 if from > to {
-                    return fail(place, Problem::Range);
+                    return fail(location, Problem::DescendingRange);
                 }
                 (min, max) = (from, to);
             }
             cursor.expect(")")?;
             argument = Some((name.clone(), min, max));
-            brings.push(Local { name, place, slot: 0 });
+            parameters.push(Local { name, location, slot: 0 });
         }
-        let (condition, only_when) = self.guard(cursor)?;
-        let handler = self.handler(cursor, place, brings, condition)?;
-        push(&mut self.program.requests, RequestHandler { name, argument, only_when, handler }, place)
+        let (condition, guard_text) = self.parse_guard(cursor)?;
+        let handler = self.parse_handler(cursor, location, parameters, condition)?;
+        push_bounded(&mut self.program.requests, RequestHandler { name, argument, guard_text, handler }, location)
     }
 
-    fn message(&mut self, cursor: &mut Cursor<'_, '_>, name: Name, place: Place) -> Read<()> {
-        let mut brings = Vec::new();
-        if cursor.take("(") && !cursor.take(")") {
-            brings = cursor.locals(")")?;
+    fn parse_message_handler(
+        &mut self,
+        cursor: &mut Cursor<'_, '_>,
+        name: Name,
+        location: SourceLocation,
+    ) -> ParseResult<()> {
+        let mut parameters = Vec::new();
+        if cursor.eat("(") && !cursor.eat(")") {
+            parameters = cursor.parse_locals_until(")")?;
         }
-        let fields = brings.iter().map(|field| field.name.clone()).collect();
-        if cursor.take("from") {
-            let Name { name, place } = cursor.name("a name for the sender")?;
-            brings.push(Local { name, place, slot: 0 });
+        let fields = parameters.iter().map(|field| field.name.clone()).collect();
+        if cursor.eat("from") {
+            let Name { name, location } = cursor.expect_name("a name for the sender")?;
+            parameters.push(Local { name, location, slot: 0 });
         }
-        let (condition, only_when) = self.guard(cursor)?;
-        let handler = self.handler(cursor, place, brings, condition)?;
-        let message = MessageHandler { name, fields, only_when, handler, is_answer: false };
-        push(&mut self.program.messages, message, place)
+        let (condition, guard_text) = self.parse_guard(cursor)?;
+        let handler = self.parse_handler(cursor, location, parameters, condition)?;
+        let message = MessageHandler { name, fields, guard_text, handler, is_reply: false };
+        push_bounded(&mut self.program.messages, message, location)
     }
 
     /// Keeps a part that may stand only once.
-    fn once(&mut self, part: fn(&mut Program) -> &mut Option<Handler>, handler: Handler, name: &str) -> Read<()> {
-        let place = handler.place;
-        match part(&mut self.program) {
-            Some(first) => fail(place, Problem::Twice { name: name.to_owned(), line: first.place.line }),
-            part => {
-                *part = Some(handler);
+    fn set_once(
+        &mut self,
+        field: fn(&mut Program) -> &mut Option<Handler>,
+        handler: Handler,
+        name: &str,
+    ) -> ParseResult<()> {
+        let location = handler.location;
+        match field(&mut self.program) {
+            Some(first) => fail(location, Problem::DuplicateName { name: name.to_owned(), line: first.location.line }),
+            field => {
+                *field = Some(handler);
                 Ok(())
             }
         }
     }
 
-    fn promise(&mut self, cursor: &mut Cursor<'_, '_>, kind: PromiseKind) -> Read<()> {
-        let name = text(cursor)?;
-        cursor.colon()?;
-        let place = name.place;
-        let (condition, written) = if cursor.is_done() {
-            let mut inner = None;
-            let Some(line) = self.lines.next_inside(0, &mut inner) else {
-                return fail(cursor.place(), Problem::Missing { wanted: "a condition".to_owned() });
+    fn parse_property(&mut self, cursor: &mut Cursor<'_, '_>, kind: TemporalOperator) -> ParseResult<()> {
+        let name = expect_quoted(cursor)?;
+        cursor.expect_colon()?;
+        let location = name.location;
+        let (condition, condition_text) = if cursor.is_at_end() {
+            let mut block_indent = None;
+            let Some(line) = self.blocks.next_in_block(0, &mut block_indent) else {
+                return fail(cursor.location(), Problem::Missing { wanted: "a condition".to_owned() });
             };
-            self.condition(&mut Cursor::new(&line.tokens))?
+            self.parse_condition(&mut Cursor::new(&line.tokens))?
         } else {
-            self.condition(cursor)?
+            self.parse_condition(cursor)?
         };
-        let promise = Promise { kind, name, condition, written, locals: 0, reads: Vec::new() };
-        push(&mut self.program.promises, promise, place)
+        let property =
+            PropertyDeclaration { kind, name, condition, condition_text, local_count: 0, variables_read: Vec::new() };
+        push_bounded(&mut self.program.properties, property, location)
     }
 
-    fn condition(&self, cursor: &mut Cursor<'_, '_>) -> Read<(Node, String)> {
-        let from = cursor.next;
-        let condition = cursor.value()?;
-        cursor.end()?;
-        Ok((condition, self.written(cursor, from)))
+    fn parse_condition(&self, cursor: &mut Cursor<'_, '_>) -> ParseResult<(Expr, String)> {
+        let from = cursor.next_index;
+        let condition = cursor.parse_expr()?;
+        cursor.expect_end()?;
+        Ok((condition, self.source_since(cursor, from)))
     }
 
-    fn clients(&mut self, cursor: &mut Cursor<'_, '_>, place: Place) -> Read<()> {
+    fn parse_clients(&mut self, cursor: &mut Cursor<'_, '_>, location: SourceLocation) -> ParseResult<()> {
         cursor.expect("see")?;
-        let name = cursor.name("an object, such as “register”")?;
-        let Ok(object) = meaning(&name.name, OBJECTS) else {
-            let known = listed(OBJECTS);
-            return fail(name.place, Problem::Phrase { phrase: name.name, of: "object of clients", known });
+        let name = cursor.expect_name("an object, such as “register”")?;
+        let Ok(object) = look_up(&name.name, CLIENT_OBJECTS) else {
+            let known = join_names(CLIENT_OBJECTS);
+            return fail(name.location, Problem::UnknownPhrase { phrase: name.name, of: "object of clients", known });
         };
-        let first = if cursor.take("=") { Some(cursor.number()?.0) } else { None };
-        self.program.clients_see = Some((object, first, place));
-        cursor.end()
+        let initial = if cursor.eat("=") { Some(cursor.expect_number()?.0) } else { None };
+        self.program.clients_object = Some((object, initial, location));
+        cursor.expect_end()
     }
 
-    fn looks(&mut self, cursor: &mut Cursor<'_, '_>) -> Read<()> {
+    fn parse_role_styles(&mut self, cursor: &mut Cursor<'_, '_>) -> ParseResult<()> {
         loop {
-            let word = cursor.name("a word")?;
+            let word = cursor.expect_name("a word")?;
             cursor.expect("as")?;
-            let look = cursor.name("a look, such as “leader”")?;
-            let Ok(style) = meaning(&look.name, LOOKS) else {
-                let known = listed(LOOKS);
-                return fail(look.place, Problem::Phrase { phrase: look.name, of: "look", known });
+            let look = cursor.expect_name("a look, such as “leader”")?;
+            let Ok(style) = look_up(&look.name, ROLE_STYLES) else {
+                let known = join_names(ROLE_STYLES);
+                return fail(look.location, Problem::UnknownPhrase { phrase: look.name, of: "look", known });
             };
-            push(&mut self.program.looks, (word, style), look.place)?;
-            if !cursor.take(",") {
-                return cursor.end();
+            push_bounded(&mut self.program.role_styles, (word, style), look.location)?;
+            if !cursor.eat(",") {
+                return cursor.expect_end();
             }
         }
     }
 }
 
 /// Adds a part, unless there are too many of its kind.
-fn push<T>(parts: &mut Vec<T>, part: T, place: Place) -> Read<()> {
+fn push_bounded<T>(parts: &mut Vec<T>, part: T, location: SourceLocation) -> ParseResult<()> {
     if parts.len() >= MAX_DECLARATIONS {
-        return fail(place, Problem::TooLong { most: MAX_DECLARATIONS, of: "parts of this kind" });
+        return fail(location, Problem::TooLong { most: MAX_DECLARATIONS, of: "parts of this kind" });
     }
     parts.push(part);
     Ok(())
 }
 
 /// Reads a text in quotes.
-fn text(cursor: &mut Cursor<'_, '_>) -> Read<Name> {
-    let Some(Token::Text(text)) = cursor.peek() else { return cursor.missing("a text in quotes") };
-    let place = cursor.place();
-    cursor.next += 1;
-    Ok(Name { name: text.to_owned(), place })
+fn expect_quoted(cursor: &mut Cursor<'_, '_>) -> ParseResult<Name> {
+    let Some(Token::Text(text)) = cursor.peek() else { return cursor.fail_expected("a text in quotes") };
+    let location = cursor.location();
+    cursor.next_index += 1;
+    Ok(Name { name: text.to_owned(), location })
 }

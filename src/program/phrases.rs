@@ -1,6 +1,6 @@
 //! Words and signs that mean the same in every program.
 
-use super::suggestion::nearest;
+use super::suggestion::nearest_name;
 use crate::model::{FailureModel, LinkGuarantee, RoleStyle, Synchrony};
 
 /// How processes of a role look: the styles of [`RoleStyle`].
@@ -10,19 +10,19 @@ pub type Look = RoleStyle;
 pub type Phrase<T> = (&'static str, T);
 
 /// Meaning of a word, or the known word that is nearest to it.
-pub fn meaning<T: Copy>(word: &str, known: &[Phrase<T>]) -> Result<T, Option<String>> {
+pub fn look_up<T: Copy>(word: &str, known: &[Phrase<T>]) -> Result<T, Option<String>> {
     let found = known.iter().find(|(name, _)| *name == word).map(|(_, meaning)| *meaning);
-    found.ok_or_else(|| nearest(word, known.iter().map(|(name, _)| *name)))
+    found.ok_or_else(|| nearest_name(word, known.iter().map(|(name, _)| *name)))
 }
 
 /// All words of a list, for a sentence.
-pub fn listed<T>(known: &[Phrase<T>]) -> String {
+pub fn join_names<T>(known: &[Phrase<T>]) -> String {
     known.iter().map(|(name, _)| *name).collect::<Vec<_>>().join(", ")
 }
 
 /// Name that the surroundings of a process give.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Given {
+pub enum BuiltinName {
     Me,
     Others,
     Processes,
@@ -30,12 +30,12 @@ pub enum Given {
     Now,
 }
 
-pub const GIVEN: &[Phrase<Given>] = &[
-    ("me", Given::Me),
-    ("others", Given::Others),
-    ("processes", Given::Processes),
-    ("majority", Given::Majority),
-    ("now", Given::Now),
+pub const BUILTIN_NAMES: &[Phrase<BuiltinName>] = &[
+    ("me", BuiltinName::Me),
+    ("others", BuiltinName::Others),
+    ("processes", BuiltinName::Processes),
+    ("majority", BuiltinName::Majority),
+    ("now", BuiltinName::Now),
 ];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -81,7 +81,7 @@ pub const OPERATORS: [&[Phrase<Operator>]; 4] = [
 ];
 
 /// Signs that change a variable by an operator.
-pub const CHANGES: &[Phrase<Operator>] = &[
+pub const COMPOUND_ASSIGNMENTS: &[Phrase<Operator>] = &[
     ("+=", Operator::Plus),
     ("-=", Operator::Minus),
     ("*=", Operator::Times),
@@ -90,14 +90,14 @@ pub const CHANGES: &[Phrase<Operator>] = &[
 ];
 
 impl Operator {
-    pub fn sign(self) -> &'static str {
+    pub fn symbol(self) -> &'static str {
         let known = OPERATORS.iter().copied().flatten().find(|(_, operator)| *operator == self);
         known.map_or("", |(sign, _)| sign)
     }
 }
 
 impl Comparison {
-    pub fn sign(self) -> &'static str {
+    pub fn symbol(self) -> &'static str {
         COMPARISONS.iter().find(|(_, comparison)| *comparison == self).map_or("", |(sign, _)| sign)
     }
 }
@@ -137,7 +137,7 @@ pub const BUILTINS: &[Phrase<Builtin>] = &[
 
 impl Builtin {
     /// Least and greatest number of values in brackets.
-    pub fn takes(self) -> (u16, u16) {
+    pub fn arity_range(self) -> (u16, u16) {
         match self {
             Builtin::Min | Builtin::Max => (1, u16::MAX),
             Builtin::List | Builtin::Set => (0, 1),
@@ -150,7 +150,7 @@ impl Builtin {
 
 /// Method that reads a collection and changes nothing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ReadingMethod {
+pub enum ReadMethod {
     Get,
     Keys,
     Values,
@@ -159,7 +159,7 @@ pub enum ReadingMethod {
 
 /// Method that changes a collection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ChangingMethod {
+pub enum MutatingMethod {
     Add,
     Append,
     Insert,
@@ -171,26 +171,26 @@ pub enum ChangingMethod {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Method {
-    Reads(ReadingMethod),
-    Changes(ChangingMethod),
+    Reads(ReadMethod),
+    Mutates(MutatingMethod),
 }
 
 /// Methods, with the least and the greatest number of values in their brackets.
 pub const METHODS: &[Phrase<(Method, u16, u16)>] = &[
-    ("get", (Method::Reads(ReadingMethod::Get), 1, 2)),
-    ("keys", (Method::Reads(ReadingMethod::Keys), 0, 0)),
-    ("values", (Method::Reads(ReadingMethod::Values), 0, 0)),
-    ("items", (Method::Reads(ReadingMethod::Items), 0, 0)),
-    ("add", (Method::Changes(ChangingMethod::Add), 1, 1)),
-    ("append", (Method::Changes(ChangingMethod::Append), 1, 1)),
-    ("insert", (Method::Changes(ChangingMethod::Insert), 2, 2)),
-    ("remove", (Method::Changes(ChangingMethod::Remove), 1, 1)),
-    ("discard", (Method::Changes(ChangingMethod::Discard), 1, 1)),
-    ("pop", (Method::Changes(ChangingMethod::Pop), 0, 2)),
-    ("clear", (Method::Changes(ChangingMethod::Clear), 0, 0)),
+    ("get", (Method::Reads(ReadMethod::Get), 1, 2)),
+    ("keys", (Method::Reads(ReadMethod::Keys), 0, 0)),
+    ("values", (Method::Reads(ReadMethod::Values), 0, 0)),
+    ("items", (Method::Reads(ReadMethod::Items), 0, 0)),
+    ("add", (Method::Mutates(MutatingMethod::Add), 1, 1)),
+    ("append", (Method::Mutates(MutatingMethod::Append), 1, 1)),
+    ("insert", (Method::Mutates(MutatingMethod::Insert), 2, 2)),
+    ("remove", (Method::Mutates(MutatingMethod::Remove), 1, 1)),
+    ("discard", (Method::Mutates(MutatingMethod::Discard), 1, 1)),
+    ("pop", (Method::Mutates(MutatingMethod::Pop), 0, 2)),
+    ("clear", (Method::Mutates(MutatingMethod::Clear), 0, 0)),
 ];
 
-pub const LOOKS: &[Phrase<Look>] = &[
+pub const ROLE_STYLES: &[Phrase<Look>] = &[
     ("plain", Look::Plain),
     ("leader", Look::Leader),
     ("candidate", Look::Candidate),
@@ -210,7 +210,7 @@ pub enum ClientsObject {
     Lock,
 }
 
-pub const OBJECTS: &[Phrase<ClientsObject>] = &[
+pub const CLIENT_OBJECTS: &[Phrase<ClientsObject>] = &[
     ("register", ClientsObject::Register),
     ("counter", ClientsObject::Counter),
     ("queue", ClientsObject::Queue),
@@ -253,7 +253,7 @@ pub const ASSUMPTIONS: &[Phrase<Assumption>] = &[
 ];
 
 /// Words of Python and other languages that are not in this one, with what to write instead.
-pub const FOREIGN: &[Phrase<&'static str>] = &[
+pub const FOREIGN_WORDS: &[Phrase<&'static str>] = &[
     ("print", "the page shows every variable after every event"),
     ("import", "a program has all that it needs"),
     ("from", "a program has all that it needs"),
@@ -308,6 +308,6 @@ pub const FOREIGN: &[Phrase<&'static str>] = &[
 ];
 
 /// What to write instead of a word of another language.
-pub fn foreign(word: &str) -> Option<&'static str> {
-    FOREIGN.iter().find(|(foreign, _)| *foreign == word).map(|(_, instead)| *instead)
+pub fn foreign_word_hint(word: &str) -> Option<&'static str> {
+    FOREIGN_WORDS.iter().find(|(foreign, _)| *foreign == word).map(|(_, instead)| *instead)
 }

@@ -2,51 +2,51 @@
 
 use std::ops::RangeInclusive;
 
-use super::syntax::{Act, Handler, Line, Program};
+use super::syntax::{Handler, Program, Statement, StatementKind};
 
 impl Program {
     /// Lines that an event can go through: those of handlers, rules and functions, ascending.
     pub fn lines_of_handlers(&self) -> Vec<u16> {
-        let begins = [&self.start, &self.recover].into_iter().flatten();
-        let asked = self.requests.iter().map(|request| &request.handler);
-        let got = self.messages.iter().map(|message| &message.handler);
-        let timed = self.timers.iter().map(|timer| &timer.handler);
-        let called = self.functions.iter().map(|function| &function.handler);
-        let all = begins.chain(asked).chain(got).chain(timed).chain(&self.rules).chain(called);
+        let startup = [&self.start, &self.recover].into_iter().flatten();
+        let requests = self.requests.iter().map(|request| &request.handler);
+        let messages = self.messages.iter().map(|message| &message.handler);
+        let timers = self.timers.iter().map(|timer| &timer.handler);
+        let functions = self.functions.iter().map(|function| &function.handler);
+        let all = startup.chain(requests).chain(messages).chain(timers).chain(&self.rules).chain(functions);
         let mut lines = Vec::new();
-        for Handler { place, body, .. } in all {
-            lines.push(place.line);
-            collect(body, &mut lines);
+        for Handler { location, body, .. } in all {
+            lines.push(location.line);
+            collect_lines(body, &mut lines);
         }
         lines.sort_unstable();
         lines.dedup();
         lines
     }
 
-    /// Lines of a property, by its place in [`Program::promises`].
-    pub fn lines_of_promise(&self, promise: usize) -> Option<RangeInclusive<u16>> {
-        let first = self.promises.get(promise)?.name.place.line;
+    /// Lines of a property, by its place in [`Program::properties`].
+    pub fn lines_of_property(&self, property: usize) -> Option<RangeInclusive<u16>> {
+        let first = self.properties.get(property)?.name.location.line;
         let below = self.text.lines().skip(usize::from(first));
         let inside = below.take_while(|line| line.starts_with(' ') && !line.trim().is_empty()).count();
         Some(first..=first.saturating_add(u16::try_from(inside).unwrap_or(0)))
     }
 
     /// Names of the variables that a property reads.
-    pub fn read_by_promise(&self, promise: usize) -> impl Iterator<Item = &str> + '_ {
-        let read = self.promises.get(promise).map_or(&[][..], |promise| &promise.reads);
-        read.iter().filter_map(|place| Some(self.variables.get(usize::from(*place))?.name.name.as_str()))
+    pub fn variables_of_property(&self, property: usize) -> impl Iterator<Item = &str> + '_ {
+        let read = self.properties.get(property).map_or(&[][..], |property| &property.variables_read);
+        read.iter().filter_map(|index| Some(self.variables.get(usize::from(*index))?.name.name.as_str()))
     }
 }
 
-fn collect(body: &[Line], lines: &mut Vec<u16>) {
-    for line in body {
-        lines.push(line.place.line);
-        match &line.act {
-            Act::If { arms, otherwise } => {
-                arms.iter().for_each(|(_, inside)| collect(inside, lines));
-                collect(otherwise, lines);
+fn collect_lines(body: &[Statement], lines: &mut Vec<u16>) {
+    for statement in body {
+        lines.push(statement.location.line);
+        match &statement.kind {
+            StatementKind::If { arms, otherwise } => {
+                arms.iter().for_each(|(_, inside)| collect_lines(inside, lines));
+                collect_lines(otherwise, lines);
             }
-            Act::For { body, .. } | Act::While(_, body) => collect(body, lines),
+            StatementKind::For { body, .. } | StatementKind::While(_, body) => collect_lines(body, lines),
             _ => {}
         }
     }
@@ -54,14 +54,17 @@ fn collect(body: &[Line], lines: &mut Vec<u16>) {
 
 #[cfg(test)]
 mod tests {
-    use crate::program::read;
+    use crate::program::parse_program;
 
     #[test]
     fn parts_know_their_lines() {
         let text = "state:\n    n = 0\n\non start:\n    if n == 0:\n        n = 1\n    else:\n        n = 2\n\nalways \"few\":\n    all(p.n <= 1\n        for p in processes)\n\nalways \"some\": len(processes) > 0\n";
-        let program = read(text).unwrap();
+        let program = parse_program(text).unwrap();
         assert_eq!(program.lines_of_handlers(), [4, 5, 6, 8]);
-        assert_eq!((program.lines_of_promise(0), program.lines_of_promise(1)), (Some(10..=12), Some(14..=14)));
-        assert_eq!((program.lines_of_promise(2), program.read_by_promise(0).collect::<Vec<_>>()), (None, vec!["n"]));
+        assert_eq!((program.lines_of_property(0), program.lines_of_property(1)), (Some(10..=12), Some(14..=14)));
+        assert_eq!(
+            (program.lines_of_property(2), program.variables_of_property(0).collect::<Vec<_>>()),
+            (None, vec!["n"])
+        );
     }
 }

@@ -1,22 +1,22 @@
 //! What a program declares, and what a name means at a place.
 
-use super::atoms::{is_key_word, process};
-use super::cursor::{Read, fail};
-use super::mistake::{Mistake, Place, Problem};
-use super::phrases::{GIVEN, Given, foreign, meaning};
-use super::suggestion::nearest;
-use super::syntax::{Local, Name, NodeKind, Owner, Program};
+use super::atoms::{is_keyword, process_named};
+use super::cursor::{ParseResult, fail};
+use super::mistake::{Mistake, Problem, SourceLocation};
+use super::phrases::{BUILTIN_NAMES, BuiltinName, foreign_word_hint, look_up};
+use super::suggestion::nearest_name;
+use super::syntax::{ExprKind, Local, Name, Program, Storage};
 use crate::program::Datum;
 
 /// Names that a program declares, by what they are.
 #[derive(Debug, Default)]
-pub struct Declared {
+pub struct Declarations {
     pub variables: Vec<Name>,
     /// Words that each variable can be.
-    pub words_of: Vec<Vec<u16>>,
-    pub observed: Vec<Name>,
+    pub allowed_words: Vec<Vec<u16>>,
+    pub observer_variables: Vec<Name>,
     pub parameters: Vec<Name>,
-    pub words: Vec<String>,
+    pub word_table: Vec<String>,
     /// Messages and functions, with how many values they take.
     pub messages: Vec<(Name, u16)>,
     pub functions: Vec<(Name, u16)>,
@@ -25,69 +25,69 @@ pub struct Declared {
     pub has_clients: bool,
 }
 
-impl Declared {
-    pub fn of(program: &Program) -> Declared {
+impl Declarations {
+    pub fn of(program: &Program) -> Declarations {
         let count = |len: usize| u16::try_from(len).unwrap_or(u16::MAX);
-        Declared {
+        Declarations {
             variables: program.variables.iter().map(|variable| variable.name.clone()).collect(),
-            words_of: program.variables.iter().map(|variable| variable.words.clone()).collect(),
-            observed: program.observed.iter().map(|variable| variable.name.clone()).collect(),
+            allowed_words: program.variables.iter().map(|variable| variable.allowed_words.clone()).collect(),
+            observer_variables: program.observer_variables.iter().map(|variable| variable.name.clone()).collect(),
             parameters: program.parameters.iter().map(|parameter| parameter.name.clone()).collect(),
-            words: program.words.clone(),
+            word_table: program.word_table.clone(),
             messages: program.messages.iter().map(|on| (on.name.clone(), count(on.fields.len()))).collect(),
             functions: program
                 .functions
                 .iter()
-                .map(|def| (def.name.clone(), count(def.handler.brings.len())))
+                .map(|def| (def.name.clone(), count(def.handler.parameters.len())))
                 .collect(),
             timers: program.timers.iter().map(|timer| timer.name.clone()).collect(),
-            has_clients: program.clients_see.is_some(),
+            has_clients: program.clients_object.is_some(),
         }
     }
 
     /// Meaning of a name that belongs to no handler.
-    pub fn value(&self, name: &str) -> Option<NodeKind> {
-        let place = |names: &[Name]| position(names.iter().map(|known| known.name.as_str()), name);
-        if let Some(variable) = place(&self.variables) {
-            return Some(NodeKind::Variable(Owner::Process(variable)));
+    pub fn resolve_global(&self, name: &str) -> Option<ExprKind> {
+        let index_in = |names: &[Name]| index_of(names.iter().map(|known| known.name.as_str()), name);
+        if let Some(variable) = index_in(&self.variables) {
+            return Some(ExprKind::Variable(Storage::Process(variable)));
         }
-        if let Some(variable) = place(&self.observed) {
-            return Some(NodeKind::Variable(Owner::Observer(variable)));
+        if let Some(variable) = index_in(&self.observer_variables) {
+            return Some(ExprKind::Variable(Storage::Observer(variable)));
         }
-        if let Some(parameter) = place(&self.parameters) {
-            return Some(NodeKind::Parameter(parameter));
+        if let Some(parameter) = index_in(&self.parameters) {
+            return Some(ExprKind::Parameter(parameter));
         }
-        if let Some(word) = position(self.words.iter().map(String::as_str), name) {
-            return Some(NodeKind::Constant(Datum::Word(word)));
+        if let Some(word) = index_of(self.word_table.iter().map(String::as_str), name) {
+            return Some(ExprKind::Constant(Datum::Word(word)));
         }
-        meaning(name, GIVEN).ok().map(NodeKind::Given)
+        look_up(name, BUILTIN_NAMES).ok().map(ExprKind::BuiltinName)
     }
 
     /// What a name is already, if nobody else may take it.
-    pub fn taken(&self, name: &str) -> Option<&'static str> {
-        Some(match self.value(name) {
-            Some(NodeKind::Variable(Owner::Observer(_))) => "a variable of the observer",
-            Some(NodeKind::Variable(_)) => "a variable",
-            Some(NodeKind::Parameter(_)) => "a parameter",
-            Some(NodeKind::Constant(_)) => "a word of a variable",
+    pub fn taken_as(&self, name: &str) -> Option<&'static str> {
+        Some(match self.resolve_global(name) {
+            Some(ExprKind::Variable(Storage::Observer(_))) => "a variable of the observer",
+            Some(ExprKind::Variable(_)) => "a variable",
+            Some(ExprKind::Parameter(_)) => "a parameter",
+            Some(ExprKind::Constant(_)) => "a word of a variable",
             Some(_) => "a name of the language",
-            None if process(name).is_some() => "a process",
-            None if is_key_word(name) => "a word of the language",
+            None if process_named(name).is_some() => "a process",
+            None if is_keyword(name) => "a word of the language",
             None => return None,
         })
     }
 
     /// All names that a value can begin with.
     fn names(&self) -> impl Iterator<Item = &str> {
-        let declared = self.variables.iter().chain(&self.observed).chain(&self.parameters);
-        let declared = declared.map(|name| name.name.as_str()).chain(self.words.iter().map(String::as_str));
-        declared.chain(GIVEN.iter().map(|(name, _)| *name))
+        let declared = self.variables.iter().chain(&self.observer_variables).chain(&self.parameters);
+        let declared = declared.map(|name| name.name.as_str()).chain(self.word_table.iter().map(String::as_str));
+        declared.chain(BUILTIN_NAMES.iter().map(|(name, _)| *name))
     }
 }
 
 /// Place of a name in a list.
-pub fn position<'a>(mut names: impl Iterator<Item = &'a str>, name: &str) -> Option<u16> {
-    names.position(|known| known == name).and_then(|place| u16::try_from(place).ok())
+pub fn index_of<'a>(mut names: impl Iterator<Item = &'a str>, name: &str) -> Option<u16> {
+    names.position(|known| known == name).and_then(|index| u16::try_from(index).ok())
 }
 
 /// What a piece of a program may do.
@@ -99,7 +99,7 @@ pub enum Region {
     /// Condition after `when`: it looks at its process, and does nothing.
     Condition,
     /// First value of a variable.
-    First,
+    Initialiser,
     /// Property: it looks at all processes.
     Property,
     /// Lines after `after every event`.
@@ -108,7 +108,7 @@ pub enum Region {
 
 impl Region {
     /// Whether it is about all processes instead of one.
-    pub fn sees_all(self) -> bool {
+    pub fn sees_all_processes(self) -> bool {
         matches!(self, Region::Property | Region::Observer)
     }
 }
@@ -117,146 +117,148 @@ impl Region {
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Needs {
     /// It reads variables of its process, or its name.
-    pub a_process: bool,
+    pub own_process: bool,
     /// It reads variables of other processes.
     pub all_processes: bool,
     /// It changes something, sends, or draws a random number.
-    pub to_act: bool,
+    pub effects: bool,
 }
 
 /// Local name of a handler.
-struct Known {
+struct Binding {
     local: Local,
     is_read: bool,
 }
 
 /// Names that are known at a place, and what was found out about the piece of the program around it.
 pub struct Scope<'d> {
-    pub declared: &'d Declared,
+    pub declared: &'d Declarations,
     pub region: Region,
-    locals: Vec<Known>,
+    locals: Vec<Binding>,
     /// Number of local names so far.
-    pub slots: u16,
+    pub slot_count: u16,
     pub mistakes: Vec<Mistake>,
-    pub remarks: Vec<Mistake>,
+    pub warnings: Vec<Mistake>,
     pub needs: Needs,
     /// Functions that are called, with the places.
-    pub calls: Vec<(u16, Place)>,
+    pub calls: Vec<(u16, SourceLocation)>,
     /// Variables of processes that are read.
-    pub reads: Vec<u16>,
+    pub variables_read: Vec<u16>,
     pub reads_clock: bool,
     pub random_reaches_state: bool,
     /// Place that is looked at, for a mistake about what happens there.
-    pub at: Place,
+    pub location: SourceLocation,
     /// Loops around the place.
-    pub loops: u16,
+    pub loop_depth: u16,
     /// Whether the value is the time of a timer.
-    pub in_timer: bool,
+    pub in_timer_delay: bool,
     /// Names of what is indicated.
     pub indications: Vec<String>,
 }
 
 impl<'d> Scope<'d> {
-    pub fn new(declared: &'d Declared, region: Region) -> Scope<'d> {
+    pub fn new(declared: &'d Declarations, region: Region) -> Scope<'d> {
         Scope {
             declared,
             region,
             locals: Vec::new(),
-            slots: 0,
+            slot_count: 0,
             mistakes: Vec::new(),
-            remarks: Vec::new(),
+            warnings: Vec::new(),
             needs: Needs::default(),
             calls: Vec::new(),
-            reads: Vec::new(),
+            variables_read: Vec::new(),
             reads_clock: false,
             random_reaches_state: false,
-            at: Place::default(),
-            loops: 0,
-            in_timer: false,
+            location: SourceLocation::default(),
+            loop_depth: 0,
+            in_timer_delay: false,
             indications: Vec::new(),
         }
     }
 
     /// Keeps what was found, or notes the mistake.
-    pub fn note(&mut self, read: Read<()>) {
-        if let Err(mistake) = read {
+    pub fn report_if_err(&mut self, result: ParseResult<()>) {
+        if let Err(mistake) = result {
             self.mistakes.push(*mistake);
         }
     }
 
-    pub fn report(&mut self, place: Place, problem: Problem) {
-        self.mistakes.push(Mistake { place, problem });
+    pub fn report(&mut self, location: SourceLocation, problem: Problem) {
+        self.mistakes.push(Mistake { place: location, problem });
     }
 
     /// Makes a name known from here on.
     pub fn declare(&mut self, local: &mut Local) {
-        if let Some(what) = self.declared.taken(&local.name) {
-            self.report(local.place, Problem::Taken { name: local.name.clone(), what });
+        if let Some(what) = self.declared.taken_as(&local.name) {
+            self.report(local.location, Problem::NameTaken { name: local.name.clone(), what });
         }
-        local.slot = self.slots;
-        self.slots = self.slots.saturating_add(1);
+        local.slot = self.slot_count;
+        self.slot_count = self.slot_count.saturating_add(1);
         // An event brings what it brings, whether it is needed or not.
-        self.locals.push(Known { local: local.clone(), is_read: true });
+        self.locals.push(Binding { local: local.clone(), is_read: true });
     }
 
     /// Number of names that are known, so that those of a comprehension can be forgotten after it.
-    pub fn mark(&self) -> usize {
+    pub fn binding_count(&self) -> usize {
         self.locals.len()
     }
 
-    pub fn forget(&mut self, mark: usize) {
-        self.locals.truncate(mark);
+    pub fn truncate_bindings(&mut self, count: usize) {
+        self.locals.truncate(count);
     }
 
     /// Place of a name that a line of the handler sets.
-    pub fn set_local(&mut self, name: &Name) -> u16 {
-        if let Some(known) = self.locals.iter().rev().find(|known| known.local.name == name.name) {
-            return known.local.slot;
+    pub fn find_or_add_local(&mut self, name: &Name) -> u16 {
+        if let Some(binding) = self.locals.iter().rev().find(|binding| binding.local.name == name.name) {
+            return binding.local.slot;
         }
-        let local = Local { name: name.name.clone(), place: name.place, slot: self.slots };
-        self.slots = self.slots.saturating_add(1);
-        self.locals.push(Known { local, is_read: false });
-        self.slots - 1
+        let local = Local { name: name.name.clone(), location: name.location, slot: self.slot_count };
+        self.slot_count = self.slot_count.saturating_add(1);
+        self.locals.push(Binding { local, is_read: false });
+        self.slot_count - 1
     }
 
     /// Notes that a variable of processes is read.
-    pub fn reads(&mut self, variable: u16) {
-        if !self.reads.contains(&variable) {
-            self.reads.push(variable);
+    pub fn record_read(&mut self, variable: u16) {
+        if !self.variables_read.contains(&variable) {
+            self.variables_read.push(variable);
         }
     }
 
     /// Looks up what a value's name means here.
-    pub fn value(&mut self, name: &str, place: Place) -> Read<NodeKind> {
-        if let Some(known) = self.locals.iter_mut().rev().find(|known| known.local.name == name) {
-            known.is_read = true;
-            return Ok(NodeKind::Variable(Owner::Handler(known.local.slot)));
+    pub fn resolve_name(&mut self, name: &str, location: SourceLocation) -> ParseResult<ExprKind> {
+        if let Some(binding) = self.locals.iter_mut().rev().find(|binding| binding.local.name == name) {
+            binding.is_read = true;
+            return Ok(ExprKind::Variable(Storage::Local(binding.local.slot)));
         }
-        let Some(kind) = self.declared.value(name) else { return self.unknown(name, place) };
+        let Some(kind) = self.declared.resolve_global(name) else { return self.fail_unknown_name(name, location) };
         let name = name.to_owned();
         match kind {
-            NodeKind::Variable(Owner::Process(variable)) => {
-                self.needs.a_process = true;
-                self.reads(variable);
+            ExprKind::Variable(Storage::Process(variable)) => {
+                self.needs.own_process = true;
+                self.record_read(variable);
                 match self.region {
-                    Region::First => return fail(place, Problem::FirstOfAnother { name }),
-                    region if region.sees_all() => return fail(place, Problem::WhoseVariable { name }),
+                    Region::Initialiser => return fail(location, Problem::VariableInInitialiser { name }),
+                    region if region.sees_all_processes() => {
+                        return fail(location, Problem::VariableNeedsProcess { name });
+                    }
                     _ => {}
                 }
             }
-            NodeKind::Variable(Owner::Observer(_)) if !self.region.sees_all() => {
-                return fail(place, Problem::Observed { name });
+            ExprKind::Variable(Storage::Observer(_)) if !self.region.sees_all_processes() => {
+                return fail(location, Problem::ObserverOnly { name });
             }
-            NodeKind::Given(Given::Me | Given::Others) => {
-                self.needs.a_process = true;
-                if self.region.sees_all() {
-                    return fail(place, Problem::Nobody { name });
+            ExprKind::BuiltinName(BuiltinName::Me | BuiltinName::Others) => {
+                self.needs.own_process = true;
+                if self.region.sees_all_processes() {
+                    return fail(location, Problem::NoCurrentProcess { name });
                 }
             }
-            NodeKind::Given(Given::Now) => {
+            ExprKind::BuiltinName(BuiltinName::Now) => {
                 self.reads_clock = true;
                 if self.region == Region::Condition {
-                    return fail(place, Problem::ClockInCondition);
+                    return fail(location, Problem::ClockInCondition);
                 }
             }
             _ => {}
@@ -264,21 +266,21 @@ impl<'d> Scope<'d> {
         Ok(kind)
     }
 
-    fn unknown<T>(&self, name: &str, place: Place) -> Read<T> {
-        let locals = self.locals.iter().map(|known| known.local.name.as_str());
-        let near = nearest(name, locals.chain(self.declared.names()));
-        match foreign(name) {
-            Some(instead) => fail(place, Problem::Foreign { word: name.to_owned(), instead }),
-            None => fail(place, Problem::Unknown { of: "variable or word", name: name.to_owned(), near }),
+    fn fail_unknown_name<T>(&self, name: &str, location: SourceLocation) -> ParseResult<T> {
+        let locals = self.locals.iter().map(|binding| binding.local.name.as_str());
+        let near = nearest_name(name, locals.chain(self.declared.names()));
+        match foreign_word_hint(name) {
+            Some(instead) => fail(location, Problem::ForeignWord { word: name.to_owned(), instead }),
+            None => fail(location, Problem::UnknownName { of: "variable or word", name: name.to_owned(), near }),
         }
     }
 
     /// Remarks on names that are set and never read: often a variable is misspelt.
-    pub fn remark_unread(&mut self) {
-        for Known { local, .. } in self.locals.iter().filter(|known| !known.is_read) {
-            let near = nearest(&local.name, self.declared.variables.iter().map(|known| known.name.as_str()));
+    pub fn warn_unread(&mut self) {
+        for Binding { local, .. } in self.locals.iter().filter(|known| !known.is_read) {
+            let near = nearest_name(&local.name, self.declared.variables.iter().map(|known| known.name.as_str()));
             let problem = Problem::NeverRead { name: local.name.clone(), near };
-            self.remarks.push(Mistake { place: local.place, problem });
+            self.warnings.push(Mistake { place: local.location, problem });
         }
     }
 }

@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
-use super::collections::{change_at, set_entry};
+use super::collections::{mutate_at, set_entry};
 use super::datum::Datum;
-use super::interpreter::{Interpreter, Note, Outcome, ProgramEffect, fault};
-use super::mistake::{Place, Problem};
-use super::syntax::{Act, Line, Local, Node, Owner, Target};
+use super::interpreter::{EvalResult, Interpreter, ProgramEffect, TaggedValues, runtime_error};
+use super::mistake::{Problem, SourceLocation};
+use super::syntax::{Expr, Local, Statement, StatementKind, Storage, Target};
 use crate::model::ProcessId;
 
 /// How a block ends.
@@ -19,7 +19,7 @@ pub enum Flow {
 
 impl Flow {
     /// What a function returns that ends like this.
-    pub fn returned(self) -> Datum {
+    pub fn into_return_value(self) -> Datum {
         match self {
             Flow::Return(value) => value,
             _ => Datum::Nothing,
@@ -28,10 +28,10 @@ impl Flow {
 }
 
 impl<'p> Interpreter<'p, '_> {
-    pub fn lines(&mut self, lines: &'p [Line]) -> Outcome<Flow> {
-        for line in lines {
-            self.work(line.place, 1)?;
-            let flow = self.deeper(line.place, |run| run.line(line))?;
+    pub fn exec_block(&mut self, block: &'p [Statement]) -> EvalResult<Flow> {
+        for statement in block {
+            self.spend_fuel(statement.location, 1)?;
+            let flow = self.with_depth_limit(statement.location, |this| this.exec_statement(statement))?;
             if !matches!(flow, Flow::Next) {
                 return Ok(flow);
             }
@@ -39,86 +39,86 @@ impl<'p> Interpreter<'p, '_> {
         Ok(Flow::Next)
     }
 
-    fn line(&mut self, line: &'p Line) -> Outcome<Flow> {
-        let place = line.place;
-        match &line.act {
-            Act::If { arms, otherwise } => {
+    fn exec_statement(&mut self, statement: &'p Statement) -> EvalResult<Flow> {
+        let location = statement.location;
+        match &statement.kind {
+            StatementKind::If { arms, otherwise } => {
                 for (condition, body) in arms {
-                    if self.condition(condition)? {
-                        return self.lines(body);
+                    if self.eval_traced_condition(condition)? {
+                        return self.exec_block(body);
                     }
                 }
-                return self.lines(otherwise);
+                return self.exec_block(otherwise);
             }
-            Act::For { names, over, body } => return self.each(names, over, body),
-            Act::While(condition, body) => {
-                while self.condition(condition)? {
-                    self.work(place, 1)?;
-                    match self.lines(body)? {
+            StatementKind::For { names, iterable, body } => return self.exec_for(names, iterable, body),
+            StatementKind::While(condition, body) => {
+                while self.eval_traced_condition(condition)? {
+                    self.spend_fuel(location, 1)?;
+                    match self.exec_block(body)? {
                         Flow::Break => break,
                         flow @ Flow::Return(_) => return Ok(flow),
                         Flow::Next | Flow::Continue => {}
                     }
                 }
             }
-            Act::Return(value) => {
-                let value = self.optional(value.as_ref())?;
-                self.pass(place, |run| run.written(&value));
+            StatementKind::Return(value) => {
+                let value = self.eval_optional(value.as_ref())?;
+                self.trace_line(location, |this| this.source_text(&value));
                 return Ok(Flow::Return(value));
             }
-            Act::Break => {
-                self.pass(place, |_| String::new());
+            StatementKind::Break => {
+                self.trace_line(location, |_| String::new());
                 return Ok(Flow::Break);
             }
-            Act::Continue => {
-                self.pass(place, |_| String::new());
+            StatementKind::Continue => {
+                self.trace_line(location, |_| String::new());
                 return Ok(Flow::Continue);
             }
-            Act::Pass => self.pass(place, |_| String::new()),
-            Act::Call(value) => {
-                self.value(value)?;
-                self.pass(place, |run| run.after_call(value));
+            StatementKind::Pass => self.trace_line(location, |_| String::new()),
+            StatementKind::Call(value) => {
+                self.eval(value)?;
+                self.trace_line(location, |this| this.call_trace_text(value));
             }
-            Act::Set(targets, value) => self.set(place, targets, value)?,
-            Act::Change(target, operator, value) => {
-                let by = self.value(value)?;
-                let path = self.path(target)?;
-                let mut old = self.read(target.owner, target.name.place, &target.name.name)?;
+            StatementKind::Assign(targets, value) => self.exec_assignment(location, targets, value)?,
+            StatementKind::CompoundAssign(target, operator, value) => {
+                let operand = self.eval(value)?;
+                let path = self.eval_path(target)?;
+                let mut old = self.read_variable(target.storage, target.name.location, &target.name.name)?;
                 for index in &path {
-                    old = self.item(&old, index, target.name.place)?;
+                    old = self.get_item(&old, index, target.name.location)?;
                 }
-                let new = self.combined(*operator, &old, &by, place)?;
+                let new = self.apply_operator(*operator, &old, &operand, location)?;
                 self.assign(target, &path, new)?;
-                self.pass(place, |run| run.shown_target(target));
+                self.trace_line(location, |this| this.target_trace_text(target));
             }
-            Act::Send { .. }
-            | Act::SetTimer { .. }
-            | Act::CancelTimer { .. }
-            | Act::Indicate { .. }
-            | Act::Answer(_) => {
-                self.ask(line)?;
+            StatementKind::Send { .. }
+            | StatementKind::SetTimer { .. }
+            | StatementKind::CancelTimer { .. }
+            | StatementKind::Indicate { .. }
+            | StatementKind::Answer(_) => {
+                self.exec_effect(statement)?;
             }
         }
         Ok(Flow::Next)
     }
 
     /// Works out the condition of a line.
-    fn condition(&mut self, condition: &'p Node) -> Outcome<bool> {
-        let found = self.truth(condition)?;
-        self.pass(condition.place, |_| if found { "true" } else { "false" }.to_owned());
-        Ok(found)
+    fn eval_traced_condition(&mut self, condition: &'p Expr) -> EvalResult<bool> {
+        let holds = self.eval_bool(condition)?;
+        self.trace_line(condition.location, |_| if holds { "true" } else { "false" }.to_owned());
+        Ok(holds)
     }
 
-    fn optional(&mut self, value: Option<&'p Node>) -> Outcome<Datum> {
-        value.map_or(Ok(Datum::Nothing), |value| self.value(value))
+    fn eval_optional(&mut self, value: Option<&'p Expr>) -> EvalResult<Datum> {
+        value.map_or(Ok(Datum::Nothing), |value| self.eval(value))
     }
 
-    fn each(&mut self, names: &'p [Local], over: &'p Node, body: &'p [Line]) -> Outcome<Flow> {
-        for item in self.elements(over)? {
-            self.work(over.place, 1)?;
-            self.pass(over.place, |run| run.written(&item));
-            self.bind(names, item)?;
-            match self.lines(body)? {
+    fn exec_for(&mut self, names: &'p [Local], iterable: &'p Expr, body: &'p [Statement]) -> EvalResult<Flow> {
+        for item in self.eval_elements(iterable)? {
+            self.spend_fuel(iterable.location, 1)?;
+            self.trace_line(iterable.location, |this| this.source_text(&item));
+            self.bind_loop_variables(names, item)?;
+            match self.exec_block(body)? {
                 Flow::Break => break,
                 flow @ Flow::Return(_) => return Ok(flow),
                 Flow::Next | Flow::Continue => {}
@@ -128,131 +128,135 @@ impl<'p> Interpreter<'p, '_> {
     }
 
     /// Gives an element of a loop its name, or its parts their names.
-    pub fn bind(&mut self, names: &'p [Local], item: Datum) -> Outcome<()> {
+    pub fn bind_loop_variables(&mut self, names: &'p [Local], item: Datum) -> EvalResult<()> {
         if let [only] = names {
-            return self.put(Owner::Handler(only.slot), only.place, item);
+            return self.write_variable(Storage::Local(only.slot), only.location, item);
         }
-        let place = names.first().map(|name| name.place).unwrap_or_default();
-        for (name, part) in names.iter().zip(self.unpacked(place, names.len(), &item)?) {
-            self.put(Owner::Handler(name.slot), name.place, part)?;
+        let location = names.first().map(|name| name.location).unwrap_or_default();
+        for (name, part) in names.iter().zip(self.unpack(location, names.len(), &item)?) {
+            self.write_variable(Storage::Local(name.slot), name.location, part)?;
         }
         Ok(())
     }
 
     /// Parts of a list for as many names.
-    fn unpacked(&self, place: Place, wanted: usize, value: &Datum) -> Outcome<Vec<Datum>> {
+    fn unpack(&self, location: SourceLocation, wanted: usize, value: &Datum) -> EvalResult<Vec<Datum>> {
         match value {
             Datum::List(list) if list.items.len() == wanted => Ok(list.items.clone()),
             Datum::List(list) => {
                 let (wanted, given) = (wanted as u64, list.items.len() as u64);
-                fault(place, Problem::Unpacking { wanted, given })
+                runtime_error(location, Problem::Unpacking { wanted, given })
             }
-            other => fault(place, Problem::Kind { wanted: "a list", found: self.described(other) }),
+            other => runtime_error(location, Problem::WrongType { wanted: "a list", found: self.describe(other) }),
         }
     }
 
-    fn set(&mut self, place: Place, targets: &'p [Target], value: &'p Node) -> Outcome<()> {
-        let value = self.value(value)?;
-        let values = if targets.len() == 1 { vec![value] } else { self.unpacked(place, targets.len(), &value)? };
+    fn exec_assignment(&mut self, location: SourceLocation, targets: &'p [Target], value: &'p Expr) -> EvalResult<()> {
+        let value = self.eval(value)?;
+        let values = if targets.len() == 1 { vec![value] } else { self.unpack(location, targets.len(), &value)? };
         for (target, value) in targets.iter().zip(values) {
-            let path = self.path(target)?;
+            let path = self.eval_path(target)?;
             self.assign(target, &path, value)?;
         }
-        self.pass(place, |run| targets.iter().map(|target| run.shown_target(target)).collect::<Vec<_>>().join(", "));
+        self.trace_line(location, |this| {
+            targets.iter().map(|target| this.target_trace_text(target)).collect::<Vec<_>>().join(", ")
+        });
         Ok(())
     }
 
     /// Works out the indices of what is set.
-    pub fn path(&mut self, target: &'p Target) -> Outcome<Vec<Datum>> {
-        target.path.iter().map(|index| self.value(index)).collect()
+    pub fn eval_path(&mut self, target: &'p Target) -> EvalResult<Vec<Datum>> {
+        target.path.iter().map(|index| self.eval(index)).collect()
     }
 
-    fn assign(&mut self, target: &Target, path: &[Datum], value: Datum) -> Outcome<()> {
-        let Some((last, before)) = path.split_last() else { return self.put(target.owner, target.name.place, value) };
-        let words = &self.program.words;
+    fn assign(&mut self, target: &Target, path: &[Datum], value: Datum) -> EvalResult<()> {
+        let Some((last, before)) = path.split_last() else {
+            return self.write_variable(target.storage, target.name.location, value);
+        };
+        let word_table = &self.program.word_table;
         let mut value = Some(value);
-        self.alter(target, |root| {
-            change_at(root, before, words, &mut |object| {
-                set_entry(object, last, value.take().unwrap_or(Datum::Nothing), words).map(|()| Datum::Nothing)
+        self.mutate_variable(target, |root| {
+            mutate_at(root, before, word_table, &mut |object| {
+                set_entry(object, last, value.take().unwrap_or(Datum::Nothing), word_table).map(|()| Datum::Nothing)
             })
         })?;
         Ok(())
     }
 
     /// Sets a variable.
-    fn put(&mut self, owner: Owner, place: Place, value: Datum) -> Outcome<()> {
-        self.work(place, value.size() / 8)?;
-        let is_durable = self.is_durable(owner);
-        if let Owner::Handler(slot) = owner {
-            if let Some(local) = self.locals.get_mut(self.base + usize::from(slot)) {
+    fn write_variable(&mut self, storage: Storage, location: SourceLocation, value: Datum) -> EvalResult<()> {
+        self.spend_fuel(location, value.size() / 8)?;
+        let is_durable = self.is_durable(storage);
+        if let Storage::Local(slot) = storage {
+            if let Some(local) = self.locals.get_mut(self.frame_base + usize::from(slot)) {
                 *local = Some(value);
             }
-        } else if let Some(known) = self.known(owner) {
-            let is_new = is_durable && *known != value;
-            *known = value;
-            self.unsaved |= is_new;
+        } else if let Some(variable) = self.variable_mut(storage) {
+            let is_new = is_durable && *variable != value;
+            *variable = value;
+            self.has_unsaved_changes |= is_new;
         }
         Ok(())
     }
 
     /// Changes a variable in its place. Nobody else holds it meanwhile, so its parts need not be copied.
-    pub fn alter(
+    pub fn mutate_variable(
         &mut self,
         target: &Target,
         change: impl FnOnce(&mut Datum) -> Result<Datum, Problem>,
-    ) -> Outcome<Datum> {
-        let (place, owner) = (target.name.place, target.owner);
-        let mut value = self.read(owner, place, &target.name.name)?;
-        self.work(place, value.size() / 8)?;
-        let before = self.is_durable(owner).then(|| value.clone());
-        if let Some(known) = self.known(owner) {
-            *known = Datum::Nothing;
+    ) -> EvalResult<Datum> {
+        let (location, storage) = (target.name.location, target.storage);
+        let mut value = self.read_variable(storage, location, &target.name.name)?;
+        self.spend_fuel(location, value.size() / 8)?;
+        let before = self.is_durable(storage).then(|| value.clone());
+        if let Some(variable) = self.variable_mut(storage) {
+            *variable = Datum::Nothing;
         }
-        let found = change(&mut value);
-        self.unsaved |= before.is_some_and(|before| before != value);
-        if let Some(known) = self.known(owner) {
-            *known = value;
+        let result = change(&mut value);
+        self.has_unsaved_changes |= before.is_some_and(|before| before != value);
+        if let Some(variable) = self.variable_mut(storage) {
+            *variable = value;
         }
-        found.or_else(|problem| fault(place, problem))
+        result.or_else(|problem| runtime_error(location, problem))
     }
 
     /// Variable that has a value already.
-    fn known(&mut self, owner: Owner) -> Option<&mut Datum> {
-        match owner {
-            Owner::Handler(slot) => self.locals.get_mut(self.base + usize::from(slot))?.as_mut(),
-            Owner::Process(variable) => self.variables.get_mut(usize::from(variable)),
-            Owner::Observer(variable) => self.observed.get_mut(usize::from(variable)),
-            Owner::Unknown => None,
+    fn variable_mut(&mut self, storage: Storage) -> Option<&mut Datum> {
+        match storage {
+            Storage::Local(slot) => self.locals.get_mut(self.frame_base + usize::from(slot))?.as_mut(),
+            Storage::Process(variable) => self.variables.get_mut(usize::from(variable)),
+            Storage::Observer(variable) => self.observer_variables.get_mut(usize::from(variable)),
+            Storage::Unresolved => None,
         }
     }
 
-    fn is_durable(&self, owner: Owner) -> bool {
-        let Owner::Process(variable) = owner else { return false };
-        self.program.variables.get(usize::from(variable)).is_some_and(|known| known.durable)
+    fn is_durable(&self, storage: Storage) -> bool {
+        let Storage::Process(variable) = storage else { return false };
+        self.program.variables.get(usize::from(variable)).is_some_and(|declaration| declaration.durable)
     }
 
     /// Variable with its value, for the lines of a step.
-    fn shown_target(&self, target: &Target) -> String {
-        let value = self.read(target.owner, target.name.place, &target.name.name);
-        value.map_or(String::new(), |value| format!("{} = {}", target.name.name, self.written(&value)))
+    fn target_trace_text(&self, target: &Target) -> String {
+        let value = self.read_variable(target.storage, target.name.location, &target.name.name);
+        value.map_or(String::new(), |value| format!("{} = {}", target.name.name, self.source_text(&value)))
     }
 
-    fn after_call(&self, value: &Node) -> String {
+    fn call_trace_text(&self, value: &Expr) -> String {
         match &value.kind {
-            super::syntax::NodeKind::ChangeMethod(target, ..) => self.shown_target(target),
+            super::syntax::ExprKind::MutatingMethod(target, ..) => self.target_trace_text(target),
             _ => String::new(),
         }
     }
 
     /// Runs a line that asks for something outside the process.
-    fn ask(&mut self, line: &'p Line) -> Outcome<()> {
-        let place = line.place;
-        match &line.act {
-            Act::Send { kind, fields, to, .. } => {
-                let fields = self.all(fields)?;
-                let message = Rc::new(Note { kind: *kind, fields });
-                let receivers = self.receivers(to)?;
-                self.pass(place, |_| {
+    fn exec_effect(&mut self, statement: &'p Statement) -> EvalResult<()> {
+        let location = statement.location;
+        match &statement.kind {
+            StatementKind::Send { kind, fields, to, .. } => {
+                let fields = self.eval_all(fields)?;
+                let message = Rc::new(TaggedValues { kind: *kind, fields });
+                let receivers = self.eval_receivers(to)?;
+                self.trace_line(location, |_| {
                     let names: Vec<String> = receivers.iter().map(ToString::to_string).collect();
                     if names.is_empty() {
                         "to nobody (never to itself)".to_owned()
@@ -261,67 +265,81 @@ impl<'p> Interpreter<'p, '_> {
                     }
                 });
                 if !receivers.is_empty() {
-                    self.save()?;
+                    self.save_durable()?;
                 }
                 for to in receivers {
-                    self.push_effect(place, ProgramEffect::Send { to, message: message.clone(), line: place.line })?;
+                    self.push_effect(
+                        location,
+                        ProgramEffect::Send { to, message: message.clone(), line: location.line },
+                    )?;
                 }
                 Ok(())
             }
-            Act::SetTimer { key, after, .. } => {
-                let micros = match self.value(after)? {
+            StatementKind::SetTimer { key, after, .. } => {
+                let micros = match self.eval(after)? {
                     Datum::Number(micros @ 0..) => micros.unsigned_abs(),
                     other => {
-                        let found = self.described(&other);
-                        return fault(after.place, Problem::Kind { wanted: "a time, such as 20 ms,", found });
+                        let found = self.describe(&other);
+                        return runtime_error(
+                            after.location,
+                            Problem::WrongType { wanted: "a time, such as 20 ms,", found },
+                        );
                     }
                 };
-                self.pass(place, |_| format!("{} ms", micros / crate::model::MILLISECOND));
-                self.push_effect(place, ProgramEffect::SetTimer { timer: *key, micros })
+                self.trace_line(location, |_| format!("{} ms", micros / crate::model::MILLISECOND));
+                self.push_effect(location, ProgramEffect::SetTimer { timer: *key, micros })
             }
-            Act::CancelTimer { key, .. } => {
-                self.pass(place, |_| String::new());
-                self.push_effect(place, ProgramEffect::CancelTimer { timer: *key })
+            StatementKind::CancelTimer { key, .. } => {
+                self.trace_line(location, |_| String::new());
+                self.push_effect(location, ProgramEffect::CancelTimer { timer: *key })
             }
-            Act::Indicate { kind, fields, .. } => {
-                let fields = self.all(fields)?;
-                self.pass(place, |run| fields.iter().map(|field| run.written(field)).collect::<Vec<_>>().join(", "));
-                self.save()?;
-                self.push_effect(place, ProgramEffect::Indicate(Note { kind: *kind, fields }))
+            StatementKind::Indicate { kind, fields, .. } => {
+                let fields = self.eval_all(fields)?;
+                self.trace_line(location, |this| {
+                    fields.iter().map(|field| this.source_text(field)).collect::<Vec<_>>().join(", ")
+                });
+                self.save_durable()?;
+                self.push_effect(location, ProgramEffect::Indicate(TaggedValues { kind: *kind, fields }))
             }
-            Act::Answer(value) => {
-                let value = self.optional(value.as_ref())?;
-                self.pass(place, |run| run.written(&value));
-                self.save()?;
-                self.push_effect(place, ProgramEffect::Answer(value))
+            StatementKind::Answer(value) => {
+                let value = self.eval_optional(value.as_ref())?;
+                self.trace_line(location, |this| this.source_text(&value));
+                self.save_durable()?;
+                self.push_effect(location, ProgramEffect::Answer(value))
             }
             _ => Ok(()),
         }
     }
 
     /// Processes that get a message: all that are named, but for the sender.
-    fn receivers(&mut self, to: &'p Node) -> Outcome<Vec<ProcessId>> {
-        let value = self.value(to)?;
+    fn eval_receivers(&mut self, to: &'p Expr) -> EvalResult<Vec<ProcessId>> {
+        let value = self.eval(to)?;
         let named = match &value {
             Datum::Process(_) => vec![value],
             _ => match value.elements() {
                 Some(elements) => elements,
                 None => {
-                    let found = self.described(&value);
-                    return fault(to.place, Problem::Kind { wanted: "a process, or a set of processes,", found });
+                    let found = self.describe(&value);
+                    return runtime_error(
+                        to.location,
+                        Problem::WrongType { wanted: "a process, or a set of processes,", found },
+                    );
                 }
             },
         };
         let mut receivers = Vec::with_capacity(named.len());
         for receiver in &named {
             match receiver {
-                Datum::Process(process) if process.0 >= self.around.count() => {
-                    return fault(to.place, Problem::NoProcess { process: process.letter() });
+                Datum::Process(process) if process.0 >= self.environment.process_count() => {
+                    return runtime_error(to.location, Problem::NoProcess { process: process.letter() });
                 }
-                Datum::Process(process) if Some(*process) == self.around.me() => {}
+                Datum::Process(process) if Some(*process) == self.environment.me() => {}
                 Datum::Process(process) => receivers.push(*process),
                 other => {
-                    return fault(to.place, Problem::Kind { wanted: "a process", found: self.described(other) });
+                    return runtime_error(
+                        to.location,
+                        Problem::WrongType { wanted: "a process", found: self.describe(other) },
+                    );
                 }
             }
         }

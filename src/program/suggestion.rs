@@ -1,21 +1,21 @@
 //! Suggestion for a misspelt name.
 
 /// Known name that is nearest to this one, if it is near enough to be meant.
-pub fn nearest<'a>(name: &str, known: impl IntoIterator<Item = &'a str>) -> Option<String> {
-    let allowed = match name.chars().count() {
+pub fn nearest_name<'a>(name: &str, known: impl IntoIterator<Item = &'a str>) -> Option<String> {
+    let max_distance = match name.chars().count() {
         0..=2 => 1,
         3..=5 => 2,
         _ => 3,
     };
     let distances =
-        known.into_iter().map(|known| (distance(&name.to_ascii_lowercase(), &known.to_ascii_lowercase()), known));
+        known.into_iter().map(|known| (edit_distance(&name.to_ascii_lowercase(), &known.to_ascii_lowercase()), known));
     // A name of which no letter stays is another name.
-    let near = distances.filter(|(distance, known)| *distance <= allowed && *distance < known.chars().count());
+    let near = distances.filter(|(distance, known)| *distance <= max_distance && *distance < known.chars().count());
     near.min().map(|(_, known)| known.to_owned())
 }
 
 /// Number of letters that are added, removed, replaced, or swapped with their neighbour, to get from one word to the other.
-fn distance(from: &str, to: &str) -> usize {
+fn edit_distance(from: &str, to: &str) -> usize {
     let to: Vec<char> = to.chars().take(40).collect();
     let mut before_last = Vec::new();
     let mut last: Vec<usize> = (0..=to.len()).collect();
@@ -43,10 +43,10 @@ mod tests {
     #[test]
     fn a_misspelt_name_is_found_and_a_different_one_is_not() {
         let known = ["idle", "wanted", "held", "REQUEST"];
-        assert_eq!(nearest("hold", known).as_deref(), Some("held"));
-        assert_eq!(nearest("REQEUST", known).as_deref(), Some("REQUEST"));
-        assert_eq!(nearest("request", known).as_deref(), Some("REQUEST"));
-        assert_eq!(nearest("zebra", known), None);
-        assert_eq!(nearest("x", ["y"]), None);
+        assert_eq!(nearest_name("hold", known).as_deref(), Some("held"));
+        assert_eq!(nearest_name("REQEUST", known).as_deref(), Some("REQUEST"));
+        assert_eq!(nearest_name("request", known).as_deref(), Some("REQUEST"));
+        assert_eq!(nearest_name("zebra", known), None);
+        assert_eq!(nearest_name("x", ["y"]), None);
     }
 }

@@ -3,8 +3,8 @@
 //! The reader makes them with names as they are written. `names.rs` then looks up what each name means, and writes that beside it.
 
 use super::datum::Datum;
-use super::mistake::{Mistake, Place};
-use super::phrases::{Builtin, ChangingMethod, ClientsObject, Comparison, Given, Look, Operator, ReadingMethod};
+use super::mistake::{Mistake, SourceLocation};
+use super::phrases::{Builtin, BuiltinName, ClientsObject, Comparison, Look, MutatingMethod, Operator, ReadMethod};
 use crate::model::{FailureModel, LinkGuarantee, Synchrony};
 
 /// Program whose names are all known.
@@ -15,14 +15,14 @@ pub struct Program {
     /// Purpose in one sentence; empty if none is given.
     pub purpose: String,
     /// Number of processes at first; 0 if the program does not say.
-    pub processes: u16,
+    pub process_count: u16,
     pub assumptions: Assumptions,
     pub parameters: Vec<ParameterDeclaration>,
     pub variables: Vec<VariableDeclaration>,
     /// Variables of the observer.
-    pub observed: Vec<VariableDeclaration>,
+    pub observer_variables: Vec<VariableDeclaration>,
     /// Words that variables can be. The [`Datum::Word`] of each is its place here.
-    pub words: Vec<String>,
+    pub word_table: Vec<String>,
     pub start: Option<Handler>,
     pub recover: Option<Handler>,
     pub requests: Vec<RequestHandler>,
@@ -31,10 +31,10 @@ pub struct Program {
     pub rules: Vec<Handler>,
     pub functions: Vec<Function>,
     pub observer: Option<Handler>,
-    pub promises: Vec<Promise>,
-    pub clients_see: Option<(ClientsObject, Option<i64>, Place)>,
+    pub properties: Vec<PropertyDeclaration>,
+    pub clients_object: Option<(ClientsObject, Option<i64>, SourceLocation)>,
     /// Words with their looks.
-    pub looks: Vec<(Name, Look)>,
+    pub role_styles: Vec<(Name, Look)>,
     /// Names of what the program indicates.
     pub indications: Vec<String>,
     /// Whether a process reads its clock.
@@ -42,7 +42,7 @@ pub struct Program {
     /// Whether a random number can reach more than the time of a timer.
     pub random_reaches_state: bool,
     /// What looks like a mistake and is none, such as a name that is never used.
-    pub remarks: Vec<Mistake>,
+    pub warnings: Vec<Mistake>,
 }
 
 /// What an algorithm takes for granted; `None` where its program does not say.
@@ -57,7 +57,7 @@ pub struct Assumptions {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Name {
     pub name: String,
-    pub place: Place,
+    pub location: SourceLocation,
 }
 
 /// Parameter: a whole number with its range, in microseconds if it has a unit.
@@ -81,24 +81,24 @@ impl ParameterDeclaration {
 pub struct VariableDeclaration {
     pub name: Name,
     pub durable: bool,
-    /// Words that it can be, by their places in [`Program::words`]; empty if it can be anything.
-    pub words: Vec<u16>,
-    pub first: Node,
+    /// Words that it can be, by their places in [`Program::word_table`]; empty if it can be anything.
+    pub allowed_words: Vec<u16>,
+    pub initial: Expr,
     /// Number of local names in its first value.
-    pub locals: u16,
+    pub local_count: u16,
 }
 
 /// What is done upon an event.
 #[derive(Clone, Debug, Default)]
 pub struct Handler {
-    pub place: Place,
+    pub location: SourceLocation,
     /// Names for what the event brings.
-    pub brings: Vec<Local>,
+    pub parameters: Vec<Local>,
     /// Condition after `when`. Without one the event is always handled.
-    pub condition: Option<Node>,
-    pub body: Vec<Line>,
+    pub condition: Option<Expr>,
+    pub body: Vec<Statement>,
     /// Number of local names.
-    pub locals: u16,
+    pub local_count: u16,
 }
 
 #[derive(Clone, Debug)]
@@ -107,7 +107,7 @@ pub struct RequestHandler {
     /// Name of its number, with the range.
     pub argument: Option<(String, u32, u32)>,
     /// Condition as it is written; empty if there is none.
-    pub only_when: String,
+    pub guard_text: String,
     pub handler: Handler,
 }
 
@@ -117,10 +117,10 @@ pub struct MessageHandler {
     /// Names of the fields; the handler has them first, then perhaps the sender.
     pub fields: Vec<String>,
     /// Condition as it is written; empty if there is none.
-    pub only_when: String,
+    pub guard_text: String,
     pub handler: Handler,
     /// Whether it is only ever sent back to somebody whose message has just arrived.
-    pub is_answer: bool,
+    pub is_reply: bool,
 }
 
 #[derive(Clone, Debug)]
@@ -136,53 +136,53 @@ pub struct Function {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum PromiseKind {
+pub enum TemporalOperator {
     Always,
     Eventually,
 }
 
 /// Property that the algorithm promises.
 #[derive(Clone, Debug)]
-pub struct Promise {
-    pub kind: PromiseKind,
+pub struct PropertyDeclaration {
+    pub kind: TemporalOperator,
     pub name: Name,
-    pub condition: Node,
+    pub condition: Expr,
     /// Condition as it is written, on one line.
-    pub written: String,
-    pub locals: u16,
+    pub condition_text: String,
+    pub local_count: u16,
     /// Variables of the processes that it reads, by their places.
-    pub reads: Vec<u16>,
+    pub variables_read: Vec<u16>,
 }
 
 /// Name that belongs to a handler, with its place among the handler's values.
 #[derive(Clone, Debug, Default)]
 pub struct Local {
     pub name: String,
-    pub place: Place,
+    pub location: SourceLocation,
     pub slot: u16,
 }
 
 /// Line of a handler.
 #[derive(Clone, Debug)]
-pub struct Line {
-    pub place: Place,
-    pub act: Act,
+pub struct Statement {
+    pub location: SourceLocation,
+    pub kind: StatementKind,
 }
 
 #[derive(Clone, Debug)]
-pub enum Act {
-    Set(Vec<Target>, Node),
-    Change(Target, Operator, Node),
-    Send { message: Name, kind: u16, fields: Vec<Node>, to: Node },
-    SetTimer { timer: Name, key: u16, after: Node },
+pub enum StatementKind {
+    Assign(Vec<Target>, Expr),
+    CompoundAssign(Target, Operator, Expr),
+    Send { message: Name, kind: u16, fields: Vec<Expr>, to: Expr },
+    SetTimer { timer: Name, key: u16, after: Expr },
     CancelTimer { timer: Name, key: u16 },
-    Indicate { name: Name, kind: u16, fields: Vec<Node> },
-    Answer(Option<Node>),
-    Call(Node),
-    If { arms: Vec<(Node, Vec<Line>)>, otherwise: Vec<Line> },
-    For { names: Vec<Local>, over: Node, body: Vec<Line> },
-    While(Node, Vec<Line>),
-    Return(Option<Node>),
+    Indicate { name: Name, kind: u16, fields: Vec<Expr> },
+    Answer(Option<Expr>),
+    Call(Expr),
+    If { arms: Vec<(Expr, Vec<Statement>)>, otherwise: Vec<Statement> },
+    For { names: Vec<Local>, iterable: Expr, body: Vec<Statement> },
+    While(Expr, Vec<Statement>),
+    Return(Option<Expr>),
     Break,
     Continue,
     Pass,
@@ -192,55 +192,55 @@ pub enum Act {
 #[derive(Clone, Debug)]
 pub struct Target {
     pub name: Name,
-    pub owner: Owner,
+    pub storage: Storage,
     /// Indices, from the outside in.
-    pub path: Vec<Node>,
+    pub path: Vec<Expr>,
 }
 
 /// Who has a variable, with its place there.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Owner {
-    Unknown,
-    Handler(u16),
+pub enum Storage {
+    Unresolved,
+    Local(u16),
     Process(u16),
     Observer(u16),
 }
 
 /// Expression: a node of the syntax tree.
 #[derive(Clone, Debug)]
-pub struct Node {
-    pub place: Place,
-    pub kind: NodeKind,
+pub struct Expr {
+    pub location: SourceLocation,
+    pub kind: ExprKind,
 }
 
 #[derive(Clone, Debug)]
-pub enum NodeKind {
+pub enum ExprKind {
     Constant(Datum),
     /// Name that is not looked up yet.
     Name(String),
-    Variable(Owner),
+    Variable(Storage),
     Parameter(u16),
-    Given(Given),
+    BuiltinName(BuiltinName),
     /// Variable of a process, in a property.
-    Of(Box<Node>, Name, u16),
-    Not(Box<Node>),
-    Negative(Box<Node>),
-    All(Vec<Node>),
-    Any(Vec<Node>),
-    Compare(Box<Node>, Vec<(Comparison, Node)>),
-    Combine(Box<Node>, Vec<(Operator, Node)>),
+    ProcessVariable(Box<Expr>, Name, u16),
+    Not(Box<Expr>),
+    Negate(Box<Expr>),
+    And(Vec<Expr>),
+    Or(Vec<Expr>),
+    Compare(Box<Expr>, Vec<(Comparison, Expr)>),
+    Binary(Box<Expr>, Vec<(Operator, Expr)>),
     /// Condition, value where it is true, value where it is false.
-    Choice(Box<[Node; 3]>),
-    List(Vec<Node>),
-    Set(Vec<Node>),
-    Map(Vec<(Node, Node)>),
+    Conditional(Box<[Expr; 3]>),
+    List(Vec<Expr>),
+    Set(Vec<Expr>),
+    Map(Vec<(Expr, Expr)>),
     Comprehension(Box<Comprehension>),
-    Item(Box<Node>, Box<Node>),
-    Slice(Box<Node>, Option<Box<Node>>, Option<Box<Node>>),
-    Builtin(Builtin, Vec<Node>),
-    Call(Name, u16, Vec<Node>),
-    ReadMethod(Box<Node>, ReadingMethod, Vec<Node>),
-    ChangeMethod(Box<Target>, ChangingMethod, Vec<Node>),
+    Index(Box<Expr>, Box<Expr>),
+    Slice(Box<Expr>, Option<Box<Expr>>, Option<Box<Expr>>),
+    BuiltinCall(Builtin, Vec<Expr>),
+    Call(Name, u16, Vec<Expr>),
+    ReadMethod(Box<Expr>, ReadMethod, Vec<Expr>),
+    MutatingMethod(Box<Target>, MutatingMethod, Vec<Expr>),
 }
 
 /// Comprehension, or what stands alone in the brackets of `any`, `all`, `count` and the like.
@@ -248,8 +248,8 @@ pub enum NodeKind {
 pub struct Comprehension {
     pub form: CollectionForm,
     /// Key of a map's entry.
-    pub key: Option<Node>,
-    pub value: Node,
+    pub key: Option<Expr>,
+    pub value: Expr,
     pub loops: Vec<ComprehensionLoop>,
 }
 
@@ -263,6 +263,6 @@ pub enum CollectionForm {
 #[derive(Clone, Debug)]
 pub struct ComprehensionLoop {
     pub names: Vec<Local>,
-    pub over: Node,
-    pub conditions: Vec<Node>,
+    pub iterable: Expr,
+    pub conditions: Vec<Expr>,
 }

@@ -1,148 +1,153 @@
 //! Reader of values: operators, from the weakest to the strongest.
 
-use super::cursor::{Cursor, Read, fail};
+use super::cursor::{Cursor, ParseResult, fail};
 use super::datum::Datum;
 use super::lexer::Token;
-use super::limits::MAX_PARTS;
+use super::limits::MAX_POSTFIX_CHAIN;
 use super::mistake::Problem;
-use super::phrases::{COMPARISONS, Comparison, OPERATORS, foreign, meaning};
-use super::syntax::{Node, NodeKind};
+use super::phrases::{COMPARISONS, Comparison, OPERATORS, foreign_word_hint, look_up};
+use super::syntax::{Expr, ExprKind};
 
 impl Cursor<'_, '_> {
-    pub fn value(&mut self) -> Read<Node> {
-        self.nested(|cursor| {
-            let value = cursor.any()?;
-            let place = cursor.place();
-            if !cursor.take("if") {
+    pub fn parse_expr(&mut self) -> ParseResult<Expr> {
+        self.parse_nested(|cursor| {
+            let value = cursor.parse_or()?;
+            let location = cursor.location();
+            if !cursor.eat("if") {
                 return Ok(value);
             }
-            let condition = cursor.any()?;
+            let condition = cursor.parse_or()?;
             cursor.expect("else")?;
-            let otherwise = cursor.value()?;
-            Ok(Node { place, kind: NodeKind::Choice(Box::new([condition, value, otherwise])) })
+            let otherwise = cursor.parse_expr()?;
+            Ok(Expr { location, kind: ExprKind::Conditional(Box::new([condition, value, otherwise])) })
         })
     }
 
     /// Reads values with commas between them: more than one are a list.
-    pub fn values(&mut self) -> Read<Node> {
-        let first = self.value()?;
-        if self.peek() != Some(Token::Sign(",")) {
+    pub fn parse_expr_list(&mut self) -> ParseResult<Expr> {
+        let first = self.parse_expr()?;
+        if self.peek() != Some(Token::Punct(",")) {
             return Ok(first);
         }
-        let (place, mut items) = (first.place, vec![first]);
-        while self.take(",") && !self.is_done() {
-            items.push(self.value()?);
+        let (location, mut items) = (first.location, vec![first]);
+        while self.eat(",") && !self.is_at_end() {
+            items.push(self.parse_expr()?);
         }
-        Ok(Node { place, kind: NodeKind::List(items) })
+        Ok(Expr { location, kind: ExprKind::List(items) })
     }
 
-    pub fn any(&mut self) -> Read<Node> {
-        self.joined("or", Self::all, NodeKind::Any)
+    pub fn parse_or(&mut self) -> ParseResult<Expr> {
+        self.parse_chain("or", Self::parse_and, ExprKind::Or)
     }
 
-    fn all(&mut self) -> Read<Node> {
-        self.joined("and", Self::negation, NodeKind::All)
+    fn parse_and(&mut self) -> ParseResult<Expr> {
+        self.parse_chain("and", Self::parse_not, ExprKind::And)
     }
 
-    fn joined(&mut self, word: &str, read: fn(&mut Self) -> Read<Node>, kind: fn(Vec<Node>) -> NodeKind) -> Read<Node> {
-        let first = read(self)?;
+    fn parse_chain(
+        &mut self,
+        word: &str,
+        parse_operand: fn(&mut Self) -> ParseResult<Expr>,
+        kind: fn(Vec<Expr>) -> ExprKind,
+    ) -> ParseResult<Expr> {
+        let first = parse_operand(self)?;
         if self.peek() != Some(Token::Name(word)) {
             return Ok(first);
         }
-        let (place, mut parts) = (first.place, vec![first]);
-        while self.take(word) {
-            parts.push(read(self)?);
+        let (location, mut parts) = (first.location, vec![first]);
+        while self.eat(word) {
+            parts.push(parse_operand(self)?);
         }
-        Ok(Node { place, kind: kind(parts) })
+        Ok(Expr { location, kind: kind(parts) })
     }
 
-    fn negation(&mut self) -> Read<Node> {
-        let place = self.place();
-        if self.take("not") {
-            let inner = self.nested(Self::negation)?;
-            return Ok(Node { place, kind: NodeKind::Not(Box::new(inner)) });
+    fn parse_not(&mut self) -> ParseResult<Expr> {
+        let location = self.location();
+        if self.eat("not") {
+            let inner = self.parse_nested(Self::parse_not)?;
+            return Ok(Expr { location, kind: ExprKind::Not(Box::new(inner)) });
         }
-        self.comparison()
+        self.parse_comparison()
     }
 
-    fn comparison(&mut self) -> Read<Node> {
-        let first = self.combination(0)?;
+    fn parse_comparison(&mut self) -> ParseResult<Expr> {
+        let first = self.parse_binary(0)?;
         let mut rest = Vec::new();
         loop {
             let comparison = match (self.peek(), self.peek_at(1)) {
                 (Some(Token::Name("not")), Some(Token::Name("in"))) => {
-                    self.next += 1;
+                    self.next_index += 1;
                     Comparison::NotIn
                 }
-                (Some(Token::Name(sign) | Token::Sign(sign)), _) => match meaning(sign, COMPARISONS) {
+                (Some(Token::Name(sign) | Token::Punct(sign)), _) => match look_up(sign, COMPARISONS) {
                     Ok(comparison) => comparison,
                     Err(_) => break,
                 },
                 _ => break,
             };
-            self.next += 1;
-            rest.push((comparison, self.combination(0)?));
+            self.next_index += 1;
+            rest.push((comparison, self.parse_binary(0)?));
         }
         if rest.is_empty() {
             return Ok(first);
         }
-        Ok(Node { place: first.place, kind: NodeKind::Compare(Box::new(first), rest) })
+        Ok(Expr { location: first.location, kind: ExprKind::Compare(Box::new(first), rest) })
     }
 
     /// Reads operators that bind at least this strongly.
-    fn combination(&mut self, strength: usize) -> Read<Node> {
-        let Some(operators) = OPERATORS.get(strength) else { return self.negative() };
-        let first = self.combination(strength + 1)?;
+    fn parse_binary(&mut self, precedence: usize) -> ParseResult<Expr> {
+        let Some(operators) = OPERATORS.get(precedence) else { return self.parse_unary_minus() };
+        let first = self.parse_binary(precedence + 1)?;
         let mut rest = Vec::new();
-        while let Some(Token::Sign(sign)) = self.peek() {
-            let Ok(operator) = meaning(sign, operators) else { break };
-            self.next += 1;
-            rest.push((operator, self.combination(strength + 1)?));
+        while let Some(Token::Punct(sign)) = self.peek() {
+            let Ok(operator) = look_up(sign, operators) else { break };
+            self.next_index += 1;
+            rest.push((operator, self.parse_binary(precedence + 1)?));
         }
         if rest.is_empty() {
             return Ok(first);
         }
-        Ok(Node { place: first.place, kind: NodeKind::Combine(Box::new(first), rest) })
+        Ok(Expr { location: first.location, kind: ExprKind::Binary(Box::new(first), rest) })
     }
 
-    fn negative(&mut self) -> Read<Node> {
-        let place = self.place();
-        if !self.take("-") {
-            return self.parts();
+    fn parse_unary_minus(&mut self) -> ParseResult<Expr> {
+        let location = self.location();
+        if !self.eat("-") {
+            return self.parse_postfix();
         }
-        let inner = self.nested(Self::negative)?;
+        let inner = self.parse_nested(Self::parse_unary_minus)?;
         let kind = match inner.kind {
-            NodeKind::Constant(Datum::Number(number)) => NodeKind::Constant(Datum::Number(-number)),
-            _ => NodeKind::Negative(Box::new(inner)),
+            ExprKind::Constant(Datum::Number(number)) => ExprKind::Constant(Datum::Number(-number)),
+            _ => ExprKind::Negate(Box::new(inner)),
         };
-        Ok(Node { place, kind })
+        Ok(Expr { location, kind })
     }
 
     /// Reads a value with its indices, parts and methods.
-    fn parts(&mut self) -> Read<Node> {
-        let mut value = self.atom()?;
+    fn parse_postfix(&mut self) -> ParseResult<Expr> {
+        let mut value = self.parse_atom()?;
         let mut count = 0;
         loop {
-            let place = self.place();
-            if self.take("[") {
-                value = Node { place: value.place, kind: self.index(value)? };
-            } else if self.take(".") {
-                let name = self.name("the name of a variable or a method")?;
-                if matches!(&value.kind, NodeKind::Name(object) if object == "self") {
-                    let instead = foreign("self").unwrap_or_default();
-                    return fail(value.place, Problem::Foreign { word: "self".to_owned(), instead });
+            let location = self.location();
+            if self.eat("[") {
+                value = Expr { location: value.location, kind: self.parse_subscript(value)? };
+            } else if self.eat(".") {
+                let name = self.expect_name("the name of a variable or a method")?;
+                if matches!(&value.kind, ExprKind::Name(object) if object == "self") {
+                    let instead = foreign_word_hint("self").unwrap_or_default();
+                    return fail(value.location, Problem::ForeignWord { word: "self".to_owned(), instead });
                 }
-                value = if self.take("(") {
-                    self.method(value, &name)?
+                value = if self.eat("(") {
+                    self.parse_method_call(value, &name)?
                 } else {
-                    Node { place: value.place, kind: NodeKind::Of(Box::new(value), name, u16::MAX) }
+                    Expr { location: value.location, kind: ExprKind::ProcessVariable(Box::new(value), name, u16::MAX) }
                 };
             } else {
                 return Ok(value);
             }
             count += 1;
-            if count > MAX_PARTS {
-                return fail(place, Problem::Nested);
+            if count > MAX_POSTFIX_CHAIN {
+                return fail(location, Problem::NestedTooDeeply);
             }
         }
     }

@@ -11,7 +11,7 @@ use super::settings::parameter_values;
 use super::words::{InternedNames, ProgramIndication};
 use crate::history::OperationKind;
 use crate::model::{Badge, IndicationKind, ProcessId, ProcessSummary, ReplyVerdict, Role, Value, Variable};
-use crate::program::{Datum, Interpreter, Note, Outcome, Passage, Program, ProgramEffect};
+use crate::program::{Datum, EvalResult, Interpreter, LineTrace, Program, ProgramEffect, TaggedValues};
 use crate::sim::{
     AlgorithmFacts, ClientResponse, DynAlgorithm, DynGlobalState, DynValue, Effect, Evidence, ExecutedStep,
     FirstViolation, HandlerEffects, HandlerEnv, Holdings, IgnoredEvent, LivenessProgress, LocalEnv, Plan, ProcessStep,
@@ -37,7 +37,7 @@ pub fn add_fuel_used(steps: u32) {
 pub enum HandlerCall<'a> {
     /// Start, or with a stored record the recovery.
     StartOrRecover(Option<&'a [Datum]>),
-    Message(ProcessId, &'a Note),
+    Message(ProcessId, &'a TaggedValues),
     Timer(u32),
     Request(u8, u32),
 }
@@ -97,8 +97,8 @@ impl ProgramAlgorithm {
         let mut interpreter = Interpreter::new(program, &mut surroundings, &mut state.variables, &mut observed);
         let outcome = call_handler(program, event, &mut interpreter);
         let (program_effects, lines) =
-            (std::mem::take(&mut interpreter.effects), std::mem::take(&mut interpreter.lines));
-        add_fuel_used(interpreter.steps);
+            (std::mem::take(&mut interpreter.effects), std::mem::take(&mut interpreter.executed_lines));
+        add_fuel_used(interpreter.fuel_used);
         effects.draws = surroundings.draws;
         let step = |line: u16| self.line_labels.get(usize::from(line).checked_sub(1)?).copied();
         let steps =
@@ -135,10 +135,10 @@ impl ProgramAlgorithm {
     }
 
     /// Verdict of an answer that says nothing but yes or no.
-    fn verdict_of(&self, message: &Note) -> Option<ReplyVerdict> {
-        let is_answer = self.program().messages.get(usize::from(message.kind)).is_some_and(|known| known.is_answer);
+    fn verdict_of(&self, message: &TaggedValues) -> Option<ReplyVerdict> {
+        let is_answer = self.program().messages.get(usize::from(message.kind)).is_some_and(|known| known.is_reply);
         let mut truths = message.fields.iter().filter_map(|field| match field {
-            Datum::Truth(truth) => Some(*truth),
+            Datum::Bool(truth) => Some(*truth),
             _ => None,
         });
         let verdict = truths.next().filter(|_| is_answer)?;
@@ -151,13 +151,13 @@ fn call_handler<'p>(
     program: &'p Program,
     event: &HandlerCall<'_>,
     interpreter: &mut Interpreter<'p, '_>,
-) -> Outcome<bool> {
+) -> EvalResult<bool> {
     match event {
-        HandlerCall::StartOrRecover(stored) => interpreter.begin(*stored).map(|()| true),
+        HandlerCall::StartOrRecover(stored) => interpreter.start_or_recover(*stored).map(|()| true),
         HandlerCall::Message(from, note) => match program.messages.get(usize::from(note.kind)) {
             Some(message) => {
                 let mut arguments = note.fields.clone();
-                if message.handler.brings.len() > arguments.len() {
+                if message.handler.parameters.len() > arguments.len() {
                     arguments.push(Datum::Process(*from));
                 }
                 interpreter.handle(&message.handler, &arguments)
@@ -185,8 +185,8 @@ fn request_arguments(has_argument: bool, argument: u32) -> Vec<Datum> {
 /// Condition of an event's handler, as it is written.
 fn condition_text<'p>(program: &'p Program, event: &HandlerCall<'_>) -> &'p str {
     match event {
-        HandlerCall::Message(_, note) => program.messages.get(usize::from(note.kind)).map_or("", |on| &on.only_when),
-        HandlerCall::Request(offer, _) => program.requests.get(usize::from(*offer)).map_or("", |on| &on.only_when),
+        HandlerCall::Message(_, note) => program.messages.get(usize::from(note.kind)).map_or("", |on| &on.guard_text),
+        HandlerCall::Request(offer, _) => program.requests.get(usize::from(*offer)).map_or("", |on| &on.guard_text),
         _ => "",
     }
 }
@@ -194,7 +194,7 @@ fn condition_text<'p>(program: &'p Program, event: &HandlerCall<'_>) -> &'p str 
 /// Lines that a step of a process went through, with the values that they left, in the order of their first time.
 ///
 /// The step is run once more. Random numbers are those of the step; a clock that is not perfect is taken for one.
-pub fn trace_lines(program: &Program, plan: &Plan, step: &ProcessStep<'_>) -> Vec<Passage> {
+pub fn trace_lines(program: &Program, plan: &Plan, step: &ProcessStep<'_>) -> Vec<LineTrace> {
     let before = step.before.and_then(ProcessState::downcast);
     // What was stored is what the process has after it, unless the step changed it.
     let after = ProcessState::downcast(step.after).map_or(&[][..], |state| &state.variables);
@@ -227,10 +227,10 @@ pub fn trace_lines(program: &Program, plan: &Plan, step: &ProcessStep<'_>) -> Ve
         let draws_before = draws_after.saturating_sub(draws);
         let mut surroundings = ProcessSurroundings { env: &env, parameters: &parameters, draws: draws_before };
         let mut interpreter = Interpreter::new(program, &mut surroundings, &mut variables, &mut observed);
-        interpreter.explain();
+        interpreter.enable_tracing();
         // A mistake ends the step where it ended before.
         let _as_before = call_handler(program, &event, &mut interpreter);
-        found = interpreter.passages.take().unwrap_or_default();
+        found = interpreter.line_traces.take().unwrap_or_default();
         draws = surroundings.draws - draws_before;
         if draws == 0 {
             break;
@@ -305,9 +305,9 @@ impl DynAlgorithm for ProgramAlgorithm {
         let mut interpreter = Interpreter::new(program, &mut surroundings, &mut variables, &mut observed);
         // A mistake in the condition shows when the request is made.
         let is_allowed = interpreter
-            .allows(&request.handler, &request_arguments(request.argument.is_some(), argument))
+            .guard_holds(&request.handler, &request_arguments(request.argument.is_some(), argument))
             .unwrap_or(true);
-        (!is_allowed).then(|| intern_bounded(&format!("only when {}", request.only_when)))
+        (!is_allowed).then(|| intern_bounded(&format!("only when {}", request.guard_text)))
     }
 
     fn ghost(&self) -> Rc<dyn DynValue> {
@@ -371,7 +371,7 @@ impl DynAlgorithm for ProgramAlgorithm {
 
     fn call(&self, offer: u8, argument: u32) -> Option<(OperationKind, Option<i64>)> {
         let (program, request) = (self.program(), self.program().requests.get(usize::from(offer))?);
-        let (object, ..) = program.clients_see?;
+        let (object, ..) = program.clients_object?;
         let name = request.name.name.as_str();
         let is_operation = object.operations().contains(&name);
         let kind = OperationKind::ALL.into_iter().find(|kind| is_operation && kind.name() == name)?;

@@ -23,14 +23,18 @@ impl ProgramAlgorithm {
             declared.filter(|(index, (_, value))| Some(*index) != role && initial.get(*index) != Some(*value));
         // What properties read comes first.
         let is_read = |index: usize| {
-            program.promises.iter().flat_map(|promise| &promise.reads).any(|read| usize::from(*read) == index)
+            program
+                .properties
+                .iter()
+                .flat_map(|promise| &promise.variables_read)
+                .any(|read| usize::from(*read) == index)
         };
         let (read, others): (Vec<_>, Vec<_>) = changed.partition(|(index, _)| is_read(*index));
         let cells = read
             .into_iter()
             .chain(others)
-            .map(|(_, (declared, value))| HeldCell::new(&declared.name.name, value.written(&program.words)));
-        let word = role.and_then(|role| state.variables.get(role)).map(|word| word.written(&program.words));
+            .map(|(_, (declared, value))| HeldCell::new(&declared.name.name, value.to_source(&program.word_table)));
+        let word = role.and_then(|role| state.variables.get(role)).map(|word| word.to_source(&program.word_table));
         Holdings {
             label: word.unwrap_or_default(),
             cells: cells.filter(|cell| cell.value.chars().count() <= MAX_CELL_LENGTH).take(MAX_CELLS).collect(),
@@ -42,10 +46,12 @@ impl ProgramAlgorithm {
     /// first word, they contradict each other: both are inside, for example.
     pub fn evidence_of(&self, property: u8, global: &DynGlobalState<'_>) -> Option<Evidence> {
         let program = self.program();
-        let promise = program.promises.get(usize::from(property.checked_sub(1)?))?;
+        let promise = program.properties.get(usize::from(property.checked_sub(1)?))?;
         let named = Evidence { label: intern_bounded(&promise.name.name), ..Evidence::default() };
-        let [variable] = promise.reads.as_slice() else { return Some(named) };
-        let Some(first) = program.variables.get(usize::from(*variable))?.words.first() else { return Some(named) };
+        let [variable] = promise.variables_read.as_slice() else { return Some(named) };
+        let Some(first) = program.variables.get(usize::from(*variable))?.allowed_words.first() else {
+            return Some(named);
+        };
         let differs = |process: &ProcessId| {
             let state = global.hosts().get(process.index()).and_then(|host| ProcessState::of_host(host));
             let value = state.and_then(|state| state.variables.get(usize::from(*variable)));

@@ -11,7 +11,7 @@ use crate::model::{
     CardOf, FailureModel, IndicationKind, LinkGuarantee, MessageFamily, MessageKind, Parameter, ProcessRange,
     PseudocodeLine, RoleStyle, Synchrony,
 };
-use crate::program::{ClientsObject, Program, PromiseKind};
+use crate::program::{ClientsObject, Program, TemporalOperator};
 use crate::sim::prelude::{ClientObject, Hints};
 use crate::sim::{AlgorithmFacts, PropertyInfo, PropertyKind, RequestArgument, RequestKind};
 
@@ -53,7 +53,7 @@ self_cell! {
 impl ProgramWithFacts {
     pub fn from_program(program: Rc<Program>) -> ProgramWithFacts {
         let clients_see =
-            program.clients_see.map(|(object, initial, _)| ClientObject { spec: sequential_spec(object), initial });
+            program.clients_object.map(|(object, initial, _)| ClientObject { spec: sequential_spec(object), initial });
         ProgramWithFacts::new(ProgramWithLists::new(program, |program| card_lists(program)), |listing| {
             facts(listing, clients_see)
         })
@@ -86,12 +86,12 @@ fn facts(listing: &ProgramWithLists, clients_see: Option<ClientObject>) -> Algor
     let program: &Program = listing.borrow_owner();
     let CardLists { pseudocode, parameters } = listing.borrow_dependent();
     let card = card(program, pseudocode, parameters);
-    let properties = program.promises.iter().map(|promise| PropertyInfo {
+    let properties = program.properties.iter().map(|promise| PropertyInfo {
         name: promise.name.name.as_str(),
-        promise: promise.written.as_str(),
+        promise: promise.condition_text.as_str(),
         kind: match promise.kind {
-            PromiseKind::Always => PropertyKind::Always,
-            PromiseKind::Eventually => PropertyKind::Eventually,
+            TemporalOperator::Always => PropertyKind::Always,
+            TemporalOperator::Eventually => PropertyKind::Eventually,
         },
         timing: card.timing,
         failures: card.failures,
@@ -108,7 +108,7 @@ fn facts(listing: &ProgramWithLists, clients_see: Option<ClientObject>) -> Algor
     let kinds = program.messages.iter().map(|message| {
         let name = message.name.name.as_str();
         let short = name.char_indices().nth(MAX_SHORT_NAME_CHARS).map_or(name, |(end, _)| &name[..end]);
-        MessageKind::new(name, short, if message.is_answer { MessageFamily::Answer } else { MessageFamily::Ask })
+        MessageKind::new(name, short, if message.is_reply { MessageFamily::Answer } else { MessageFamily::Ask })
     });
     AlgorithmFacts {
         card,
@@ -121,7 +121,7 @@ fn facts(listing: &ProgramWithLists, clients_see: Option<ClientObject>) -> Algor
             clients_see,
         },
         ends_request: vec![IndicationKind::Enter, IndicationKind::Decide, IndicationKind::Elected],
-        has_leader: program.looks.iter().any(|(_, look)| *look == RoleStyle::Leader),
+        has_leader: program.role_styles.iter().any(|(_, look)| *look == RoleStyle::Leader),
         ..AlgorithmFacts::NONE
     }
 }
@@ -133,7 +133,7 @@ fn card<'a>(
 ) -> CardOf<'a> {
     let can_recover = program.recover.is_some() || program.variables.iter().any(|variable| variable.durable);
     let default_failures = if can_recover { FailureModel::CrashRecovery } else { FailureModel::None };
-    let default = if program.processes == 0 { CARD.processes.default } else { program.processes };
+    let default = if program.process_count == 0 { CARD.processes.default } else { program.process_count };
     CardOf {
         id: CARD.id,
         name: if program.name.is_empty() { CARD.name } else { &program.name },

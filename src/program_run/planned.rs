@@ -22,7 +22,7 @@ pub fn program_of(plan: &Plan) -> Result<Rc<Program>, PlanError> {
         return Ok(program);
     }
     let first = |mistakes: Vec<Mistake>| mistakes.first().map_or_else(String::new, Mistake::to_string);
-    let program = Rc::new(text.read().map_err(|mistakes| PlanError::Program { mistake: first(mistakes) })?);
+    let program = Rc::new(text.parse().map_err(|mistakes| PlanError::Program { mistake: first(mistakes) })?);
     CACHED_PROGRAM.set(Some((text.clone(), program.clone())));
     Ok(program)
 }

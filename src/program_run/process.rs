@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use crate::links::process_random_below;
 use crate::model::{ProcessId, Time};
-use crate::program::{Datum, Interpreter, Mistake, Outcome, Program, Surroundings, VariableDeclaration};
+use crate::program::{Datum, Environment, EvalResult, Interpreter, Mistake, Program, VariableDeclaration};
 use crate::sim::{DynGlobalState, DynValue, HandlerEnv, Host};
 
 /// State of one process.
@@ -57,12 +57,12 @@ pub struct ProcessSurroundings<'a> {
     pub draws: u32,
 }
 
-impl Surroundings for ProcessSurroundings<'_> {
+impl Environment for ProcessSurroundings<'_> {
     fn me(&self) -> Option<ProcessId> {
         Some(self.env.me)
     }
 
-    fn count(&self) -> u16 {
+    fn process_count(&self) -> u16 {
         self.env.count
     }
 
@@ -91,12 +91,12 @@ pub struct PropertySurroundings<'a> {
     pub parameters: &'a [i64],
 }
 
-impl Surroundings for PropertySurroundings<'_> {
+impl Environment for PropertySurroundings<'_> {
     fn me(&self) -> Option<ProcessId> {
         None
     }
 
-    fn count(&self) -> u16 {
+    fn process_count(&self) -> u16 {
         u16::try_from(self.global.hosts().len()).unwrap_or(u16::MAX)
     }
 
@@ -131,7 +131,7 @@ pub fn initial_values(
     parameters: &[i64],
     me: ProcessId,
     count: u16,
-) -> Outcome<Vec<Datum>> {
+) -> EvalResult<Vec<Datum>> {
     let mut surroundings = ProcessSurroundings { env: &env_at_start(me, count), parameters, draws: 0 };
-    Interpreter::new(program, &mut surroundings, &mut Vec::new(), &mut Vec::new()).first_values(declarations)
+    Interpreter::new(program, &mut surroundings, &mut Vec::new(), &mut Vec::new()).eval_initial_values(declarations)
 }

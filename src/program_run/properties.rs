@@ -5,7 +5,7 @@ use std::rc::Rc;
 use super::algorithm::{ProgramAlgorithm, add_fuel_used};
 use super::process::{ObserverState, ProcessState, PropertySurroundings, initial_values};
 use crate::model::{FailureModel, ProcessId};
-use crate::program::{Interpreter, Mistake, Outcome, Problem, Program, Promise, PromiseKind};
+use crate::program::{EvalResult, Interpreter, Mistake, Problem, Program, PropertyDeclaration, TemporalOperator};
 use crate::sim::{DynGlobalState, FirstViolation, LivenessProgress, Violation};
 
 /// Place of the property that no line fails.
@@ -13,7 +13,7 @@ const NO_MISTAKE_INDEX: u8 = 0;
 
 /// What the observer of a program knows before anything happens.
 pub fn initial_observer_state(program: &Program, parameters: &[i64]) -> ObserverState {
-    match initial_values(program, &program.observed, parameters, ProcessId(0), 0) {
+    match initial_values(program, &program.observer_variables, parameters, ProcessId(0), 0) {
         Ok(variables) => ObserverState { variables, error: None },
         Err(mistake) => ObserverState { variables: Vec::new(), error: Some(Rc::new(*mistake)) },
     }
@@ -30,20 +30,20 @@ impl ProgramAlgorithm {
         let mut surroundings = PropertySurroundings { global, parameters: &self.parameters };
         let mut variables = Vec::new();
         let outcome =
-            Interpreter::new(self.program(), &mut surroundings, &mut variables, &mut after.variables).observe();
+            Interpreter::new(self.program(), &mut surroundings, &mut variables, &mut after.variables).run_observer();
         after.error = outcome.err().filter(|mistake| !is_read_of_crashed(mistake)).map(|mistake| Rc::new(*mistake));
         (after != *before).then_some(after)
     }
 
     /// Whether a property is true at this moment.
-    fn holds(&self, promise: &Promise, global: &DynGlobalState<'_>) -> Outcome<bool> {
+    fn holds(&self, promise: &PropertyDeclaration, global: &DynGlobalState<'_>) -> EvalResult<bool> {
         let mut observed =
             global.ghost.as_any().downcast_ref().map_or_else(Vec::new, |ghost: &ObserverState| ghost.variables.clone());
         let mut surroundings = PropertySurroundings { global, parameters: &self.parameters };
         let mut variables = Vec::new();
         let mut interpreter = Interpreter::new(self.program(), &mut surroundings, &mut variables, &mut observed);
-        let holds = interpreter.holds(promise);
-        add_fuel_used(interpreter.steps);
+        let holds = interpreter.property_holds(promise);
+        add_fuel_used(interpreter.fuel_used);
         holds
     }
 
@@ -60,14 +60,14 @@ impl ProgramAlgorithm {
         if let Some((process, mistake)) = self.find_error(global) {
             violate(NO_MISTAKE_INDEX, process, "", failure_sentence(&mistake));
         }
-        for (property, promise) in (NO_MISTAKE_INDEX + 1..).zip(&self.program().promises) {
-            if promise.kind != PromiseKind::Always {
+        for (property, promise) in (NO_MISTAKE_INDEX + 1..).zip(&self.program().properties) {
+            if promise.kind != TemporalOperator::Always {
                 continue;
             }
             match self.holds(promise, global) {
                 Ok(true) => {}
                 Ok(false) => {
-                    let variable = promise.reads.first().map_or("", |variable| self.names.variable(*variable));
+                    let variable = promise.variables_read.first().map_or("", |variable| self.names.variable(*variable));
                     violate(property, global.touched, variable, self.describe_values(promise, global));
                 }
                 // Nobody can say what a process holds that is down.
@@ -93,8 +93,8 @@ impl ProgramAlgorithm {
     }
 
     pub fn progress_of(&self, property: u8, global: &DynGlobalState<'_>) -> Option<LivenessProgress> {
-        let promise = self.program().promises.get(usize::from(property.checked_sub(NO_MISTAKE_INDEX + 1)?))?;
-        if promise.kind == PromiseKind::Always {
+        let promise = self.program().properties.get(usize::from(property.checked_sub(NO_MISTAKE_INDEX + 1)?))?;
+        if promise.kind == TemporalOperator::Always {
             return None;
         }
         Some(match self.holds(promise, global) {
@@ -117,24 +117,24 @@ impl ProgramAlgorithm {
     }
 
     /// What the processes hold in the variables that a property reads.
-    fn describe_values(&self, promise: &Promise, global: &DynGlobalState<'_>) -> String {
-        let words = &self.program().words;
+    fn describe_values(&self, promise: &PropertyDeclaration, global: &DynGlobalState<'_>) -> String {
+        let words = &self.program().word_table;
         let describe_process = |(process, host): (u16, &Rc<crate::sim::Host>)| {
             let state = ProcessState::of_host(host)?;
-            let read = promise.reads.iter().filter_map(|variable| {
+            let read = promise.variables_read.iter().filter_map(|variable| {
                 let value = state.variables.get(usize::from(*variable))?;
-                Some(format!("{} = {}", self.names.variable(*variable), value.written(words)))
+                Some(format!("{} = {}", self.names.variable(*variable), value.to_source(words)))
             });
             let read: Vec<String> = read.collect();
             (!read.is_empty()).then(|| format!("{}: {}", ProcessId(process), read.join(", ")))
         };
         let all: Vec<String> = (0..).zip(global.hosts()).filter_map(describe_process).collect();
-        if all.is_empty() { format!("{} is false", promise.written) } else { all.join("; ") }
+        if all.is_empty() { format!("{} is false", promise.condition_text) } else { all.join("; ") }
     }
 }
 
 fn is_read_of_crashed(mistake: &Mistake) -> bool {
-    matches!(mistake.problem, Problem::Down { .. })
+    matches!(mistake.problem, Problem::ProcessDown { .. })
 }
 
 /// Mistake in a sentence about a run.

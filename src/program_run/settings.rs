@@ -9,7 +9,7 @@ use crate::sim::{Action, HandlerEnv, Plan, PlanError, ScriptEntry};
 
 /// Card that stands for all programs, where one is wanted before the text is read.
 pub const CARD: Card = Card {
-    id: program::ALGORITHM,
+    id: program::ALGORITHM_ID,
     name: "Program",
     purpose: "Runs an algorithm that somebody wrote as a text.",
     failures: FailureModel::CrashRecovery,
@@ -23,7 +23,7 @@ const FIRST_REQUEST_TIME: Time = Time(MILLISECOND);
 /// Plan that a program begins with: something happens, even if the program waits for requests. The first one is then asked of the
 /// first two processes that take it.
 pub fn default_plan(program: &Program) -> Plan {
-    let processes = if program.processes == 0 { CARD.processes.default } else { program.processes };
+    let processes = if program.process_count == 0 { CARD.processes.default } else { program.process_count };
     let plan = Plan { program: Some(ProgramText::new(&*program.text)), ..Plan::new(&CARD).processes(processes) };
     let Some(request) = program.requests.first() else { return plan };
     let argument = request.argument.as_ref().map_or(0, |(_, min, _)| *min);
@@ -60,7 +60,7 @@ fn takes_request(program: &Program, plan: &Plan, me: ProcessId, argument: u32) -
     let mut interpreter = Interpreter::new(program, &mut surroundings, &mut variables, &mut observed);
     let Some(request) = program.requests.first() else { return false };
     let arguments: Vec<Datum> = request.argument.iter().map(|_| Datum::Number(i64::from(argument))).collect();
-    interpreter.begin(None).is_ok() && interpreter.allows(&request.handler, &arguments).unwrap_or(false)
+    interpreter.start_or_recover(None).is_ok() && interpreter.guard_holds(&request.handler, &arguments).unwrap_or(false)
 }
 
 /// Checks that a plan fits a program.

@@ -3,13 +3,13 @@
 use super::kept::intern_bounded;
 use super::process::ProcessState;
 use crate::model::{IndicationKind, ProcessSummary, Role, RoleStyle, Value, Variable};
-use crate::program::{Datum, Note, Program};
+use crate::program::{Datum, Program, TaggedValues};
 use crate::sim::{ProcessStep, ProcessStepCause};
 
 /// What a process reports.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum ProgramIndication {
-    Indicated(Note),
+    Indicated(TaggedValues),
     /// End of a client's operation, with what it returns.
     Answered(Datum),
 }
@@ -32,14 +32,14 @@ const MAX_NOTES: usize = 3;
 impl InternedNames {
     pub fn new(program: &Program) -> InternedNames {
         let look = |word: &String| {
-            let look = program.looks.iter().find(|(name, _)| name.name == *word);
+            let look = program.role_styles.iter().find(|(name, _)| name.name == *word);
             Role { name: intern_bounded(word), style: look.map_or(RoleStyle::Plain, |(_, look)| *look) }
         };
         let fields = |names: &Vec<String>| names.iter().map(|name| intern_bounded(name)).collect();
         InternedNames {
             variables: program.variables.iter().map(|variable| intern_bounded(&variable.name.name)).collect(),
-            role_variable: program.variables.iter().position(|variable| !variable.words.is_empty()),
-            roles: program.words.iter().map(look).collect(),
+            role_variable: program.variables.iter().position(|variable| !variable.allowed_words.is_empty()),
+            roles: program.word_table.iter().map(look).collect(),
             fields: program.messages.iter().map(|message| fields(&message.fields)).collect(),
             indications: program
                 .indications
@@ -76,7 +76,7 @@ impl InternedNames {
         let declared = program.variables.iter().zip(&self.variables).zip(&state.variables);
         let shown = declared.map(|((declared, name), value)| Variable {
             durable: declared.durable,
-            ..Variable::volatile(name, value.shown(&program.words))
+            ..Variable::volatile(name, value.to_value(&program.word_table))
         });
         let failed = state.error.iter().map(|mistake| Variable::volatile("mistake", Value::text(mistake.to_string())));
         shown.chain(failed).collect()
@@ -85,21 +85,24 @@ impl InternedNames {
     /// Variables of a stored record.
     pub fn stable_variables(&self, program: &Program, record: &[Datum]) -> Vec<Variable> {
         let durable = program.variables.iter().zip(&self.variables).filter(|(declared, _)| declared.durable);
-        durable.zip(record).map(|((_, name), value)| Variable::durable(name, value.shown(&program.words))).collect()
+        durable
+            .zip(record)
+            .map(|((_, name), value)| Variable::durable(name, value.to_value(&program.word_table)))
+            .collect()
     }
 
     /// Variables beside a process: those that no longer have their first value come first.
     pub fn summary(&self, program: &Program, state: &ProcessState) -> ProcessSummary {
         let is_role = |index: usize| Some(index) == self.role_variable;
         let known = self.variables.iter().zip(&state.variables).enumerate().filter(|(index, _)| !is_role(*index));
-        let notes = known.take(MAX_NOTES).map(|(_, (name, value))| (*name, value.shown(&program.words)));
+        let notes = known.take(MAX_NOTES).map(|(_, (name, value))| (*name, value.to_value(&program.word_table)));
         ProcessSummary { notes: notes.collect(), ..ProcessSummary::default() }
     }
 
     /// Fields of a message with their values.
-    pub fn fields(&self, program: &Program, note: &Note) -> Vec<(&'static str, Value)> {
+    pub fn fields(&self, program: &Program, note: &TaggedValues) -> Vec<(&'static str, Value)> {
         let names = self.fields.get(usize::from(note.kind)).map_or(&[][..], Vec::as_slice);
-        names.iter().copied().zip(note.fields.iter().map(|field| field.shown(&program.words))).collect()
+        names.iter().copied().zip(note.fields.iter().map(|field| field.to_value(&program.word_table))).collect()
     }
 
     /// Name, mark and sentence of an indication. The sentence follows the name of the process.
@@ -108,8 +111,9 @@ impl InternedNames {
         program: &Program,
         indication: &ProgramIndication,
     ) -> (&'static str, IndicationKind, String) {
-        let written =
-            |fields: &[Datum]| fields.iter().map(|field| field.written(&program.words)).collect::<Vec<_>>().join(", ");
+        let written = |fields: &[Datum]| {
+            fields.iter().map(|field| field.to_source(&program.word_table)).collect::<Vec<_>>().join(", ")
+        };
         let (name, kind, fields) = match indication {
             ProgramIndication::Answered(Datum::Nothing) => {
                 return ("answer", IndicationKind::Note, "tells its client: done".to_owned());
@@ -143,7 +147,7 @@ impl InternedNames {
         let me = step.process;
         let cause = match step.cause {
             ProcessStepCause::Message { from, message } => {
-                let note: &Note = message.as_any().downcast_ref()?;
+                let note: &TaggedValues = message.as_any().downcast_ref()?;
                 format!("{me} gets {} from {from}", program.messages.get(usize::from(note.kind))?.name.name)
             }
             ProcessStepCause::Timer { timer, .. } => {
@@ -164,7 +168,7 @@ impl InternedNames {
                 (
                     !is_role,
                     if is_role {
-                        format!("is now {}", after.written(&program.words))
+                        format!("is now {}", after.to_source(&program.word_table))
                     } else {
                         describe_change(program, name, before, after)
                     },
@@ -186,10 +190,10 @@ fn describe_change(program: &Program, name: &str, before: &Datum, after: &Datum)
     if let (Datum::Set(old), Datum::Set(new)) = (before, after) {
         let mut added = new.items.iter().filter(|item| !old.items.contains(*item));
         if let (Some(only), None, true) = (added.next(), added.next(), old.items.is_subset(&new.items)) {
-            return format!("adds {} to “{name}”", only.written(&program.words));
+            return format!("adds {} to “{name}”", only.to_source(&program.word_table));
         }
     }
-    format!("sets “{name}” to {}", after.written(&program.words))
+    format!("sets “{name}” to {}", after.to_source(&program.word_table))
 }
 
 /// Mark of an indication of this name.

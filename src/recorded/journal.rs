@@ -22,7 +22,8 @@ pub fn read_journal(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError
     let mut received: Vec<(String, u32, u32)> = Vec::new();
     let mut all = Vec::new();
     for source in sources {
-        let entries = FormReader::new(source.text, 1).all().map_err(|error| RecordedError::Form(error.to_string()))?;
+        let entries =
+            FormReader::new(source.text, 1).read_all().map_err(|error| RecordedError::Form(error.to_string()))?;
         all.extend(entries.into_iter().flat_map(|entry| match entry.kind {
             FormKind::List(entries) => entries,
             _ => vec![entry],
@@ -47,7 +48,7 @@ pub fn read_journal(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError
     }
     for entry in all {
         let Some((kind, message)) = entry.get("type").zip(entry.get("message")) else { continue };
-        if kind.is(BROKEN) {
+        if kind.is_word(BROKEN) {
             let text = "this entry breaks off, so it and what follows were left out.";
             builder.remark(entry.line, None, text.to_owned());
         }
@@ -58,8 +59,8 @@ pub fn read_journal(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError
             FormKind::Number(nanos) => Some(nanos),
             _ => None,
         });
-        let is_sending = kind.is("send");
-        if !is_sending && !kind.is("recv") {
+        let is_sending = kind.is_word("send");
+        if !is_sending && !kind.is_word("recv") {
             continue;
         }
         let process = builder.process(if is_sending { &source } else { &target });
@@ -107,9 +108,9 @@ fn fields(body: &Form) -> Vec<(String, String)> {
     let FormKind::Map(fields) = &body.kind else { return Vec::new() };
     let value = |value: &Form| match &value.kind {
         FormKind::Text(_) | FormKind::Number(_) => shown(value),
-        _ => value.datum().to_string(),
+        _ => value.to_datum().to_string(),
     };
-    let others = fields.iter().filter(|(name, _)| !name.is("type"));
+    let others = fields.iter().filter(|(name, _)| !name.is_word("type"));
     others.map(|(name, of)| (one_line(&shown(name)), one_line(&value(of)))).collect()
 }
 

@@ -39,7 +39,7 @@ mod zipkin;
 
 use std::cell::OnceCell;
 
-use crate::history::uncoloured;
+use crate::history::strip_ansi;
 use crate::model::{NotText, decode_text, strip_bom};
 
 #[doc(hidden)]
@@ -70,7 +70,7 @@ pub fn file_text(bytes: Vec<u8>) -> Result<String, NotText> {
         return Ok(journal);
     }
     // What a console printed may still say its colours.
-    decode_text(bytes).map(|text| if text.contains("\u{1b}[") { uncoloured(&text).into_owned() } else { text })
+    decode_text(bytes).map(|text| if text.contains("\u{1b}[") { strip_ansi(&text).into_owned() } else { text })
 }
 
 /// Form of a record.

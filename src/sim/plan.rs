@@ -268,7 +268,7 @@ impl Plan {
             }
             _ => {}
         }
-        if self.program.is_some() != (card.id == program::ALGORITHM) {
+        if self.program.is_some() != (card.id == program::ALGORITHM_ID) {
             return Err(if self.program.is_some() {
                 PlanError::ForeignProgram { algorithm }
             } else {

@@ -35,7 +35,7 @@ impl ValueCounts {
     /// Distribution of the values; `None` while there are none.
     pub fn distribution(&self) -> Option<Distribution> {
         let (min, max) = (*self.counts.keys().next()?, *self.counts.keys().next_back()?);
-        let width = width(min, max);
+        let width = bin_width(min, max);
         let first = min / width * width;
         let mut bins = vec![0; ((max - first) / width + 1) as usize];
         for (value, count) in self.counts.iter() {
@@ -57,7 +57,7 @@ impl ValueCounts {
 }
 
 /// The least of 1, 2, 5, 10, 20, 50, … with which [`BINS`] bins suffice.
-fn width(min: u64, max: u64) -> u64 {
+fn bin_width(min: u64, max: u64) -> u64 {
     let fits = |width: u64| max / width - min / width < BINS;
     let (mut power, mut steps) = (1u64, [1, 2, 5].iter().cycle());
     loop {

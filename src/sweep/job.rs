@@ -27,15 +27,15 @@ pub struct SeedRun {
     seed: u64,
     world: World,
     step: Step,
-    events: u32,
+    max_events: u32,
     until: Time,
-    messages: u32,
-    decided: Option<EventTime>,
+    message_count: u32,
+    first_decision: Option<EventTime>,
     verdicts: Vec<PropertyOutcome>,
 }
 
 /// Greatest number of processes for which the properties are evaluated after every event, so that "since" is exact.
-pub const FEW: usize = 16;
+pub const MAX_EXACT_PROCESSES: usize = 16;
 
 /// No bound on the time.
 pub const FOREVER: Time = Time(u64::MAX);
@@ -60,7 +60,8 @@ impl SweepPlan {
         let verdicts =
             vec![PropertyOutcome { standing: FinalStatus::Holds, since: None }; world.algorithm().properties().len()];
         let (events, until) = (self.events, self.until);
-        let mut run = SeedRun { seed, world, step, events, until, messages: 0, decided: None, verdicts };
+        let mut run =
+            SeedRun { seed, world, step, max_events: events, until, message_count: 0, first_decision: None, verdicts };
         run.count_step();
         run
     }
@@ -77,7 +78,7 @@ impl SeedRun {
     /// Runs at most `events` more events. Returns whether the run has ended.
     pub fn advance(&mut self, events: u32) -> bool {
         for _ in 0..events {
-            if self.world.events() >= self.events {
+            if self.world.events() >= self.max_events {
                 return true;
             }
             // Only the event itself tells when it is.
@@ -100,9 +101,9 @@ impl SeedRun {
         RunOutcome {
             seed: self.seed,
             verdicts: self.verdicts,
-            messages: self.messages,
+            messages: self.message_count,
             events: self.world.events(),
-            decided: self.decided,
+            decided: self.first_decision,
             end: self.world.now(),
             over: self.world.is_over(),
             digest: self.world.digest(),
@@ -116,13 +117,13 @@ impl SeedRun {
     /// Counts the messages of the last step, and notes the first decision.
     fn count_step(&mut self) {
         let row = &self.step.row;
-        self.messages += self.step.sent.iter().filter(|message| message.id.copy == 0).count() as u32;
-        if self.decided.is_none() && row.mark.is_some_and(|mark| mark >= IndicationKind::Learn) {
-            self.decided = Some(self.moment());
+        self.message_count += self.step.sent.iter().filter(|message| message.id.copy == 0).count() as u32;
+        if self.first_decision.is_none() && row.mark.is_some_and(|mark| mark >= IndicationKind::Learn) {
+            self.first_decision = Some(self.moment());
         }
         // With many processes, evaluating the properties costs more than the event. Their status changes mostly with an
         // indication or a request.
-        let few = self.world.hosts().len() <= FEW;
+        let few = self.world.hosts().len() <= MAX_EXACT_PROCESSES;
         if few || row.mark.is_some() || row.is_interesting() || row.kind == EventKind::Request {
             self.update_verdicts();
         }

@@ -8,31 +8,31 @@ use std::rc::Rc;
 use crate::sim::{PropertyStatus, Step, World};
 
 /// Greatest number of evenly spaced points of a sampled curve.
-const POINTS: u32 = 36;
+const MAX_POINTS: u32 = 36;
 /// Number of events that may be run for all points together: half a second in a browser.
-const WORK: u32 = 200_000;
+const EVENT_BUDGET: u32 = 200_000;
 /// Least number of events that a run gets beyond the violation.
-const LEAST_GRACE: u32 = 20;
+const MIN_EXTRA_EVENTS: u32 = 20;
 /// Least and greatest number of runs at each point.
-const FEWEST_RUNS: u32 = 12;
-const MOST_RUNS: u32 = 200;
+const MIN_RUNS: u32 = 12;
+const MAX_RUNS: u32 = 200;
 /// Height of a curve that still counts as flat, in per cent: where delays have no bound, it never reaches 0.
-const FLAT: u32 = 2;
+const FLAT_PERCENT: u32 = 2;
 
 /// Runs that went on after one event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct LatePoint {
+pub struct TooLatePoint {
     pub event: u32,
     /// Number of those that broke the property.
-    pub broke: u32,
+    pub violations: u32,
 }
 
 /// All points up to the violation, in order.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct LateCurve {
+pub struct TooLateCurve {
     /// Number of runs at each point.
     pub runs: u32,
-    pub points: Vec<LatePoint>,
+    pub points: Vec<TooLatePoint>,
 }
 
 /// Moment from which a violation was likely, as a curve shows it.
@@ -44,60 +44,60 @@ pub enum Lateness {
     FromStart,
     /// From this event on it was likely.
     From(u32),
-    /// The violation was never likely before it happened. `most` is the greatest number of violating runs at a point.
-    Never { most: u32 },
+    /// The violation was never likely before it happened. `max_violations` is the greatest number of violating runs at a point.
+    Never { max_violations: u32 },
 }
 
-impl LateCurve {
+impl TooLateCurve {
     /// Events that a run gets, for a violation at this event. Other runs may take longer to go wrong than this one lasts.
-    pub fn horizon(violation: u32) -> u32 {
-        violation.saturating_add(violation.max(LEAST_GRACE))
+    pub fn event_limit(violation: u32) -> u32 {
+        violation.saturating_add(violation.max(MIN_EXTRA_EVENTS))
     }
 
     /// Curve between two events with bounded work: evenly spaced, then exact to the event where it last passes half.
-    pub fn sampled(world_at: impl Fn(u32) -> Rc<World>, property: u8, first: u32, last: u32) -> LateCurve {
+    pub fn sample(world_at: impl Fn(u32) -> Rc<World>, property: u8, first: u32, last: u32) -> TooLateCurve {
         let first = first.min(last);
-        let events = LateCurve::horizon(last);
-        let runs = (WORK / events.saturating_mul(POINTS.min(last - first + 1))).clamp(FEWEST_RUNS, MOST_RUNS);
-        let at = |event| point(event, &world_at(event), (1, runs.into()), property, events);
-        let apart = (last - first) / POINTS + 1;
-        let mut points: Vec<_> = (first..last).step_by(apart as usize).chain([last]).map(at).collect();
-        while let Some(place) = points.iter().rposition(|point| 2 * point.broke <= runs)
-            && let [below, above, ..] = points[place..]
+        let events = TooLateCurve::event_limit(last);
+        let runs = (EVENT_BUDGET / events.saturating_mul(MAX_POINTS.min(last - first + 1))).clamp(MIN_RUNS, MAX_RUNS);
+        let sample_at = |event| sample_point(event, &world_at(event), (1, runs.into()), property, events);
+        let spacing = (last - first) / MAX_POINTS + 1;
+        let mut points: Vec<_> = (first..last).step_by(spacing as usize).chain([last]).map(sample_at).collect();
+        while let Some(index) = points.iter().rposition(|point| 2 * point.violations <= runs)
+            && let [below, above, ..] = points[index..]
             && above.event - below.event > 1
         {
-            points.insert(place + 1, at(below.event.midpoint(above.event)));
+            points.insert(index + 1, sample_at(below.event.midpoint(above.event)));
         }
-        LateCurve { runs, points }
+        TooLateCurve { runs, points }
     }
 
-    /// Share that `broke` runs are of all runs at a point, in per cent, rounded.
-    pub fn percent(&self, broke: u32) -> u32 {
-        (100 * broke + self.runs / 2) / self.runs.max(1)
+    /// Share that `violations` runs are of all runs at a point, in per cent, rounded.
+    pub fn percent(&self, violations: u32) -> u32 {
+        (100 * violations + self.runs / 2) / self.runs.max(1)
     }
 
     /// Runs that broke the property at the highest point.
-    pub fn most(&self) -> u32 {
-        self.points.iter().map(|point| point.broke).max().unwrap_or(0)
+    pub fn max_violations(&self) -> u32 {
+        self.points.iter().map(|point| point.violations).max().unwrap_or(0)
     }
 
     /// Whether hardly a run breaks the property, from any point.
     pub fn is_flat(&self) -> bool {
-        self.percent(self.most()) <= FLAT
+        self.percent(self.max_violations()) <= FLAT_PERCENT
     }
 
     /// Moment from which the violation was likely. The last point must be that of the violation.
     pub fn lateness(&self) -> Lateness {
-        let is_likely = |point: &LatePoint| 2 * point.broke > self.runs;
+        let is_likely = |point: &TooLatePoint| 2 * point.violations > self.runs;
         let before = self.points.split_last().map_or(&[][..], |(_, before)| before);
-        if before.iter().all(|point| point.broke == self.runs) {
+        if before.iter().all(|point| point.violations == self.runs) {
             return Lateness::Always;
         }
         match self.points.iter().rposition(|point| !is_likely(point)) {
             None => Lateness::FromStart,
             // Only the violation itself is likely.
             Some(last) if last + 2 >= self.points.len() => {
-                Lateness::Never { most: before.iter().map(|point| point.broke).max().unwrap_or(0) }
+                Lateness::Never { max_violations: before.iter().map(|point| point.violations).max().unwrap_or(0) }
             }
             Some(last) => Lateness::From(self.points[last + 1].event),
         }
@@ -105,7 +105,7 @@ impl LateCurve {
 }
 
 /// Whether the property is violated when the world goes on with another seed, up to `events` events in all.
-pub fn breaks(world: &World, seed: u64, property: u8, events: u32) -> bool {
+pub fn violates_with_seed(world: &World, seed: u64, property: u8, events: u32) -> bool {
     let is_broken = |world: &World| matches!(world.property_status(property), PropertyStatus::Broken { .. });
     let (mut world, mut step) = (world.with_seed(seed), Step::default());
     while !is_broken(&world) {
@@ -117,19 +117,22 @@ pub fn breaks(world: &World, seed: u64, property: u8, events: u32) -> bool {
 }
 
 /// The point of an event, from the world after it.
-pub fn point(event: u32, world: &Rc<World>, seeds: (u64, u64), property: u8, events: u32) -> LatePoint {
-    let broke = (seeds.0..=seeds.1).filter(|seed| breaks(world, *seed, property, events)).count();
-    LatePoint { event, broke: broke as u32 }
+pub fn sample_point(event: u32, world: &Rc<World>, seeds: (u64, u64), property: u8, events: u32) -> TooLatePoint {
+    let violations = (seeds.0..=seeds.1).filter(|seed| violates_with_seed(world, *seed, property, events)).count();
+    TooLatePoint { event, violations: violations as u32 }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn curve(broke: &[u32]) -> LateCurve {
-        LateCurve {
+    fn curve(violations: &[u32]) -> TooLateCurve {
+        TooLateCurve {
             runs: 10,
-            points: (0..).zip(broke).map(|(event, broke)| LatePoint { event, broke: *broke }).collect(),
+            points: (0..)
+                .zip(violations)
+                .map(|(event, violations)| TooLatePoint { event, violations: *violations })
+                .collect(),
         }
     }
 
@@ -138,6 +141,6 @@ mod tests {
         assert_eq!(curve(&[1, 2, 7, 4, 6, 9, 10]).lateness(), Lateness::From(4));
         assert_eq!(curve(&[6, 8, 10]).lateness(), Lateness::FromStart);
         assert_eq!(curve(&[10, 10, 10]).lateness(), Lateness::Always);
-        assert_eq!(curve(&[0, 3, 2, 10]).lateness(), Lateness::Never { most: 3 });
+        assert_eq!(curve(&[0, 3, 2, 10]).lateness(), Lateness::Never { max_violations: 3 });
     }
 }

@@ -13,7 +13,7 @@ mod tally;
 #[doc(hidden)]
 pub use crate::former::sweep::*;
 pub use distribution::{BINS, Distribution, ValueCounts};
-pub use job::{FEW, FOREVER, MAX_SEEDS, SeedRun, SweepPlan};
-pub use late::{LateCurve, LatePoint, Lateness, breaks, point};
+pub use job::{FOREVER, MAX_EXACT_PROCESSES, MAX_SEEDS, SeedRun, SweepPlan};
+pub use late::{Lateness, TooLateCurve, TooLatePoint, sample_point, violates_with_seed};
 pub use outcome::{EventTime, FinalStatus, PropertyOutcome, RunOutcome};
 pub use tally::SweepSummary;

@@ -127,7 +127,7 @@ fn every_algorithm_survives_when_all_its_rules_are_kept() {
         let infos = world.algorithm().properties();
         let safe = |place: &u8| {
             let info = infos[usize::from(*place)];
-            info.kind == PropertyKind::Always && SearchQuery::usual(&world, *place).pace == SchedulingMode::Free
+            info.kind == PropertyKind::Always && SearchQuery::for_property(&world, *place).pace == SchedulingMode::Free
         };
         let goals: Vec<(u8, SearchGoal)> =
             (0..infos.len() as u8).filter(safe).map(|place| (place, SearchGoal::Violation)).collect();
@@ -180,7 +180,7 @@ fn successors(world: &World, budget: Budget, requests: &[(ProcessId, u8, u32)]) 
         match choice.action {
             Action::Deliver { .. } => runs.push((choice.action, budget)),
             Action::Fire { .. } if budget.allows(BudgetItem::Timers) => {
-                runs.push((choice.action, budget.spent(BudgetItem::Timers)))
+                runs.push((choice.action, budget.after_spending(BudgetItem::Timers)))
             }
             _ => {}
         }
@@ -201,11 +201,11 @@ fn successors(world: &World, budget: Budget, requests: &[(ProcessId, u8, u32)]) 
         let run = Action::Request { process, offer, argument };
         let mut after = world.clone();
         if after.apply(&run, Cause::User, &mut step).is_ok() {
-            runs.push((run, budget.spent(BudgetItem::Requests)));
+            runs.push((run, budget.after_spending(BudgetItem::Requests)));
             let now = key(&after, budget);
             let fifo = world.plan().network.fifo;
             if fifo || now.0 != before.0 || now.2 != before.2 || after.serials() != world.serials() {
-                next.push((after, budget.spent(BudgetItem::Requests)));
+                next.push((after, budget.after_spending(BudgetItem::Requests)));
             }
         }
     }
@@ -232,7 +232,7 @@ fn successors(world: &World, budget: Budget, requests: &[(ProcessId, u8, u32)]) 
     for (fault, kind) in faults {
         let mut after = world.clone();
         after.apply(&Action::Fault(fault), Cause::User, &mut step).unwrap();
-        next.push((after, budget.spent(kind)));
+        next.push((after, budget.after_spending(kind)));
     }
     if budget.allows(BudgetItem::Crashes) {
         for (run, left) in runs {
@@ -258,7 +258,7 @@ fn successors(world: &World, budget: Budget, requests: &[(ProcessId, u8, u32)]) 
                 if count as usize >= effects {
                     break;
                 }
-                next.push((after, left.spent(BudgetItem::Crashes)));
+                next.push((after, left.after_spending(BudgetItem::Crashes)));
             }
         }
     }
@@ -304,8 +304,10 @@ fn a_plain_enumerator_finds_the_same_states_and_the_same_verdict() {
             let timers = if extra.is_empty() { 2 } else { 1 };
             let budget =
                 Budget::default().set(BudgetItem::Timers, timers).set(BudgetItem::Requests, 1).read(extra).unwrap();
-            let mut question =
-                SearchQuery { budget, ..SearchQuery::usual(&start, 0).at_pace(&start, SchedulingMode::Free) };
+            let mut question = SearchQuery {
+                budget,
+                ..SearchQuery::for_property(&start, 0).with_scheduling(&start, SchedulingMode::Free)
+            };
             question.budget = budget;
             question.goals = Vec::new();
             let name = format!("{} [{}]", entry.card.id, budget.write());
@@ -316,11 +318,11 @@ fn a_plain_enumerator_finds_the_same_states_and_the_same_verdict() {
             compared += 1;
             question.goals = vec![(0, SearchGoal::Violation)];
             let (states, violated) = enumerate(start.clone(), &question);
-            assert_eq!(probe.tally().states as usize, states, "{name}");
+            assert_eq!(probe.progress().states as usize, states, "{name}");
             let search = explore(&start, &question, SearchOrder::Breadth, false);
             let deep = explore(&start, &question, SearchOrder::Deepening, false);
-            assert_eq!(search.steps(0).map(|steps| steps as u32), violated, "{name}");
-            assert_eq!(deep.steps(0), search.steps(0), "{name}, in depth");
+            assert_eq!(search.path_length(0).map(|steps| steps as u32), violated, "{name}");
+            assert_eq!(deep.path_length(0), search.path_length(0), "{name}, in depth");
             question.goals = Vec::new();
             let slept = explore(&start, &question, SearchOrder::Breadth, true);
             let all = |search: &Search<WorldSystem>| search.fingerprints().collect::<BTreeSet<u64>>();
@@ -333,7 +335,7 @@ fn a_plain_enumerator_finds_the_same_states_and_the_same_verdict() {
                 .collect();
             let mut found = |property: u8, sleep: bool| {
                 question.goals = vec![(property, SearchGoal::Violation)];
-                explore(&start, &question, SearchOrder::Breadth, sleep).steps(0)
+                explore(&start, &question, SearchOrder::Breadth, sleep).path_length(0)
             };
             let mut violates = false;
             for property in safety {
@@ -347,10 +349,10 @@ fn a_plain_enumerator_finds_the_same_states_and_the_same_verdict() {
                 if violates { fewer.is_subset(&every) } else { fewer == every },
                 "{name}, without orders of what commutes"
             );
-            assert!(slept.tally().generated <= probe.tally().generated, "{name}");
-            saved += probe.tally().generated - slept.tally().generated;
+            assert!(slept.progress().generated <= probe.progress().generated, "{name}");
+            saved += probe.progress().generated - slept.progress().generated;
             assert_eq!(
-                explore(&start, &question, SearchOrder::Deepening, false).tally().states as usize,
+                explore(&start, &question, SearchOrder::Deepening, false).progress().states as usize,
                 states,
                 "{name}"
             );
@@ -489,7 +491,7 @@ fn an_answer_tells_what_was_searched_for_its_own_property() {
         let world = world(entry, Plan::new(entry.card));
         let infos = world.algorithm().properties();
         let goals: Vec<(u8, SearchGoal)> = (0..infos.len() as u8).map(|place| (place, SearchGoal::Violation)).collect();
-        let usual: Vec<SearchQuery> = goals.iter().map(|goal| SearchQuery::usual(&world, goal.0)).collect();
+        let usual: Vec<SearchQuery> = goals.iter().map(|goal| SearchQuery::for_property(&world, goal.0)).collect();
         let mut staged = StagedCheck::new(world.clone(), request(goals.clone(), None, 500));
         let mut over = false;
         while !over {

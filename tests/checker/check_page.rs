@@ -100,7 +100,7 @@ fn the_plan_is_followed_only_where_nothing_else_is_asked_for() {
     let first = |pace: Option<SchedulingMode>, order: SearchOrder| {
         let asked = CheckRequest { pace, order, ..request(vec![goal], None, 1_000) };
         let staged = StagedCheck::new(world.clone(), asked);
-        (staged.question().pace, staged.round().1)
+        (staged.query().pace, staged.round().1)
     };
     assert_eq!(first(None, SearchOrder::Breadth), (SchedulingMode::Clock, 2));
     assert_eq!(first(Some(SchedulingMode::Free), SearchOrder::Breadth), (SchedulingMode::Free, 1));

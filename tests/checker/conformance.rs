@@ -162,10 +162,10 @@ impl ModelVisitor for OrdersAgree<'_> {
         let all = enumerate(&model);
         for order in [SearchOrder::Breadth, SearchOrder::Deepening] {
             let mut search = search(&model, order, false);
-            let tally = search.tally();
-            assert_eq!(search.steps(0), all.violated, "{words}, {order:?}: verdict and steps");
+            let tally = search.progress();
+            assert_eq!(search.path_length(0), all.violated, "{words}, {order:?}: verdict and steps");
             if let Some(steps) = all.violated {
-                let found = search.found(0).expect("found");
+                let found = search.found_path(0).expect("found");
                 assert_eq!(found.way.len(), steps);
                 let mut state = model.starts()[found.start];
                 for choice in found.way {
@@ -225,8 +225,8 @@ impl ModelVisitor for Sleeping {
     fn visit<M: Model>(self, model: M) -> Self::Output {
         [false, true].map(|sleep| {
             let search = search(&model, SearchOrder::Breadth, sleep);
-            let tally = search.tally();
-            ((tally.states, tally.depth, search.steps(0)), tally.generated)
+            let tally = search.progress();
+            ((tally.states, tally.depth, search.path_length(0)), tally.generated)
         })
     }
 }
@@ -302,7 +302,7 @@ impl ModelVisitor for Commutation<'_> {
                 }
             }
         }
-        (states.len() as u32, search(&Careless(&model), SearchOrder::Breadth, true).tally().states)
+        (states.len() as u32, search(&Careless(&model), SearchOrder::Breadth, true).progress().states)
     }
 }
 

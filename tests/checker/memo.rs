@@ -15,7 +15,7 @@ fn a_predicted_fingerprint_is_that_of_the_successor() {
         let broken = scenarios.iter().find(|scenario| !scenario.plan.variants.is_empty());
         for (scenario, faults) in [(&scenarios[0], "crashes=1,recoveries=1"), (broken.unwrap_or(&scenarios[0]), "")] {
             let start = world(entry, scenario.plan.clone());
-            let mut query = SearchQuery::usual(&start, 0).at_pace(&start, SchedulingMode::Free);
+            let mut query = SearchQuery::for_property(&start, 0).with_scheduling(&start, SchedulingMode::Free);
             query.budget = query.budget.read(faults).unwrap();
             let mut system = WorldSystem::new(start, query);
             let (mut seen, mut queue) = (BTreeSet::new(), VecDeque::from(system.starts()));

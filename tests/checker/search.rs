@@ -93,12 +93,14 @@ const ORDERS: [SearchOrder; 2] = [SearchOrder::Breadth, SearchOrder::Deepening];
 fn every_place_is_found_and_then_it_ends() {
     for order in ORDERS {
         let search = searched(&[(0, 0)], 9, &[], order, LIMITS);
-        let tally = search.tally();
+        let tally = search.progress();
         assert_eq!((tally.states, tally.depth, search.is_exhausted()), (55, 10, true), "{order:?}");
     }
     let sleeping = searched(&[(0, 0)], 9, &[], SearchOrder::Breadth, SearchLimits { sleep: true, ..LIMITS });
-    assert_eq!(sleeping.tally().states, 55);
-    assert!(sleeping.tally().generated < searched(&[(0, 0)], 9, &[], SearchOrder::Breadth, LIMITS).tally().generated);
+    assert_eq!(sleeping.progress().states, 55);
+    assert!(
+        sleeping.progress().generated < searched(&[(0, 0)], 9, &[], SearchOrder::Breadth, LIMITS).progress().generated
+    );
 }
 
 #[test]
@@ -107,8 +109,8 @@ fn several_properties_do_not_lengthen_each_others_ways() {
         // The second is found last; meanwhile the others are found again, on longer ways.
         let mut search = searched(&[(0, 0)], 9, &[(1, 1), (4, 4), (0, 3), (9, 9)], order, LIMITS);
         for (property, steps) in [Some(2), Some(8), Some(3), None].into_iter().enumerate() {
-            assert_eq!(search.steps(property), steps, "{order:?}, {property}");
-            assert_eq!(search.found(property).map(|found| found.way.len()), steps, "{order:?}, {property}");
+            assert_eq!(search.path_length(property), steps, "{order:?}, {property}");
+            assert_eq!(search.found_path(property).map(|found| found.way.len()), steps, "{order:?}, {property}");
         }
         assert!(search.is_exhausted(), "{order:?}");
     }
@@ -118,9 +120,9 @@ fn several_properties_do_not_lengthen_each_others_ways() {
 fn an_initial_state_may_violate_it() {
     for order in ORDERS {
         let mut search = searched(&[(0, 0), (2, 2)], 9, &[(2, 1)], order, LIMITS);
-        let found = search.found(0).expect("found");
+        let found = search.found_path(0).expect("found");
         assert_eq!((found.start, found.way.len()), (1, 0), "{order:?}");
-        let nearest = searched(&[(0, 0), (2, 2)], 9, &[(3, 2)], order, LIMITS).found(0).expect("found");
+        let nearest = searched(&[(0, 0), (2, 2)], 9, &[(3, 2)], order, LIMITS).found_path(0).expect("found");
         assert_eq!((nearest.start, nearest.way.as_slice()), (1, [Step::Right].as_slice()), "{order:?}");
     }
 }
@@ -129,9 +131,9 @@ fn an_initial_state_may_violate_it() {
 fn states_that_do_not_count_are_judged_before_they_are_forgotten() {
     for order in ORDERS {
         let mut search = searched(&[(0, 0)], 3, &[(0, 4)], order, LIMITS);
-        assert_eq!(search.steps(0), Some(4), "{order:?}");
-        assert_eq!(search.found(0).map(|found| found.way), Some(vec![Step::Up; 4]), "{order:?}");
-        assert!(search.tally().states <= 10, "{order:?}");
+        assert_eq!(search.path_length(0), Some(4), "{order:?}");
+        assert_eq!(search.found_path(0).map(|found| found.way), Some(vec![Step::Up; 4]), "{order:?}");
+        assert!(search.progress().states <= 10, "{order:?}");
         assert!(!searched(&[(0, 0)], 3, &[(0, 5)], order, LIMITS).has_found(0), "{order:?}: two steps outside");
     }
     let search = searched(&[(0, 0)], 3, &[(0, 4)], SearchOrder::Random { seed: 1 }, LIMITS);
@@ -142,8 +144,12 @@ fn states_that_do_not_count_are_judged_before_they_are_forgotten() {
 fn a_depth_that_was_not_enough_is_said() {
     for order in ORDERS {
         let search = searched(&[(0, 0)], 9, &[], order, SearchLimits { depth: 4, ..LIMITS });
-        assert_eq!((search.tally().states, search.tally().depth, search.is_exhausted()), (15, 5, false), "{order:?}");
-        assert_eq!(search.stop(), Some(StopReason::Depth));
+        assert_eq!(
+            (search.progress().states, search.progress().depth, search.is_exhausted()),
+            (15, 5, false),
+            "{order:?}"
+        );
+        assert_eq!(search.stop_reason(), Some(StopReason::Depth));
     }
 }
 
@@ -242,10 +248,10 @@ fn sleep_sets_lose_no_state_of_random_machines() {
             Search::new(Machines::random(seed), SearchOrder::Breadth, SearchLimits { sleep: true, ..LIMITS });
         while !plain.run_for(100) {}
         while !sleeping.run_for(100) {}
-        let reach = |search: &Search<Machines>| (search.tally().states, search.tally().depth);
+        let reach = |search: &Search<Machines>| (search.progress().states, search.progress().depth);
         assert_eq!(reach(&sleeping), reach(&plain), "seed {seed}");
-        made += plain.tally().generated;
-        spared += plain.tally().generated - sleeping.tally().generated;
+        made += plain.progress().generated;
+        spared += plain.progress().generated - sleeping.progress().generated;
     }
     assert!(spared * 5 > made, "{spared} of {made} are spared");
 }

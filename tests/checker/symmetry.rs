@@ -53,7 +53,7 @@ fn settings(entry: &'static CatalogEntry, processes: u16) -> Vec<Setting> {
                 plan.parameters.insert("clock-step".to_owned(), 0);
             }
             let start = world(entry, plan);
-            let mut requests = SearchQuery::usual(&start, 0).requests;
+            let mut requests = SearchQuery::for_property(&start, 0).requests;
             requests.retain(|(process, ..)| process.0 < askers);
             let name = format!("{} {variant:?} {processes}/{askers} {single_writer}", entry.card.id);
             settings.push(Setting { name, start, requests });
@@ -74,7 +74,7 @@ fn alike(entry: &'static CatalogEntry, processes: u16) -> Vec<(Setting, Symmetry
 }
 
 fn question(setting: &Setting, budget: &str, symmetry: Option<Symmetry>) -> SearchQuery {
-    let usual = SearchQuery::usual(&setting.start, 0).at_pace(&setting.start, SchedulingMode::Free);
+    let usual = SearchQuery::for_property(&setting.start, 0).with_scheduling(&setting.start, SchedulingMode::Free);
     let budget = Budget::default().read(budget).unwrap();
     SearchQuery { budget, requests: setting.requests.clone(), goals: Vec::new(), symmetry, ..usual }
 }
@@ -339,19 +339,19 @@ fn there_are_as_many_states_as_there_are_orbits() {
                         continue;
                     }
                     let (states, orbits) = orbits(&setting, &plain, &symmetry);
-                    assert_eq!(probe.tally().states as usize, states, "{name}");
+                    assert_eq!(probe.progress().states as usize, states, "{name}");
                     let asked = SearchQuery { symmetry: Some(symmetry.clone()), ..plain.clone() };
                     let reduced = search(&setting, asked.clone(), SearchOrder::Breadth, false, 10_000);
-                    assert_eq!(reduced.tally().states as usize, orbits, "{name}");
+                    assert_eq!(reduced.progress().states as usize, orbits, "{name}");
                     let prints = |search: &Search<WorldSystem>| search.fingerprints().collect::<BTreeSet<u64>>();
                     let slept = search(&setting, asked.clone(), SearchOrder::Breadth, true, 10_000);
                     assert_eq!(prints(&slept), prints(&reduced), "{name}, without orders of what commutes");
-                    assert_eq!(slept.tally().depth, reduced.tally().depth, "{name}");
-                    assert!(slept.tally().generated <= reduced.tally().generated, "{name}");
+                    assert_eq!(slept.progress().depth, reduced.progress().depth, "{name}");
+                    assert!(slept.progress().generated <= reduced.progress().generated, "{name}");
                     // Of two crashes in the middle of a handler that are alike one may be a step nearer.
                     let crashes = plain.budget.allows(BudgetItem::Crashes);
-                    assert!(crashes || reduced.tally().depth == probe.tally().depth, "{name}");
-                    assert!(reduced.tally().depth <= probe.tally().depth, "{name}");
+                    assert!(crashes || reduced.progress().depth == probe.progress().depth, "{name}");
+                    assert!(reduced.progress().depth <= probe.progress().depth, "{name}");
                     if states < 200 {
                         let deep = search(&setting, asked, SearchOrder::Deepening, false, 10_000);
                         assert_eq!(prints(&deep), prints(&reduced), "{name}, in depth");
@@ -405,9 +405,9 @@ fn compare_verdicts(setting: &Setting, symmetry: &Symmetry, budget: &str, states
             let of = infos[usize::from(property)].name;
             let name = format!("{} [{budget}] {of}, sleep {sleep}", setting.name);
             if plain.is_exhausted() || plain.has_found(place) {
-                assert_eq!(reduced.steps(place), plain.steps(place), "{name}");
+                assert_eq!(reduced.path_length(place), plain.path_length(place), "{name}");
             }
-            match reduced.found(place) {
+            match reduced.found_path(place) {
                 Some(way) => {
                     assert!(is_real(setting, asked(None), &way.way, property, goal), "{name}");
                     violations += u32::from(goal == SearchGoal::Violation);
@@ -443,7 +443,7 @@ fn where_processes_are_told_apart_it_is_refused_with_a_sentence() {
         let mut plan = Plan::new(entry.card).processes(fewest(entry).max(3));
         change(&mut plan);
         let start = world(entry, plan);
-        let mut requests = SearchQuery::usual(&start, 0).requests;
+        let mut requests = SearchQuery::for_property(&start, 0).requests;
         requests.retain(|(process, ..)| process.0 < asked);
         Symmetry::of(&start, &requests).map(|symmetry| symmetry.alike().collect::<Vec<_>>())
     };

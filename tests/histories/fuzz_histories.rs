@@ -6,7 +6,7 @@ use orrery::history::{
     ConsistencyModel, Datum, History, HistoryBuilder, HistoryError, HistoryFormat, HistoryLimits, MAX_TEXT,
     OperationKind, OperationOutcome, SequentialSpec,
 };
-use orrery::history::{check, read, value};
+use orrery::history::{check, parse_value, read};
 
 /// One answer may take this long, also on a busy machine and without optimisation.
 const SOON: Duration = Duration::from_secs(5);
@@ -163,7 +163,7 @@ fn what_is_wrong_is_said_with_the_line() {
 #[test]
 fn what_a_model_does_not_know_is_refused() {
     let wrong = |model: SequentialSpec, function, argument: &str, answer: Option<&str>, initial: Option<&str>| {
-        let datum = |text: &str| value(text).expect("a value");
+        let datum = |text: &str| parse_value(text).expect("a value");
         let mut builder = HistoryBuilder::new();
         builder.call("0", function, None, datum(argument), None, 7).expect("idle");
         builder.answer("0", OperationOutcome::Ok(answer.map(datum)), None, 8).expect("open");
@@ -310,5 +310,8 @@ fn large_histories_come_to_an_end() {
     );
     assert!(start.elapsed() < 12 * SOON, "{:?}", start.elapsed());
     // A value is a datum, whatever it is made of.
-    assert_eq!(value("[1 \"a\" nil]"), Ok(Datum::List(vec![Datum::Number(1), Datum::Text("a".into()), Datum::Nil])));
+    assert_eq!(
+        parse_value("[1 \"a\" nil]"),
+        Ok(Datum::List(vec![Datum::Number(1), Datum::Text("a".into()), Datum::Nil]))
+    );
 }

@@ -2,7 +2,7 @@
 
 use orrery::catalog;
 use orrery::document::{Document, DocumentError, open};
-use orrery::program::{MAX_TEXT, ProgramText};
+use orrery::program::{MAX_SOURCE_BYTES, ProgramText};
 use orrery::session::{ActMessage, BranchMessage, PlaybackMessage, RunMessage, Session, SetupMessage};
 use orrery::sim::{Action, Plan, PlanError};
 
@@ -51,7 +51,7 @@ fn what_is_no_program_of_this_language_is_refused_with_its_place() {
     assert!(file(newer).contains("version 2 of the language, which is newer than this Orrery"));
     let wrong = file(ProgramText::new("state:\n    n = 0\n\non start:\n    m += 1\n"));
     assert!(wrong.starts_with("plan: program: line 5, column 5: "), "{wrong}");
-    let long = file(ProgramText::new("#".repeat(MAX_TEXT + 1)));
+    let long = file(ProgramText::new("#".repeat(MAX_SOURCE_BYTES + 1)));
     assert_eq!(long, "plan: program: line 1, column 1: the text has more than 65536 letters; make it shorter");
     let program = document(example("greeting")).plan;
     let other = Document::of_plan("raft", "", program.clone()).to_json();

@@ -12,7 +12,7 @@ mod twins;
 
 use std::rc::Rc;
 
-use orrery::program::{Program, read};
+use orrery::program::{Program, parse_program};
 use orrery::program_run::{algorithm, default_plan, validate};
 use orrery::session::{EXAMPLE_PROGRAMS, ExampleProgram, OTHER_TWINS};
 use orrery::sim::{Plan, PropertyStatus, Step, World};
@@ -31,7 +31,7 @@ fn example(name: &str) -> &'static str {
 
 /// A program with the plan that it begins with.
 fn program(text: &str) -> (Rc<Program>, Plan) {
-    let program = Rc::new(read(text).unwrap());
+    let program = Rc::new(parse_program(text).unwrap());
     let plan = default_plan(&program);
     assert_eq!(validate(&program, &plan), Ok(()));
     (program, plan)

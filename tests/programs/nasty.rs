@@ -9,7 +9,7 @@ use std::path::Path;
 use std::thread;
 
 use orrery::model::ProcessId;
-use orrery::program::{Datum, Handler, Interpreter, Outcome, Program, ProgramEffect, Surroundings, read};
+use orrery::program::{Datum, Environment, EvalResult, Handler, Interpreter, Program, ProgramEffect, parse_program};
 
 use crate::support::golden;
 
@@ -33,12 +33,12 @@ struct Around<'a> {
     drawn: u64,
 }
 
-impl Surroundings for Around<'_> {
+impl Environment for Around<'_> {
     fn me(&self) -> Option<ProcessId> {
         self.all.is_none().then_some(ProcessId(0))
     }
 
-    fn count(&self) -> u16 {
+    fn process_count(&self) -> u16 {
         3
     }
 
@@ -79,14 +79,14 @@ impl Process {
         &mut self,
         program: &'p Program,
         sees_all: bool,
-        work: impl FnOnce(&mut Interpreter<'p, '_>) -> Outcome<()>,
-    ) -> Outcome<Vec<ProgramEffect>> {
+        work: impl FnOnce(&mut Interpreter<'p, '_>) -> EvalResult<()>,
+    ) -> EvalResult<Vec<ProgramEffect>> {
         let parameters: Vec<i64> = program.parameters.iter().map(|parameter| parameter.default).collect();
         let all = self.variables.clone();
         let mut around = Around { parameters: &parameters, all: sees_all.then_some(&all), drawn: 0 };
         let mut run = Interpreter::new(program, &mut around, &mut self.variables, &mut self.observed);
         let done = work(&mut run);
-        let (steps, effects) = (run.steps, std::mem::take(&mut run.effects));
+        let (steps, effects) = (run.fuel_used, std::mem::take(&mut run.effects));
         let largest = self.variables.iter().chain(&self.observed).map(Datum::size).max().unwrap_or(0);
         assert!(
             steps <= STEPS && effects.len() <= EFFECTS && largest <= SIZE,
@@ -98,24 +98,24 @@ impl Process {
     }
 
     /// One event, as the simulator lets it happen: then the observer looks, and the properties are asked.
-    fn event<'p>(&mut self, program: &'p Program, event: &Happening<'p>) -> Outcome<Vec<ProgramEffect>> {
+    fn event<'p>(&mut self, program: &'p Program, event: &Happening<'p>) -> EvalResult<Vec<ProgramEffect>> {
         let effects = self.within(program, false, |run| match event {
-            Happening::Start => run.begin(None),
+            Happening::Start => run.start_or_recover(None),
             Happening::Handle(handler, brings) => run.handle(handler, brings).map(|_| ()),
         })?;
-        self.within(program, true, |run| run.observe())?;
-        for promise in &program.promises {
-            self.within(program, true, |run| run.holds(promise).map(|_| ()))?;
+        self.within(program, true, |run| run.run_observer())?;
+        for promise in &program.properties {
+            self.within(program, true, |run| run.property_holds(promise).map(|_| ()))?;
         }
         Ok(effects)
     }
 }
 
 /// Lets everything happen that the program asks for, until it ends.
-fn play(program: &Program) -> Outcome<()> {
+fn play(program: &Program) -> EvalResult<()> {
     let (mut process, mut observed) = (Process::default(), Vec::new());
     process.within(program, true, |run| {
-        observed = run.first_values(&program.observed)?;
+        observed = run.eval_initial_values(&program.observer_variables)?;
         Ok(())
     })?;
     process.observed = observed;
@@ -132,7 +132,8 @@ fn play(program: &Program) -> Outcome<()> {
                 ProgramEffect::Send { message, to, .. } => {
                     program.messages.get(usize::from(message.kind)).map(|known| {
                         let sender = Datum::Process(*to);
-                        let brings = message.fields.iter().cloned().chain([sender]).take(known.handler.brings.len());
+                        let brings =
+                            message.fields.iter().cloned().chain([sender]).take(known.handler.parameters.len());
                         Happening::Handle(&known.handler, brings.collect())
                     })
                 }
@@ -169,7 +170,7 @@ fn end_of(written: &str) -> String {
              def f(y):\n    return f(y + 1)\n"
         )
     };
-    match read(&text) {
+    match parse_program(&text) {
         Err(mistakes) => mistakes.first().map_or_else(String::new, ToString::to_string),
         Ok(program) => play(&program).map_or_else(|mistake| mistake.to_string(), |()| "it goes on".to_owned()),
     }

@@ -6,7 +6,7 @@ use orrery::catalog;
 use orrery::document::Document;
 use orrery::faults::Fault;
 use orrery::model::ProcessId;
-use orrery::program::{Program, read};
+use orrery::program::{Program, parse_program};
 use orrery::session::{EXAMPLE_PROGRAMS, ExampleProgram, OTHER_TWINS, twin, with_twin};
 use orrery::sim::{Action, BuiltinScenario, PendingEvent, Plan, World};
 use orrery::trace::{Decision, Recording};
@@ -57,7 +57,7 @@ fn a_twin_does_what_its_algorithm_does_in_every_scenario() {
     // Scenarios that are left out, each with its reason.
     let (mut told, mut same) = (String::from("# algorithm scenario: what its twin does not have\n"), 0);
     for (algorithm, example) in twins() {
-        let program = read(example.text).unwrap();
+        let program = parse_program(example.text).unwrap();
         let mut shared = 0;
         for shipped in (catalog::find(algorithm).unwrap().scenarios)() {
             let apart = APART.iter().find(|(known, scenario, _)| (*known, *scenario) == (algorithm, shipped.id));
@@ -121,7 +121,7 @@ fn decisions(entry: &catalog::CatalogEntry, plan: &Plan, seed: u64) -> Vec<Decis
 fn decisions_mean_the_same_in_a_twin() {
     // Its program commits one transaction, and a decision may begin another.
     for (algorithm, example) in twins().filter(|(algorithm, _)| *algorithm != "two-phase-commit") {
-        let (entry, program) = (catalog::find(algorithm).unwrap(), read(example.text).unwrap());
+        let (entry, program) = (catalog::find(algorithm).unwrap(), parse_program(example.text).unwrap());
         let plan = Plan { script: Vec::new(), ..(entry.scenarios)()[0].plan.clone() };
         let (document, missing) = with_twin(Document::of_plan(algorithm, "", plan.clone()), entry, &program);
         assert_eq!(missing, [], "{algorithm}");
@@ -144,8 +144,8 @@ fn a_twin_is_short_and_found_by_its_algorithm() {
     for (algorithm, program) in twins() {
         assert!(program.lines() <= LINES, "{algorithm}: {} lines", program.lines());
         assert_eq!(twin(algorithm), Some(program));
-        let (loaded, card) = (read(program.text).unwrap(), catalog::find(algorithm).unwrap().card);
-        let processes = if loaded.processes == 0 { 3 } else { loaded.processes };
+        let (loaded, card) = (parse_program(program.text).unwrap(), catalog::find(algorithm).unwrap().card);
+        let processes = if loaded.process_count == 0 { 3 } else { loaded.process_count };
         assert_eq!(processes, card.processes.default, "{algorithm}");
     }
     assert_eq!(twin("raft"), None);

@@ -9,7 +9,7 @@ use orrery::faults::When;
 use orrery::model::{Digest, IndicationKind, MILLISECOND, ProcessId, Time};
 use orrery::session::{Panel, PanelMessage, Session, SweepMessage, SweepSorting};
 use orrery::sim::{Action, BuiltinScenario, ExpectedOutcome, Plan, PropertyStatus};
-use orrery::sweep::{FEW, FOREVER, FinalStatus, RunOutcome, SweepPlan, SweepSummary};
+use orrery::sweep::{FOREVER, FinalStatus, MAX_EXACT_PROCESSES, RunOutcome, SweepPlan, SweepSummary};
 use orrery::trace::Recording;
 
 fn shipped() -> impl Iterator<Item = (&'static CatalogEntry, BuiltinScenario)> {
@@ -76,8 +76,8 @@ fn an_outcome_is_what_the_recording_says() {
 #[test]
 fn a_promise_is_reached_since_the_event_that_brought_it_about() {
     let mut checked = 0;
-    for (entry, shipped) in
-        shipped().filter(|(_, shipped)| shipped.events <= 400 && usize::from(shipped.plan.processes) <= FEW)
+    for (entry, shipped) in shipped()
+        .filter(|(_, shipped)| shipped.events <= 400 && usize::from(shipped.plan.processes) <= MAX_EXACT_PROCESSES)
     {
         let outcome = job(entry, &shipped).run(shipped.plan.seed);
         let recorded = recording(entry, shipped.plan.clone(), shipped.events);

@@ -78,7 +78,7 @@ fn a_search_without_properties_says_so() {
     let limits = SearchLimits { depth: 100, states: 1_000, bytes: 1 << 20, cycles: true, sleep: false };
     let (order, goals) = (SearchOrder::Breadth, Vec::new());
     let request = CheckRequest { goals, pace: None, budget: None, repeats: false, symmetry: false, order, limits };
-    let why = StagedCheck::pointless(&world, &request).expect("there is nothing to find");
+    let why = StagedCheck::no_goal_error(&world, &request).expect("there is nothing to find");
     assert_eq!(why.to_string(), "Greeting promises nothing that could be searched for: a search needs a property");
     let mut search = StagedCheck::new(world, request);
     assert!(search.run_for(1_000) && search.totals().0 < 10, "it is over at once: {:?}", search.totals());

@@ -4,16 +4,16 @@ use std::thread;
 
 use super::support::{EXAMPLES, Process};
 use crate::model::{ProcessId, digest_of};
-use crate::program::limits::{MAX_EFFECTS, MAX_MISTAKES, MAX_TEXT};
-use crate::program::{Datum, Problem, read};
+use crate::program::limits::{MAX_EFFECTS, MAX_MISTAKES, MAX_SOURCE_BYTES};
+use crate::program::{Datum, Problem, parse_program};
 
 /// Stack of the page's program, in bytes.
-const STACK: usize = 1 << 20;
+const STACK_BYTES: usize = 1 << 20;
 
 /// Random numbers that follow from a seed.
-struct Dice(u64, u64);
+struct SeededRng(u64, u64);
 
-impl Dice {
+impl SeededRng {
     fn below(&mut self, bound: usize) -> usize {
         self.1 += 1;
         (digest_of(&(self.0, self.1)) % bound.max(1) as u64) as usize
@@ -21,8 +21,8 @@ impl Dice {
 }
 
 /// Reads a program, and lets everything happen in it that can.
-fn play(text: &str, dice: &mut Dice) -> bool {
-    let program = match read(text) {
+fn parse_and_run(text: &str, rng: &mut SeededRng) -> bool {
+    let program = match parse_program(text) {
         Ok(program) => program,
         Err(mistakes) => {
             assert!((1..=MAX_MISTAKES).contains(&mistakes.len()), "{text}");
@@ -37,9 +37,9 @@ fn play(text: &str, dice: &mut Dice) -> bool {
         let requests = program.requests.iter().map(|request| &request.handler);
         let messages = program.messages.iter().map(|message| &message.handler);
         let all = requests.chain(messages).chain(program.timers.iter().map(|timer| &timer.handler));
-        let Some(handler) = all.clone().nth(dice.below(handlers)) else { break };
-        let brings: Vec<Datum> = handler.brings.iter().map(|_| datum(dice)).collect();
-        if process.event(&program, |run| run.handle(handler, &brings)).is_err() {
+        let Some(handler) = all.clone().nth(rng.below(handlers)) else { break };
+        let arguments: Vec<Datum> = handler.parameters.iter().map(|_| random_datum(rng)).collect();
+        if process.run_event(&program, |run| run.handle(handler, &arguments)).is_err() {
             break;
         }
         assert!(process.effects.len() <= MAX_EFFECTS);
@@ -47,47 +47,47 @@ fn play(text: &str, dice: &mut Dice) -> bool {
     true
 }
 
-fn datum(dice: &mut Dice) -> Datum {
-    match dice.below(4) {
-        0 => Datum::Number(dice.below(9) as i64),
-        1 => Datum::Process(ProcessId(dice.below(3) as u16)),
-        2 => Datum::list(vec![Datum::Number(dice.below(9) as i64), Datum::Process(ProcessId(1))])
+fn random_datum(rng: &mut SeededRng) -> Datum {
+    match rng.below(4) {
+        0 => Datum::Number(rng.below(9) as i64),
+        1 => Datum::Process(ProcessId(rng.below(3) as u16)),
+        2 => Datum::list(vec![Datum::Number(rng.below(9) as i64), Datum::Process(ProcessId(1))])
             .unwrap_or(Datum::Nothing),
-        _ => Datum::Truth(dice.below(2) == 0),
+        _ => Datum::Bool(rng.below(2) == 0),
     }
 }
 
 /// Runs a test on the stack that the page has.
 fn on_small_stack(test: impl FnOnce() + Send + 'static) {
-    let thread = thread::Builder::new().stack_size(STACK).spawn(test).expect("a thread starts");
+    let thread = thread::Builder::new().stack_size(STACK_BYTES).spawn(test).expect("a thread starts");
     assert!(thread.join().is_ok(), "it panicked, or the stack was too small");
 }
 
 #[test]
 fn a_program_with_a_slip_anywhere_is_read_and_run_within_bounds() {
     on_small_stack(|| {
-        let mut run = 0;
+        let mut runnable = 0;
         for seed in 0..500 {
-            let mut dice = Dice(seed, 0);
-            let (_, text) = EXAMPLES[dice.below(EXAMPLES.len())];
-            let (_, other) = EXAMPLES[dice.below(EXAMPLES.len())];
+            let mut rng = SeededRng(seed, 0);
+            let (_, text) = EXAMPLES[rng.below(EXAMPLES.len())];
+            let (_, other) = EXAMPLES[rng.below(EXAMPLES.len())];
             let mut words: Vec<&str> = text.split_inclusive([' ', '\n', '(', ')', ',']).collect();
             let others: Vec<&str> = other.split_inclusive([' ', '\n', '(', ')', ',']).collect();
-            for _ in 0..=dice.below(3) {
-                let place = dice.below(words.len());
-                match dice.below(4) {
-                    0 => _ = words.remove(place),
-                    1 => words.insert(place, others[dice.below(others.len())]),
-                    2 => words[place] = others[dice.below(others.len())],
+            for _ in 0..=rng.below(3) {
+                let index = rng.below(words.len());
+                match rng.below(4) {
+                    0 => _ = words.remove(index),
+                    1 => words.insert(index, others[rng.below(others.len())]),
+                    2 => words[index] = others[rng.below(others.len())],
                     _ => {
-                        let end = dice.below(words.len());
-                        words.swap(place, end);
+                        let end = rng.below(words.len());
+                        words.swap(index, end);
                     }
                 }
             }
-            run += u32::from(play(&words.concat(), &mut dice));
+            runnable += u32::from(parse_and_run(&words.concat(), &mut rng));
         }
-        assert!(run > 20, "{run} of them can be run");
+        assert!(runnable > 20, "{runnable} of them can be run");
     });
 }
 
@@ -97,19 +97,19 @@ fn a_program_with_a_few_other_letters_is_read_and_run_within_bounds() {
         [' ', '\n', '\t', '(', ']', '{', ':', '=', '"', '#', '.', '-', '9', 'm', 'é', '\u{200b}'];
     on_small_stack(|| {
         for seed in 0..500 {
-            let mut dice = Dice(seed, 2);
-            let (_, text) = EXAMPLES[dice.below(EXAMPLES.len())];
+            let mut rng = SeededRng(seed, 2);
+            let (_, text) = EXAMPLES[rng.below(EXAMPLES.len())];
             let mut letters: Vec<char> = text.chars().collect();
-            for _ in 0..=dice.below(4) {
-                let (place, letter) = (dice.below(letters.len()), LETTERS[dice.below(LETTERS.len())]);
-                match dice.below(4) {
-                    0 => _ = letters.remove(place),
-                    1 => letters.insert(place, letter),
-                    2 => letters[place] = letter,
-                    _ => letters.truncate(place + 1),
+            for _ in 0..=rng.below(4) {
+                let (index, letter) = (rng.below(letters.len()), LETTERS[rng.below(LETTERS.len())]);
+                match rng.below(4) {
+                    0 => _ = letters.remove(index),
+                    1 => letters.insert(index, letter),
+                    2 => letters[index] = letter,
+                    _ => letters.truncate(index + 1),
                 }
             }
-            play(&letters.into_iter().collect::<String>(), &mut dice);
+            parse_and_run(&letters.into_iter().collect::<String>(), &mut rng);
         }
     });
 }
@@ -168,9 +168,9 @@ fn any_signs_in_any_order_are_read_to_the_end() {
     ];
     on_small_stack(|| {
         for seed in 0..3_000 {
-            let mut dice = Dice(seed, 1);
-            let text: String = (0..dice.below(40)).map(|_| PIECES[dice.below(PIECES.len())]).collect();
-            play(&text, &mut dice);
+            let mut rng = SeededRng(seed, 1);
+            let text: String = (0..rng.below(40)).map(|_| PIECES[rng.below(PIECES.len())]).collect();
+            parse_and_run(&text, &mut rng);
         }
     });
 }
@@ -204,10 +204,10 @@ fn programs_that_mean_harm_end_with_a_sentence() {
         format!("on start:\n{blocks}{}pass\n", "    ".repeat(40)),
         "(".repeat(900),
         "state:\n".repeat(1_999),
-        "x".repeat(MAX_TEXT + 1),
+        "x".repeat(MAX_SOURCE_BYTES + 1),
         "\n".repeat(3_000),
     ];
-    on_small_stack(move || programs.iter().for_each(|text| _ = play(text, &mut Dice(0, 0))));
+    on_small_stack(move || programs.iter().for_each(|text| _ = parse_and_run(text, &mut SeededRng(0, 0))));
 }
 
 #[test]
@@ -218,6 +218,6 @@ fn what_is_allowed_at_most_fits_on_the_stack() {
             "def down(n):\n    if n > 0:\n        return {nested}\n    return 0\n\nstate:\n    x = 0\non start:\n    x = down(1)\n"
         );
         let mistake = Process::start(&text).err().map(|mistake| mistake.problem);
-        assert_eq!(mistake, Some(Problem::Calls));
+        assert_eq!(mistake, Some(Problem::RecursionLimit));
     });
 }

@@ -5,7 +5,7 @@ mod sentences;
 mod support;
 mod values;
 
-use super::{Datum, LANGUAGE, Problem, ProgramEffect, ProgramText, read};
+use super::{Datum, LANGUAGE_VERSION, Problem, ProgramEffect, ProgramText, parse_program};
 use crate::model::ProcessId;
 use support::{EXAMPLES, Process};
 
@@ -16,22 +16,23 @@ fn the_examples_and_the_programs_of_the_documentation_have_no_mistake() {
     let listed = pages.split("```orr\n").skip(1).filter_map(|rest| rest.split("```").next());
     assert!(listed.clone().count() >= 18);
     for text in listed.chain(EXAMPLES.iter().map(|(_, text)| *text)) {
-        let program = read(text).unwrap_or_else(|mistakes| panic!("{text}\n{}", support::told(&mistakes)));
-        assert!(program.remarks.is_empty(), "{text}\n{}", support::told(&program.remarks));
+        let program =
+            parse_program(text).unwrap_or_else(|mistakes| panic!("{text}\n{}", support::format_mistakes(&mistakes)));
+        assert!(program.warnings.is_empty(), "{text}\n{}", support::format_mistakes(&program.warnings));
     }
 }
 
 /// Effects as a few words each.
-fn told(process: &Process) -> Vec<String> {
+fn effect_texts(process: &Process) -> Vec<String> {
     let effect = |effect: &ProgramEffect| match effect {
         ProgramEffect::Send { to, message, line } => format!("{line}: {} to {to}", message.kind),
         ProgramEffect::SetTimer { timer, micros } => format!("timer {timer} in {micros}"),
         ProgramEffect::CancelTimer { timer } => format!("cancel {timer}"),
         ProgramEffect::Store(record) => {
-            format!("store {}", record.iter().map(|value| value.written(&[])).collect::<String>())
+            format!("store {}", record.iter().map(|value| value.to_source(&[])).collect::<String>())
         }
         ProgramEffect::Indicate(note) => format!("indicate {}", note.kind),
-        ProgramEffect::Answer(value) => format!("answer {}", value.written(&[])),
+        ProgramEffect::Answer(value) => format!("answer {}", value.to_source(&[])),
     };
     process.effects.iter().map(effect).collect()
 }
@@ -64,14 +65,16 @@ on timer again:
     pass
 ";
     let mut process = Process::start(text).expect("it starts");
-    assert!(told(&process).is_empty(), "nothing has changed yet");
-    process.event(&process.program.clone(), |run| run.begin(None)).expect("it starts again");
+    assert!(effect_texts(&process).is_empty(), "nothing has changed yet");
+    process.run_event(&process.program.clone(), |run| run.start_or_recover(None)).expect("it starts again");
     process.request(&[]).expect("it votes");
     let wanted = ["timer 0 in 2000000", "store 2", "12: 0 to B", "12: 0 to C", "indicate 0", "cancel 0", "store 5"];
-    assert_eq!(told(&process), wanted);
+    assert_eq!(effect_texts(&process), wanted);
     assert_eq!(process.lines, [7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17]);
     // The record comes back, and nothing else does.
-    process.event(&process.program.clone(), |run| run.begin(Some(&[Datum::Number(5)]))).expect("it recovers");
+    process
+        .run_event(&process.program.clone(), |run| run.start_or_recover(Some(&[Datum::Number(5)])))
+        .expect("it recovers");
     assert_eq!((process.variable("term"), process.variable("n")), ("5".to_owned(), "0".to_owned()));
 }
 
@@ -137,7 +140,7 @@ def both():
 ";
     let mut process = Process::start(text).expect("it starts");
     assert_eq!(process.request(&[]), Ok(true));
-    assert_eq!(told(&process), ["answer [3, 2, 4]"]);
+    assert_eq!(effect_texts(&process), ["answer [3, 2, 4]"]);
 }
 
 #[test]
@@ -159,7 +162,9 @@ on LOG(theirs):
     let mut process = Process::start(text).expect("it starts");
     process.request(&[]).expect("it ends");
     let sent = process.effects.iter().filter_map(|effect| match effect {
-        ProgramEffect::Send { to: ProcessId(1), message, .. } => message.fields.first().map(|field| field.written(&[])),
+        ProgramEffect::Send { to: ProcessId(1), message, .. } => {
+            message.fields.first().map(|field| field.to_source(&[]))
+        }
         _ => None,
     });
     assert_eq!(sent.collect::<Vec<_>>(), ["[]", "[1]"]);
@@ -182,27 +187,27 @@ on N(theirs):
     n = theirs
 ";
     let mut process = Process::start(text).expect("it starts");
-    let mut passages = Vec::new();
+    let mut traces = Vec::new();
     let program = process.program.clone();
-    let done = process.event(&program, |run| {
-        run.explain();
+    let done = process.run_event(&program, |run| {
+        run.enable_tracing();
         let done = run.handle(&program.requests[0].handler, &[Datum::Number(4)]);
-        passages = run.passages.take().unwrap_or_default();
+        traces = run.line_traces.take().unwrap_or_default();
         done
     });
     assert_eq!(done, Ok(true));
-    let told: Vec<String> =
-        passages.iter().map(|passage| format!("{}: {} ×{}", passage.line, passage.value, passage.times)).collect();
-    assert_eq!(told, ["4: x = 4 ×1", "5: 3 ×4", "6: true ×4", "7: n = 5 ×2", "8: to B, C ×1"]);
+    let texts: Vec<String> =
+        traces.iter().map(|trace| format!("{}: {} ×{}", trace.line, trace.value, trace.times)).collect();
+    assert_eq!(texts, ["4: x = 4 ×1", "5: 3 ×4", "6: true ×4", "7: n = 5 ×2", "8: to B, C ×1"]);
 }
 
 #[test]
 fn a_program_names_the_version_of_its_language() {
     let text = ProgramText::new("state:\n    n = 0\n");
-    assert!(text.read().is_ok());
+    assert!(text.parse().is_ok());
     let json = r#"{"language":1,"text":"state:\n    n = 0\n"}"#;
     assert_eq!(serde_json::to_string(&text).ok().as_deref(), Some(json));
-    let newer = ProgramText { language: LANGUAGE + 1, ..text };
-    let problems: Vec<Problem> = newer.read().err().into_iter().flatten().map(|mistake| mistake.problem).collect();
-    assert_eq!(problems, [Problem::Language { given: LANGUAGE + 1 }]);
+    let newer = ProgramText { language: LANGUAGE_VERSION + 1, ..text };
+    let problems: Vec<Problem> = newer.parse().err().into_iter().flatten().map(|mistake| mistake.problem).collect();
+    assert_eq!(problems, [Problem::UnsupportedVersion { given: LANGUAGE_VERSION + 1 }]);
 }

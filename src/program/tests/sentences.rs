@@ -2,15 +2,15 @@
 
 use std::fmt::Write;
 
-use super::support::{Process, told};
-use crate::program::read;
+use super::support::{Process, format_mistakes};
+use crate::program::parse_program;
 
 /// Programs, each followed by what is said about it, in lines that begin with `>`. What is one line stands in a handler.
 /// `UPDATE_GOLDEN=1 cargo test` writes what is said now.
 const MISTAKES: &str = include_str!("mistakes.txt");
 
 /// A program in which line 12 is this one.
-fn around(line: &str) -> String {
+fn wrap_in_handler(line: &str) -> String {
     format!(
         "state:\n    phase: idle | held\n    n = 0\n    seen = {{}}\n    queue = []\n\ndef twice(x):\n    return 2 * x\n\n\
          on start:\n    n = 1\n    {line}\n\non REPLY(x) from q:\n    n = x\n\non timer rest:\n    n = 2\n"
@@ -18,9 +18,9 @@ fn around(line: &str) -> String {
 }
 
 /// All that is said about a program, read or run.
-fn said(text: &str) -> String {
-    match read(text) {
-        Err(mistakes) => told(&mistakes),
+fn diagnostics(text: &str) -> String {
+    match parse_program(text) {
+        Err(mistakes) => format_mistakes(&mistakes),
         Ok(_) => Process::start(text).map_or_else(|mistake| format!("{mistake}\n"), |_| String::new()),
     }
 }
@@ -31,10 +31,10 @@ fn every_mistake_is_answered_with_what_to_write() {
     for block in MISTAKES.split("\n\n").filter(|block| !block.trim().is_empty()) {
         let program: Vec<&str> = block.lines().filter(|line| !line.starts_with('>')).collect();
         let text = program.join("\n");
-        let said = said(&if program.len() == 1 { around(&text) } else { format!("{text}\n") });
-        assert!(!said.is_empty(), "nothing is wrong with this:\n{text}");
+        let output = diagnostics(&if program.len() == 1 { wrap_in_handler(&text) } else { format!("{text}\n") });
+        assert!(!output.is_empty(), "nothing is wrong with this:\n{text}");
         let _always_fits = writeln!(found, "{text}");
-        for line in said.lines() {
+        for line in output.lines() {
             let _always_fits = writeln!(found, "> {}", line.trim_start_matches("line 12, "));
         }
         found.push('\n');

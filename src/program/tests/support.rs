@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use crate::model::ProcessId;
-use crate::program::{Datum, Interpreter, Mistake, Outcome, Program, ProgramEffect, Surroundings, read};
+use crate::program::{Datum, Environment, EvalResult, Interpreter, Mistake, Program, ProgramEffect, parse_program};
 
 macro_rules! examples {
     ($($name:literal)*) => {
@@ -21,21 +21,21 @@ examples! {
 }
 
 /// Mistakes as the command prints them.
-pub fn told(mistakes: &[Mistake]) -> String {
+pub fn format_mistakes(mistakes: &[Mistake]) -> String {
     mistakes.iter().map(|mistake| format!("{mistake}\n")).collect()
 }
 
 /// Surroundings of A among three processes.
-pub struct Lone {
-    pub drawn: u64,
+pub struct StubEnvironment {
+    pub draw_count: u64,
 }
 
-impl Surroundings for Lone {
+impl Environment for StubEnvironment {
     fn me(&self) -> Option<ProcessId> {
         Some(ProcessId(0))
     }
 
-    fn count(&self) -> u16 {
+    fn process_count(&self) -> u16 {
         3
     }
 
@@ -44,8 +44,8 @@ impl Surroundings for Lone {
     }
 
     fn random_below(&mut self, bound: u64) -> u64 {
-        self.drawn += 1;
-        self.drawn % bound
+        self.draw_count += 1;
+        self.draw_count % bound
     }
 
     fn parameters(&self) -> &[i64] {
@@ -67,37 +67,37 @@ pub struct Process {
 }
 
 impl Process {
-    pub fn start(text: &str) -> Outcome<Process> {
-        let program = read(text).unwrap_or_else(|mistakes| panic!("{text}\n{}", told(&mistakes)));
+    pub fn start(text: &str) -> EvalResult<Process> {
+        let program = parse_program(text).unwrap_or_else(|mistakes| panic!("{text}\n{}", format_mistakes(&mistakes)));
         let mut process =
             Process { program: Rc::new(program), variables: Vec::new(), effects: Vec::new(), lines: Vec::new() };
-        process.event(&process.program.clone(), |run| run.begin(None))?;
+        process.run_event(&process.program.clone(), |run| run.start_or_recover(None))?;
         Ok(process)
     }
 
     /// Makes the first request of the program.
-    pub fn request(&mut self, brings: &[Datum]) -> Outcome<bool> {
+    pub fn request(&mut self, arguments: &[Datum]) -> EvalResult<bool> {
         let program = self.program.clone();
-        self.event(&program, |run| run.handle(&program.requests[0].handler, brings))
+        self.run_event(&program, |run| run.handle(&program.requests[0].handler, arguments))
     }
 
     /// Runs one event.
-    pub fn event<'p, T>(
+    pub fn run_event<'p, T>(
         &mut self,
         program: &'p Program,
-        event: impl FnOnce(&mut Interpreter<'p, '_>) -> Outcome<T>,
-    ) -> Outcome<T> {
-        let (mut around, mut observed) = (Lone { drawn: 0 }, Vec::new());
-        let mut run = Interpreter::new(program, &mut around, &mut self.variables, &mut observed);
-        let found = event(&mut run);
-        (self.effects, self.lines) = (std::mem::take(&mut run.effects), std::mem::take(&mut run.lines));
-        found
+        event: impl FnOnce(&mut Interpreter<'p, '_>) -> EvalResult<T>,
+    ) -> EvalResult<T> {
+        let (mut environment, mut observed) = (StubEnvironment { draw_count: 0 }, Vec::new());
+        let mut run = Interpreter::new(program, &mut environment, &mut self.variables, &mut observed);
+        let result = event(&mut run);
+        (self.effects, self.lines) = (std::mem::take(&mut run.effects), std::mem::take(&mut run.executed_lines));
+        result
     }
 
     /// Value of a variable, as a program writes it.
     pub fn variable(&self, name: &str) -> String {
-        let place = self.program.variables.iter().position(|variable| variable.name.name == name);
-        let value = place.and_then(|place| self.variables.get(place));
-        value.map_or("?".to_owned(), |value| value.written(&self.program.words))
+        let index = self.program.variables.iter().position(|variable| variable.name.name == name);
+        let value = index.and_then(|index| self.variables.get(index));
+        value.map_or("?".to_owned(), |value| value.to_source(&self.program.word_table))
     }
 }

@@ -2,13 +2,13 @@
 
 use super::support::Process;
 use crate::model::digest_of;
-use crate::program::{Datum, read};
+use crate::program::{Datum, parse_program};
 
 /// Value of an expression at A among three processes, or the mistake in it.
-fn value(written: &str) -> String {
+fn eval(source: &str) -> String {
     let text = format!(
         "state:\n    found = None\n    phase: idle | held\n    log = [5, 6, 7]\n    ages = {{A: 3, B: 4}}\n    none = {{}}\n\
-         on start:\n    found = {written}\n\ndef twice(n):\n    return n * 2\n"
+         on start:\n    found = {source}\n\ndef twice(n):\n    return n * 2\n"
     );
     Process::start(&text).map_or_else(|mistake| mistake.problem.to_string(), |process| process.variable("found"))
 }
@@ -53,9 +53,9 @@ fn values_are_those_of_python_but_for_what_the_reference_says() {
         ("None == phase, None in [None]", "[False, True]"),
         ("phase", "idle"),
     ];
-    let wrong = table.iter().filter(|(written, wanted)| value(written) != *wanted);
+    let wrong = table.iter().filter(|(source, wanted)| eval(source) != *wanted);
     let wrong: Vec<String> =
-        wrong.map(|(written, wanted)| format!("{written}: {}, not {wanted}", value(written))).collect();
+        wrong.map(|(source, wanted)| format!("{source}: {}, not {wanted}", eval(source))).collect();
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
@@ -94,8 +94,8 @@ fn equal_values_have_equal_digests_on_every_machine() {
 #[test]
 fn what_looks_like_a_slip_is_remarked_upon() {
     let text = "state:\n    clock = 0\n\non start:\n    clok = clock\n\non HELLO:\n    pass\n";
-    let program = read(text).expect("it can be read");
-    let remarks: Vec<String> = program.remarks.iter().map(ToString::to_string).collect();
+    let program = parse_program(text).expect("it can be read");
+    let remarks: Vec<String> = program.warnings.iter().map(ToString::to_string).collect();
     assert_eq!(
         remarks,
         [

@@ -230,7 +230,7 @@ fn limit(stop: Option<StopReason>) -> Option<String> {
 
 impl From<SearchCoverage> for CoverageReply {
     fn from(searched: SearchCoverage) -> CoverageReply {
-        let silent = searched.silences().join(" and ");
+        let silent = searched.coverage_gaps().join(" and ");
         let SearchCoverage { pace, budget, states, depth, whole, stop, .. } = searched;
         let (free, budget, limit, waits) = (pace == SchedulingMode::Free, budget.write(), limit(stop), String::new());
         CoverageReply { free, budget, states, depth, whole, limit, silent, waits }
@@ -262,7 +262,7 @@ impl CheckTask {
     /// Reason why no round of the search can use symmetry reduction.
     fn symmetry_error(&self) -> Option<SymmetryError> {
         let (_, world, request) = self.request().ok()?;
-        StagedCheck::unalike(&world, &request)
+        StagedCheck::symmetry_error(&world, &request)
     }
 
     /// The event after which it begins, the world there, and what is searched for.
@@ -312,9 +312,9 @@ impl RunningCheck {
         self.millis += (now() - began) as u64;
         let (states, transitions, depth, bytes) = self.check.totals();
         let (round, rounds) = self.check.round();
-        let (waiting, stop) = (self.check.tally().waiting, self.check.stop());
+        let (waiting, stop) = (self.check.progress().waiting, self.check.stop());
         let answers = (0..self.properties.len()).map(|goal| self.reply(goal)).collect();
-        let question = self.check.question();
+        let question = self.check.query();
         CheckProgress {
             round,
             rounds,
@@ -335,7 +335,7 @@ impl RunningCheck {
 
     fn reply(&mut self, goal: usize) -> PropertyReply {
         let answer = self.check.answer(goal);
-        let waits = self.check.waits(goal).unwrap_or_default().to_owned();
+        let waits = self.check.wait_reason(goal).unwrap_or_default().to_owned();
         let extent = |searched: SearchCoverage| CoverageReply { waits, ..searched.into() };
         match answer {
             check::PropertyResult::Nothing(searched) => PropertyReply::Nothing(extent(searched)),
@@ -541,7 +541,7 @@ impl CheckPanel {
         if from == 0 {
             apply_initial_faults(&mut world);
         }
-        Symmetry::of(&world, &SearchQuery::usual(&world, 0).requests)
+        Symmetry::of(&world, &SearchQuery::for_property(&world, 0).requests)
     }
 }
 

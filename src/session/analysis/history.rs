@@ -4,7 +4,7 @@
 use crate::history::{
     ConsistencyModel, Datum, History, HistoryError, HistoryLimits, HistoryReport, HistoryVerdict, Inconsistency,
     LinearizationPoints, Operation, OperationOutcome, OrderError, SequentialSpec, SessionGuarantees, broken_guarantees,
-    check, check_order, counted, left_out, read, value,
+    check, check_order, counted, left_out, parse_value, read,
 };
 use crate::scene::charts::operations::{HistoryPicture, HistoryScale, bars, window};
 use crate::scene::draw::display_list::DisplayList;
@@ -460,7 +460,7 @@ impl HistoryPanel {
                 });
             }
             HistoryMessage::Initial(text) => {
-                let Ok(initial) = value(&text) else {
+                let Ok(initial) = parse_value(&text) else {
                     let why = format!("Not judged: “{text}” is not a value such as 0, nil or a word.");
                     return Response::refuse(why);
                 };
@@ -545,7 +545,7 @@ impl JudgedHistory {
                 self.check_points();
             }
             (HistoryMessage::Pass(later), Some(points), Some(number)) => {
-                if !points.pass(&self.history, number, later) {
+                if !points.move_past_neighbour(&self.history, number, later) {
                     let ends = if later { "this one and its answer" } else { "its call and this one" };
                     return Response::notify(format!("No other point stands between {ends}."));
                 }

@@ -11,7 +11,7 @@ use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::session::{Density, Panel, PlaybackMessage, RunMessage, SessionMessage, SetupMessage};
 use crate::sim::Plan;
-use crate::sweep::{LateCurve, Lateness};
+use crate::sweep::{Lateness, TooLateCurve};
 use crate::trace::Recording;
 
 /// Seeds among which a violation is looked for once delays vary.
@@ -53,7 +53,7 @@ pub(in crate::session) struct LateQuestion {
     last: u32,
     guess: Option<u32>,
     /// `None` while the learner is asked.
-    curve: Option<LateCurve>,
+    curve: Option<TooLateCurve>,
 }
 
 /// When it was too late.
@@ -91,18 +91,18 @@ fn example() -> Option<Shown> {
 
 impl LateQuestion {
     fn is_flat(&self) -> bool {
-        self.violation.is_none() && self.curve.as_ref().is_some_and(LateCurve::is_flat)
+        self.violation.is_none() && self.curve.as_ref().is_some_and(TooLateCurve::is_flat)
     }
 
     /// What the curve says, and the event that it names.
-    fn verdict(&self, curve: &LateCurve, recording: &Recording) -> (Option<u32>, String) {
-        let most = curve.percent(curve.most());
+    fn verdict(&self, curve: &TooLateCurve, recording: &Recording) -> (Option<u32>, String) {
+        let most = curve.percent(curve.max_violations());
         let sentence = match curve.lateness() {
             _ if self.is_flat() => format!("Your change makes the curve flat: {most} of 100 runs go wrong."),
             _ if self.violation.is_none() => format!("This run goes well, but up to {most} of 100 still go wrong."),
             Lateness::Always => "From the start: every run ends like this.".to_owned(),
             Lateness::FromStart => "It was likely from the start: look at the rules.".to_owned(),
-            Lateness::Never { most } => {
+            Lateness::Never { max_violations: most } => {
                 format!("It was never likely: at most {} of 100 runs end like this.", curve.percent(most))
             }
             Lateness::From(event) => {
@@ -127,7 +127,7 @@ impl Session {
                 let Some(question) = &mut tools.labs.late else { return };
                 let run = tools.shown.recording();
                 let curve =
-                    LateCurve::sampled(|event| run.world_at(event), question.property, run.first(), question.last);
+                    TooLateCurve::sample(|event| run.world_at(event), question.property, run.first(), question.last);
                 (question.guess, question.curve) = (guess, Some(curve));
                 if question.is_flat() {
                     tools.labs.marks |= LATE_MARK;
@@ -178,7 +178,7 @@ impl Session {
         let delay = DelayDistribution::Uniform { min: micros / 2, max: micros.saturating_add(micros / 2) };
         let network = Network { delay, ..question.plan.network };
         (1..=SEEDS_TRIED).map(|seed| Plan::clone(&question.plan).network(network).seed(seed)).find(|plan| {
-            let tried = Shown::with_plan(self.run.entry, plan.clone(), LateCurve::horizon(question.last), 0);
+            let tried = Shown::with_plan(self.run.entry, plan.clone(), TooLateCurve::event_limit(question.last), 0);
             violation(tried.recording(), question.property).is_some()
         })
     }
@@ -225,7 +225,7 @@ impl Session {
             Some(guess) => format!("You said step {guess}. {verdict}"),
             None => verdict,
         };
-        let shares: Vec<_> = curve.points.iter().map(|point| (point.event, curve.percent(point.broke))).collect();
+        let shares: Vec<_> = curve.points.iter().map(|point| (point.event, curve.percent(point.violations))).collect();
         let (step, share) = shares.iter().rfind(|(event, _)| *event <= now).or(shares.first())?;
         let reading = format!("From step {step} on, {share} of 100 runs go wrong.");
         Some(LateView { sentence, event, shares, reading, choices: self.ways_from_curve(question, event), ..asking })

@@ -225,7 +225,7 @@ impl Session {
             return;
         }
         let shift = LineShift::between(&own, &text);
-        let refused = match program::read(&text) {
+        let refused = match program::parse_program(&text) {
             Ok(program) => match self.with_other_program(&program) {
                 Ok(next) => {
                     self.run_again(next, &shift);

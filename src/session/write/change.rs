@@ -8,7 +8,7 @@ use thiserror::Error;
 use crate::catalog::CatalogEntry;
 use crate::document::Document;
 use crate::model::{Map, Parameter, Variant};
-use crate::program::{self, ALGORITHM, ParameterDeclaration, Program, ProgramText};
+use crate::program::{self, ALGORITHM_ID, ParameterDeclaration, Program, ProgramText};
 use crate::session::LessonMessage;
 use crate::session::session::Session;
 use crate::session::write::examples::twin;
@@ -61,7 +61,7 @@ pub fn with_twin(mut document: Document, entry: &CatalogEntry, program: &Program
         rules: CURRENT_RULES,
         ..document.plan
     };
-    (document.algorithm, document.origin) = (ALGORITHM.to_owned(), None);
+    (document.algorithm, document.origin) = (ALGORITHM_ID.to_owned(), None);
     (document, missing)
 }
 
@@ -83,7 +83,7 @@ impl Session {
             return; // It is a program already.
         }
         let entry = self.run.entry;
-        let Some(program) = twin(entry.card.id).and_then(|example| program::read(example.text).ok()) else {
+        let Some(program) = twin(entry.card.id).and_then(|example| program::parse_program(example.text).ok()) else {
             let name = self.card().name.to_owned();
             return self.refuse(format!("There is no program of “{name}” yet: begin with an example under Write."));
         };

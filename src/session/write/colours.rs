@@ -66,7 +66,7 @@ impl ColouredWords {
     pub fn of(program: &Program) -> ColouredWords {
         ColouredWords {
             messages: program.messages.iter().map(|message| message.name.name.clone()).collect(),
-            phases: program.looks.iter().map(|(word, _)| word.name.clone()).collect(),
+            phases: program.role_styles.iter().map(|(word, _)| word.name.clone()).collect(),
         }
     }
 
@@ -114,12 +114,12 @@ impl ColouredWords {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::program::read;
+    use crate::program::parse_program;
 
     #[test]
     fn a_line_is_cut_into_pieces_that_are_the_line() {
         let text = "state:\n    phase: idle | held\n\non request enter:\n    send ASK to others\n\non ASK from q:\n    phase = held\n\nshow held as holder\n";
-        let words = ColouredWords::of(&read(text).unwrap());
+        let words = ColouredWords::of(&parse_program(text).unwrap());
         let coloured = |line| {
             let pieces = words.pieces(line);
             assert_eq!(pieces.iter().map(|(_, piece)| *piece).collect::<String>(), line);

@@ -99,15 +99,15 @@ mod tests {
     use super::*;
     use crate::faults::When;
     use crate::model::{ProcessId, Time};
-    use crate::program::read;
+    use crate::program::parse_program;
 
     const A: ProcessId = ProcessId(0);
 
     #[test]
     fn requests_and_timers_are_found_by_their_names() {
-        let old = read("on request go(x in 5..9):\n    timer t in 5 ms\n\non timer t:\n    pass\n").unwrap();
+        let old = parse_program("on request go(x in 5..9):\n    timer t in 5 ms\n\non timer t:\n    pass\n").unwrap();
         let new = "on request stop:\n    pass\n\non timer s:\n    pass\n\non request go(x in 1..6):\n    timer t in 5 ms\n    timer s in 9 ms\n\non timer t:\n    pass\n";
-        let new = read(new).unwrap();
+        let new = parse_program(new).unwrap();
         let names = Renaming { old: &old, new: &new };
         let asked = Action::Request { process: A, offer: 0, argument: 9 };
         assert_eq!(names.action(&asked), Some(Action::Request { process: A, offer: 1, argument: 6 }));
@@ -118,7 +118,10 @@ mod tests {
 
     #[test]
     fn only_a_script_of_the_persons_own_is_carried_over() {
-        let (old, new) = (read("on request go:\n    pass\n").unwrap(), read("on request come:\n    pass\n").unwrap());
+        let (old, new) = (
+            parse_program("on request go:\n    pass\n").unwrap(),
+            parse_program("on request come:\n    pass\n").unwrap(),
+        );
         let document = Document::of_program(&old.text).unwrap();
         assert_eq!(document.title, "A and B want to go");
         let renamed = with_program(document.clone(), &old, &new);

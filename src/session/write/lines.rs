@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use crate::model::{ProcessId, Set};
-use crate::program::{Passage, Program};
+use crate::program::{LineTrace, Program};
 use crate::program_run;
 use crate::scene::draw::display_list::DisplayList;
 use crate::scene::draw::text::FontTable;
@@ -28,7 +28,7 @@ impl Shown {
     }
 
     /// Lines that an event went through, in their order, each with the value that it left.
-    pub fn passages(&self, event: u32) -> Vec<Passage> {
+    pub fn passages(&self, event: u32) -> Vec<LineTrace> {
         let (recording, replayed) = (self.recording(), self.recording().replayed(event));
         let (Some(row), Some(program)) = (recording.row(event), self.program()) else { return Vec::new() };
         let passages = telling::in_step(recording, row, &replayed, |step| {
@@ -39,7 +39,7 @@ impl Shown {
             return passages;
         }
         let lines = replayed.step.effects.steps.iter().filter_map(|step| step.label.parse().ok());
-        lines.map(|line| Passage { line, value: String::new(), times: 1 }).collect()
+        lines.map(|line| LineTrace { line, value: String::new(), times: 1 }).collect()
     }
 
     /// Events up to the playhead that went through a line, each with its process.

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use crate::model::ProcessId;
-use crate::program::{Passage, Place, Program};
+use crate::program::{LineTrace, Program, SourceLocation};
 use crate::scene::words::sentence;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
@@ -77,7 +77,7 @@ pub struct WriteView {
     /// Marked lines, ascending.
     pub lines: Vec<LineView>,
     /// Places of all mistakes.
-    pub wrong: Vec<Place>,
+    pub wrong: Vec<SourceLocation>,
     pub mistake: Option<MistakeView>,
     pub heading: Option<WriteHeading>,
     /// What can be done now, or what is to be known.
@@ -135,7 +135,7 @@ impl Shown {
         let property = self.causality.explained.unwrap_or_default();
         // The first property is that no line fails, and stands in no program.
         let promise = usize::from(property).checked_sub(1);
-        let read: Vec<&str> = promise.map_or(Vec::new(), |promise| program.read_by_promise(promise).collect());
+        let read: Vec<&str> = promise.map_or(Vec::new(), |promise| program.variables_of_property(promise).collect());
         let mut lines: Vec<LineView> = Vec::new();
         for (number, event) in (1..).zip(evidence) {
             for passage in telling(self.passages(*event), &read) {
@@ -148,7 +148,7 @@ impl Shown {
                 }
             }
         }
-        let own = promise.and_then(|promise| program.lines_of_promise(promise));
+        let own = promise.and_then(|promise| program.lines_of_property(promise));
         for line in own.into_iter().flatten() {
             lines.retain(|view| view.line != line);
             lines.push(LineView { line, tone: LineTone::Broken, value: String::new(), numbers: Vec::new() });
@@ -171,10 +171,10 @@ impl Shown {
     /// Processes that are the same and may not be, where a property reads one variable that is a word: “A and B are both held”.
     fn who_is_alike(&self, program: &Program, property: u8) -> Option<String> {
         let promise = usize::from(property).checked_sub(1)?;
-        let mut read = program.read_by_promise(promise);
+        let mut read = program.variables_of_property(promise);
         let name = read.next().filter(|_| read.next().is_none())?;
-        let words = &program.variables.iter().find(|known| known.name.name == name)?.words;
-        let first = program.words.get(usize::from(*words.first()?))?;
+        let words = &program.variables.iter().find(|known| known.name.name == name)?.allowed_words;
+        let first = program.word_table.get(usize::from(*words.first()?))?;
         let world = self.world();
         let value = |process: ProcessId| {
             let variable = world.variables(process).into_iter().find(|variable| variable.name == name)?;
@@ -235,22 +235,22 @@ impl Shown {
     }
 }
 
-fn lit(Passage { line, value, times }: Passage) -> LineView {
+fn lit(LineTrace { line, value, times }: LineTrace) -> LineView {
     let value = if times > 1 { format!("{value} × {times}").trim_start().to_owned() } else { value };
     LineView { line, tone: LineTone::Lit, value, numbers: Vec::new() }
 }
 
 /// Passages that tell something of variables that a property reads: where one was set, or something was sent, and the condition
 /// that let it happen.
-fn telling(passages: Vec<Passage>, read: &[&str]) -> Vec<Passage> {
-    let sets = |passage: &Passage| {
+fn telling(passages: Vec<LineTrace>, read: &[&str]) -> Vec<LineTrace> {
+    let sets = |passage: &LineTrace| {
         let name = passage.value.split(" = ").next().unwrap_or_default();
         read.contains(&name) && passage.value.contains(" = ")
     };
-    let is_condition = |passage: &Passage| passage.value.starts_with("true") || passage.value.starts_with("false");
+    let is_condition = |passage: &LineTrace| passage.value.starts_with("true") || passage.value.starts_with("false");
     let decides = passages.iter().any(sets);
-    let counts = |passage: &Passage| if decides { sets(passage) } else { passage.value.starts_with("to ") };
-    let mut told: Vec<Passage> = Vec::new();
+    let counts = |passage: &LineTrace| if decides { sets(passage) } else { passage.value.starts_with("to ") };
+    let mut told: Vec<LineTrace> = Vec::new();
     let mut condition = None;
     for passage in &passages {
         if is_condition(passage) {

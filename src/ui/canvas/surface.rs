@@ -42,7 +42,7 @@ impl Surface {
 
     /// The browser has taken the memory of the canvas and given new: what was prepared in the old one is gone.
     pub fn restore(&mut self) {
-        self.painter.forget();
+        self.painter.clear_caches();
         self.painted = None;
     }
 

@@ -6,7 +6,7 @@ pub mod notes;
 
 use yew::prelude::*;
 
-use crate::paint::qr::wall_code;
+use crate::paint::qr::full_screen_qr_code;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{LectureMessage, PresentMessage, Session, SessionMessage, Shown, VotesView};
 use crate::ui::entrance::Watched;
@@ -76,12 +76,14 @@ pub fn class(whole: &Shown) -> Classes {
 fn code(session: &Session) -> Html {
     let is_drawing = session.lecture_drawing_link().is_some();
     let asks = session.question_view().is_some() && !is_drawing;
-    let (code, words) = match (wall_code(&share::room_address(session)), share::short_address(session)) {
+    let (code, words) = match (full_screen_qr_code(&share::room_address(session)), share::short_address(session)) {
         (Some(code), _) if asks => (Some(code), "Vote with your phone"),
         (Some(code), _) if is_drawing => (Some(code), "The same drawing on your phone"),
         (None, _) if is_drawing => (None, "This drawing is too long for a code: share its link"),
         (Some(code), _) => (Some(code), "The same run on your phone"),
-        (None, Some(short)) => (wall_code(&short), "The scenario on your phone; this run is too long for a code"),
+        (None, Some(short)) => {
+            (full_screen_qr_code(&short), "The scenario on your phone; this run is too long for a code")
+        }
         (None, None) => (None, "This run is too long for a code: share its link, or its file"),
     };
     let is_large = !asks || code.as_ref().is_some_and(|code| code.side > COARSE);

@@ -5,7 +5,7 @@ use std::cell::RefCell;
 use yew::prelude::*;
 
 use crate::model::Map;
-use crate::paint::{number, path_data};
+use crate::paint::{path_data, svg_number};
 use crate::scene::draw::display_list::{DisplayList, DrawItem, Fill, Glyph, ItemGroup, Stroke};
 use crate::scene::draw::glyph::{BOX, GlyphInk, GlyphKind};
 use crate::scene::draw::path::Path;
@@ -39,7 +39,7 @@ fn draw(kind: GlyphKind, size: u32, class: &'static str) -> Html {
                     d={path_data(&layer.path)}
                     fill={layer.fill.map_or("none", paint)}
                     stroke={layer.edge.map_or("none", |edge| paint(edge.ink))}
-                    stroke-width={number(layer.edge.map_or(0.0, |edge| edge.width))}
+                    stroke-width={svg_number(layer.edge.map_or(0.0, |edge| edge.width))}
                     stroke-linecap="round"
                     stroke-linejoin="round"
                 />
@@ -74,7 +74,7 @@ fn paint(ink: GlyphInk) -> &'static str {
 
 /// A small picture as an element in the page's own colours.
 pub fn picture(list: &DisplayList) -> Html {
-    let (width, height) = (number(list.width), number(list.height));
+    let (width, height) = (svg_number(list.width), svg_number(list.height));
     html! {
         <svg class="ic" width={width.clone()} height={height.clone()} viewBox={format!("0 0 {width} {height}")} aria-hidden="true">
             { items(&mut list.items.iter()) }
@@ -100,16 +100,16 @@ fn items(rest: &mut std::slice::Iter<'_, DrawItem>) -> Html {
             }
             DrawItem::Glyph(glyph) => placed(glyph),
             DrawItem::Text(text) => html! {
-                <text x={number(text.at.x)} y={number(text.at.y)} font-size={number(text.face.size)} fill={tone(text.tone)}
+                <text x={svg_number(text.at.x)} y={svg_number(text.at.y)} font-size={svg_number(text.face.size)} fill={tone(text.tone)}
                     text-anchor="middle">{ text.text.clone() }</text>
             },
-            DrawItem::Push(ItemGroup::Opacity(opacity)) => html! { <g opacity={number(*opacity)}>{ items(rest) }</g> },
+            DrawItem::Push(ItemGroup::Opacity(opacity)) => html! { <g opacity={svg_number(*opacity)}>{ items(rest) }</g> },
             DrawItem::Push(ItemGroup::Shift(by)) => {
-                html! { <g transform={format!("translate({} {})", number(by.x), number(by.y))}>{ items(rest) }</g> }
+                html! { <g transform={format!("translate({} {})", svg_number(by.x), svg_number(by.y))}>{ items(rest) }</g> }
             }
             // An element of its own shows nothing outside its box.
             DrawItem::Push(ItemGroup::Clip(room)) => {
-                let [x, y, width, height] = [room.x, room.y, room.w, room.h].map(number);
+                let [x, y, width, height] = [room.x, room.y, room.w, room.h].map(svg_number);
                 let view = format!("{x} {y} {width} {height}");
                 html! { <svg {x} {y} {width} {height} viewBox={view}>{ items(rest) }</svg> }
             }
@@ -125,8 +125,9 @@ fn tone(tone: Tone) -> String {
 
 /// A hatch is so small here that lines of its own drawing stand for it.
 fn shape(path: &Path, fill: Option<Fill>, stroke: Option<&Stroke>) -> Html {
-    let dash =
-        stroke.and_then(|stroke| stroke.dash.pattern()).map(|[on, off]| format!("{} {}", number(on), number(off)));
+    let dash = stroke
+        .and_then(|stroke| stroke.dash.pattern())
+        .map(|[on, off]| format!("{} {}", svg_number(on), svg_number(off)));
     let solid = match fill {
         Some(Fill::Solid(fill)) => tone(fill),
         _ => "none".to_owned(),
@@ -134,17 +135,17 @@ fn shape(path: &Path, fill: Option<Fill>, stroke: Option<&Stroke>) -> Html {
     html! {
         <>
             if let Some(Fill::Hatch(hatch, ink)) = fill {
-                <path d={path_data(&hatch.over(&path.bounds()))} fill="none" stroke={tone(ink)} stroke-width={number(hatch.weight())} />
+                <path d={path_data(&hatch.over(&path.bounds()))} fill="none" stroke={tone(ink)} stroke-width={svg_number(hatch.weight())} />
             }
             <path d={path_data(path)} fill={solid} stroke={stroke.map_or("none".to_owned(), |stroke| tone(stroke.tone))}
-                stroke-width={number(stroke.map_or(0.0, |stroke| stroke.width))} stroke-dasharray={dash} />
+                stroke-width={svg_number(stroke.map_or(0.0, |stroke| stroke.width))} stroke-dasharray={dash} />
         </>
     }
 }
 
 fn placed(glyph: &Glyph) -> Html {
-    let scale = number(glyph.size / BOX);
-    let (x, y, turn) = (number(glyph.centre.x), number(glyph.centre.y), number(glyph.turn * 360.0));
+    let scale = svg_number(glyph.size / BOX);
+    let (x, y, turn) = (svg_number(glyph.centre.x), svg_number(glyph.centre.y), svg_number(glyph.turn * 360.0));
     let flip = if glyph.flip { "-" } else { "" };
     html! {
         <g transform={format!("translate({x} {y}) rotate({turn}) scale({scale} {flip}{scale})")}>
@@ -152,7 +153,7 @@ fn placed(glyph: &Glyph) -> Html {
                 <path d={path_data(&layer.path)}
                     fill={layer.fill.map_or("none".to_owned(), |ink| tone(ink.tone(glyph.tone, glyph.ground)))}
                     stroke={layer.edge.map_or("none".to_owned(), |edge| tone(edge.ink.tone(glyph.tone, glyph.ground)))}
-                    stroke-width={number(layer.edge.map_or(0.0, |edge| edge.width))}
+                    stroke-width={svg_number(layer.edge.map_or(0.0, |edge| edge.width))}
                     stroke-linecap="round" stroke-linejoin="round" />
             }
         </g>
