@@ -4,7 +4,7 @@ use std::fs::{self, File};
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
-use crate::recorded::{MAX_FILES, file_text};
+use crate::recorded::{MAX_RECORD_BYTES, file_text};
 
 use super::error::CommandError;
 use super::subject::did_you_mean;
@@ -24,7 +24,7 @@ const JOURNAL: &str = "net-journal";
 
 /// Reads the files that these paths stand for, which may not be larger together than one may be.
 pub fn read<'a>(paths: impl Iterator<Item = &'a str>) -> Result<Vec<RecordFile>, CommandError> {
-    let (mut files, mut left) = (Vec::new(), MAX_FILES);
+    let (mut files, mut left) = (Vec::new(), MAX_RECORD_BYTES);
     for path in paths {
         let names = match Path::new(path) {
             _ if path == STANDARD_INPUT => vec![path.to_owned()],
@@ -36,8 +36,8 @@ pub fn read<'a>(paths: impl Iterator<Item = &'a str>) -> Result<Vec<RecordFile>,
         };
         for name in names {
             let text = text_of(&name, left).map_err(|error| match error {
-                CommandError::LargeFile { path, .. } if left < MAX_FILES => {
-                    CommandError::LargeFiles { path, limit: MAX_FILES }
+                CommandError::LargeFile { path, .. } if left < MAX_RECORD_BYTES => {
+                    CommandError::LargeFiles { path, limit: MAX_RECORD_BYTES }
                 }
                 error => error,
             })?;

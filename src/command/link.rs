@@ -3,7 +3,7 @@
 use std::io::Write;
 
 use crate::catalog;
-use crate::document::{Document, Exercise, USUAL_EVENTS};
+use crate::document::{DEFAULT_EVENT_LIMIT, Document, Exercise};
 use crate::sim::{Action, PropertyStatus};
 use crate::trace::Recording;
 
@@ -47,7 +47,7 @@ fn opening_event(document: &Document, subject: &str) -> Result<u32, CommandError
     let mut replayed = source::replay(document, subject)?;
     let recording = &mut replayed.branches.get_mut(document.view.branch as usize).recording;
     let origin = document.origin.as_deref().and_then(|id| catalog::find(&document.algorithm)?.scenario(id));
-    recording.record_to(origin.map_or(USUAL_EVENTS, |shipped| shipped.events));
+    recording.record_to(origin.map_or(DEFAULT_EVENT_LIMIT, |shipped| shipped.events));
     let broken = recording.head().property_statuses().into_iter().filter_map(|status| match status {
         PropertyStatus::Broken { event, .. } => Some(event),
         _ => None,

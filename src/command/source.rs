@@ -2,13 +2,13 @@
 
 use crate::catalog::{self, CatalogEntry};
 use crate::document::{
-    Document, DocumentError, DocumentReplay, Exercise, MAX_EVENTS, OpenedDocument, ReplayedDocument, USUAL_EVENTS,
-    Warning, open_exercise, open_inputs, open_own_input,
+    DEFAULT_EVENT_LIMIT, Document, DocumentError, DocumentReplay, Exercise, MAX_EVENTS, OpenedDocument,
+    ReplayedDocument, Warning, open_exercise, open_inputs, open_native_input,
 };
 use crate::links::{Network, PRESETS};
 use crate::model::{name_processes, strip_bom};
 use crate::program::{Mistake, SourceLocation, is_program};
-use crate::recorded::{READABLE, RecordInput, RecordedError};
+use crate::recorded::{RecordInput, RecordedError, UNKNOWN_FORMAT_ERROR};
 use crate::sim::{CURRENT_RULES, Plan, PlanError};
 use crate::trace::Recording;
 
@@ -28,7 +28,7 @@ pub fn document(
 ) -> Result<(Document, u32), CommandError> {
     let (mut document, events) = match catalog::find(&options.subject) {
         Some(entry) => match &options.scenario {
-            None => (Document::of_plan(entry.card.id, "Free run", Plan::new(entry.card)), USUAL_EVENTS),
+            None => (Document::of_plan(entry.card.id, "Free run", Plan::new(entry.card)), DEFAULT_EVENT_LIMIT),
             Some(id) => {
                 let Some(shipped) = entry.scenario(id) else {
                     let known: Vec<&str> = (entry.scenarios)().iter().map(|scenario| scenario.id).collect();
@@ -55,8 +55,8 @@ pub fn document(
             let entry = document.entry().map_err(|error| document_error(&options.subject, error))?;
             let shipped = document.origin.as_deref().and_then(|id| entry.scenario(id));
             // A record has an end of its own.
-            let steps = document.plan.recorded.as_ref().map_or(USUAL_EVENTS, |recorded| recorded.0.steps() + 1);
-            let events = shipped.map_or(steps.clamp(USUAL_EVENTS, MAX_EVENTS), |shipped| shipped.events);
+            let steps = document.plan.recorded.as_ref().map_or(DEFAULT_EVENT_LIMIT, |recorded| recorded.0.steps() + 1);
+            let events = shipped.map_or(steps.clamp(DEFAULT_EVENT_LIMIT, MAX_EVENTS), |shipped| shipped.events);
             (document, events)
         }
     };
@@ -109,7 +109,7 @@ pub fn replay(document: &Document, subject: &str) -> Result<ReplayedDocument, Co
     let replay_in_slices = || {
         let mut replay = DocumentReplay::new(document.clone())?;
         let mut progress = Progress::begin();
-        while !replay.go(SLICE, progress.elapsed())? {
+        while !replay.advance(SLICE, progress.elapsed())? {
             let (done, all) = replay.progress();
             progress.tell(|| format!("{done} of {all} events are made again"));
         }
@@ -172,14 +172,14 @@ pub fn from_outside(subject: &str, more: &[String]) -> Result<((OpenedDocument, 
         if file.name.ends_with(PROGRAM) || is_program(&file.text) {
             return program(file).map(|document| (document, false));
         }
-        let own = open_own_input(&inputs[0]);
+        let own = open_native_input(&inputs[0]);
         // JSON that does not even name Orrery may be a record that nobody knows.
         if let Some(own) = own.filter(|own| own.is_ok() || from_link || file.text.contains("\"orrery\"")) {
             return own.map(|own| (own, from_link)).map_err(|error| document_error(subject, error));
         }
     }
     let opened = open_inputs(&inputs, None).map_err(|error| match error {
-        DocumentError::Recorded(RecordedError::Empty) => RecordedError::Form(READABLE.to_owned()).into(),
+        DocumentError::Recorded(RecordedError::Empty) => RecordedError::Form(UNKNOWN_FORMAT_ERROR.to_owned()).into(),
         error => error,
     });
     opened.map(|opened| ((opened, Exercise::default()), from_link)).map_err(|error| document_error(subject, error))

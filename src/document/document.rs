@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use super::error::{DocumentError, Warning, short};
-use super::limits::{MAX_DECISIONS, MAX_EVENTS, MAX_NAME, MAX_REPLAY, MAX_SCRIPT, MAX_TITLE, MAX_ZOOM};
+use super::error::{DocumentError, Warning, excerpt};
+use super::limits::{MAX_DECISIONS, MAX_EVENTS, MAX_NAME, MAX_REPLAY_EVENTS, MAX_SCRIPT_ENTRIES, MAX_TITLE, MAX_ZOOM};
 use crate::catalog::{self, CatalogEntry};
 use crate::faults::Fault;
 use crate::model::{Map, Set};
@@ -14,11 +14,11 @@ use crate::sim::{Action, BuiltinScenario, CURRENT_RULES, Plan, ScriptEntry};
 use crate::trace::{BranchTree, Decision, MAX_BRANCHES};
 
 /// Number of events of a run if it is not given: many algorithms never end.
-pub const USUAL_EVENTS: u32 = 10_000;
+pub const DEFAULT_EVENT_LIMIT: u32 = 10_000;
 /// Title of a record that has none.
 pub const UNTITLED: &str = "Recorded run";
 /// Greatest distance by which a process is moved in the arena, in thousandths of its size.
-const MAX_MOVE: i16 = 1_000;
+const MAX_MOVE_PERMILLE: i16 = 1_000;
 
 /// Document: a run with its forks, as a user keeps or shares it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -136,11 +136,11 @@ impl Document {
 
     /// Document of a recorded run. A short one opens at its end, as a drawing; a long one at its beginning.
     pub fn of_recorded(title: &str, run: Arc<RecordedRun>) -> Document {
-        const SHORT: u32 = 100;
+        const MAX_SHORT_RUN_STEPS: u32 = 100;
         let title = [title, &run.title, UNTITLED].into_iter().find(|title| !title.trim().is_empty());
         let title: String = title.unwrap_or_default().chars().take(MAX_TITLE).collect();
         let steps = run.steps();
-        let event = if steps <= SHORT { steps } else { 1 };
+        let event = if steps <= MAX_SHORT_RUN_STEPS { steps } else { 1 };
         let plan = Plan::of_recorded(run);
         Document {
             view: DocumentView { event, ..DocumentView::default() },
@@ -165,11 +165,11 @@ impl Document {
         mut self,
         name: String,
         (parent, from): (u32, u32),
-        acts: &[(u32, Action)],
+        actions: &[(u32, Action)],
         events: u32,
     ) -> Document {
         let decision = |(after, action): &(u32, Action)| Decision { after: from + after, action: action.clone() };
-        let decisions = acts.iter().map(decision).collect();
+        let decisions = actions.iter().map(decision).collect();
         let (parent, starred, script) = (Some(parent), false, None);
         (self.view.branch, self.view.event) = (self.branches.len() as u32, from + events);
         self.branches.push(DocumentBranch { name, parent, from_event: from, starred, decisions, script });
@@ -206,19 +206,19 @@ impl Document {
         // Other executions are in the record, and no forks of this one.
         let first = &branches.get(0).recording;
         let is_fork = |branch: &&crate::trace::Branch| first.plan().recorded == branch.recording.plan().recorded;
-        let places: Map<u32, u32> =
+        let new_indices: Map<u32, u32> =
             (0..).zip(branches.list()).filter(|(_, branch)| is_fork(branch)).map(|(old, _)| old).zip(0..).collect();
         self.branches = branches.list().iter().filter(is_fork).map(branch).collect();
         for parent in self.branches.iter_mut().filter_map(|branch| branch.parent.as_mut()) {
-            *parent = places.get(parent).copied().unwrap_or(0);
+            *parent = new_indices.get(parent).copied().unwrap_or(0);
         }
-        self.view.branch = places.get(&self.view.branch).copied().unwrap_or(self.view.branch);
+        self.view.branch = new_indices.get(&self.view.branch).copied().unwrap_or(self.view.branch);
         self
     }
 
     /// Algorithm in the catalogue.
     pub fn entry(&self) -> Result<&'static CatalogEntry, DocumentError> {
-        entry(&self.algorithm)
+        find_catalog_entry(&self.algorithm)
     }
 
     /// Checks all rules. A document that breaks one must not be run.
@@ -229,9 +229,13 @@ impl Document {
         self.validate_tree()?;
         self.validate_view()?;
         // A branch shares with its parent what comes before it.
-        let own = self.events().into_iter().zip(&self.branches).map(|(end, branch)| u64::from(end - branch.from_event));
-        let given = own.sum();
-        if given > MAX_REPLAY {
+        let own_events = self
+            .events_needed()
+            .into_iter()
+            .zip(&self.branches)
+            .map(|(end, branch)| u64::from(end - branch.from_event));
+        let given = own_events.sum();
+        if given > MAX_REPLAY_EVENTS {
             return Err(DocumentError::LongReplay { given });
         }
         Ok(entry)
@@ -248,13 +252,13 @@ impl Document {
     }
 
     /// Warning for a run that keeps rules which have been corrected since.
-    pub(super) fn earlier_rules(&self) -> Option<Warning> {
+    pub(super) fn old_rules_warning(&self) -> Option<Warning> {
         let corrections = self.entry().ok()?.algorithm(&self.plan).corrections(self.plan.rules_version());
         (!corrections.is_empty()).then(|| Warning::EarlierRules { corrections: corrections.join("; ") })
     }
 
     /// Number of events that each branch needs for its decisions, its forks and the view.
-    pub(super) fn events(&self) -> Vec<u32> {
+    pub(super) fn events_needed(&self) -> Vec<u32> {
         let mut events: Vec<u32> = self.branches.iter().map(|branch| branch.from_event + 1).collect();
         for (index, branch) in self.branches.iter().enumerate() {
             if let Some(last) = branch.decisions.last() {
@@ -286,7 +290,7 @@ impl Document {
         }
         let scripts = || self.branches.iter().filter_map(|branch| branch.script.as_ref());
         let given = self.plan.script.len() + scripts().map(Vec::len).sum::<usize>();
-        if given > MAX_SCRIPT {
+        if given > MAX_SCRIPT_ENTRIES {
             return Err(DocumentError::LongScript { given });
         }
         entry.validate(&self.plan)?;
@@ -295,7 +299,7 @@ impl Document {
         }
         for script in scripts().chain([&self.plan.script]) {
             for (entry, scripted) in script.iter().enumerate() {
-                if let Some(given) = self.large_group(&scripted.act) {
+                if let Some(given) = self.oversized_group(&scripted.act) {
                     return Err(DocumentError::LargeGroupInScript { entry: entry + 1, given });
                 }
             }
@@ -344,7 +348,7 @@ impl Document {
             if last.is_some_and(|last| after <= last) {
                 return Err(DocumentError::Order { branch: branch_index, decision, after });
             }
-            if let Some(given) = self.large_group(action) {
+            if let Some(given) = self.oversized_group(action) {
                 return Err(DocumentError::LargeGroup { branch: branch_index, decision, given });
             }
             last = Some(after);
@@ -359,13 +363,13 @@ impl Document {
             return Err(DocumentError::LargeZoom { given });
         }
         check_event_number(*event, || "view".to_owned())?;
-        let words = [("view, axis", axis), ("view, lens", lens), ("view, stamps", stamps), ("view, layout", layout)];
-        for (place, text) in words {
+        let ids = [("view, axis", axis), ("view, lens", lens), ("view, stamps", stamps), ("view, layout", layout)];
+        for (location, text) in ids {
             if let Some(text) = text {
-                check_id(place, text)?;
+                check_id(location, text)?;
             }
         }
-        let within = |by: i16| (-MAX_MOVE..=MAX_MOVE).contains(&by);
+        let within = |by: i16| (-MAX_MOVE_PERMILLE..=MAX_MOVE_PERMILLE).contains(&by);
         for (entry, (process, right, down)) in moved.iter().enumerate() {
             // In order, so that nobody is moved twice.
             let follows = entry == 0 || moved[entry - 1].0 < *process;
@@ -383,7 +387,7 @@ impl Document {
         Ok(())
     }
 
-    fn large_group(&self, action: &Action) -> Option<usize> {
+    fn oversized_group(&self, action: &Action) -> Option<usize> {
         let given = match action {
             Action::Fault(Fault::Isolate { group }) => group.len(),
             // An empty group takes room too.
@@ -395,34 +399,34 @@ impl Document {
 }
 
 /// Entry of the catalogue for an id that comes from outside.
-pub(super) fn entry(id: &str) -> Result<&'static CatalogEntry, DocumentError> {
-    catalog::find(id).ok_or_else(|| DocumentError::UnknownAlgorithm { id: short(id) })
+pub(super) fn find_catalog_entry(id: &str) -> Result<&'static CatalogEntry, DocumentError> {
+    catalog::find(id).ok_or_else(|| DocumentError::UnknownAlgorithm { id: excerpt(id) })
 }
 
-fn check_event_number(event: u32, place: impl FnOnce() -> String) -> Result<(), DocumentError> {
+fn check_event_number(event: u32, location: impl FnOnce() -> String) -> Result<(), DocumentError> {
     if event > MAX_EVENTS {
-        return Err(DocumentError::LateEvent { place: place(), given: event });
+        return Err(DocumentError::LateEvent { place: location(), given: event });
     }
     Ok(())
 }
 
 /// Checks one line of text from a user.
-pub(super) fn check_line(place: &str, text: &str, limit: usize) -> Result<(), DocumentError> {
+pub(super) fn check_line(location: &str, text: &str, limit: usize) -> Result<(), DocumentError> {
     let given = text.chars().count();
     if given > limit {
-        return Err(DocumentError::LongText { place: place.to_owned(), given, limit });
+        return Err(DocumentError::LongText { place: location.to_owned(), given, limit });
     }
     if text.chars().any(char::is_control) {
-        return Err(DocumentError::Control { place: place.to_owned() });
+        return Err(DocumentError::Control { place: location.to_owned() });
     }
     Ok(())
 }
 
 /// Checks that a name has the form of an id: lower case, digits and hyphens.
-pub(super) fn check_id(place: &'static str, text: &str) -> Result<(), DocumentError> {
+pub(super) fn check_id(location: &'static str, text: &str) -> Result<(), DocumentError> {
     let fits = |letter: char| matches!(letter, 'a'..='z' | '0'..='9' | '-');
     if text.len() > MAX_NAME || !text.chars().all(fits) {
-        return Err(DocumentError::NotAWord { place, text: short(text) });
+        return Err(DocumentError::NotAWord { place: location, text: excerpt(text) });
     }
     Ok(())
 }

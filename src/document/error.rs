@@ -3,9 +3,10 @@
 use thiserror::Error;
 
 use super::limits::{
-    MAX_DECISIONS, MAX_EVENTS, MAX_REPLAY, MAX_REPLAY_BYTES, MAX_REPLAY_TIME, MAX_SCRIPT, MAX_ZOOM, VERSION,
+    MAX_DECISIONS, MAX_EVENTS, MAX_REPLAY_BYTES, MAX_REPLAY_EVENTS, MAX_REPLAY_TIME, MAX_SCRIPT_ENTRIES, MAX_ZOOM,
+    VERSION,
 };
-use crate::question::QuestionFault;
+use crate::question::InvalidQuestion;
 use crate::recorded::RecordedError;
 use crate::sim::PlanError;
 use crate::trace::MAX_BRANCHES;
@@ -41,7 +42,7 @@ pub enum DocumentError {
     UnknownScenario { algorithm: &'static str, id: String },
     #[error("plan: {0}")]
     Plan(#[from] PlanError),
-    #[error("plan, script: {given} entries are more than the limit of {MAX_SCRIPT}")]
+    #[error("plan, script: {given} entries are more than the limit of {MAX_SCRIPT_ENTRIES}")]
     LongScript { given: usize },
     #[error("{place}: {given} characters are more than the limit of {limit}")]
     LongText { place: String, given: usize, limit: usize },
@@ -79,7 +80,7 @@ pub enum DocumentError {
     LargeZoom { given: u32 },
     #[error("view, lanes: {given} is no process, or comes twice")]
     NoSuchLane { given: u16 },
-    #[error("branches: {given} events would have to be run again in all, and the limit is {MAX_REPLAY}")]
+    #[error("branches: {given} events would have to be run again in all, and the limit is {MAX_REPLAY_EVENTS}")]
     LongReplay { given: u64 },
     #[error(
         "its run takes more than {} seconds to make again: {done} of {all} events were there by then",
@@ -92,7 +93,7 @@ pub enum DocumentError {
     )]
     LargeReplay { done: u64, all: u64 },
     #[error("question {question}: {fault}")]
-    Question { question: usize, fault: QuestionFault },
+    Question { question: usize, fault: InvalidQuestion },
     #[error("{place}: {given} are more than the limit of {limit}")]
     Many { place: &'static str, given: usize, limit: usize },
 }
@@ -138,14 +139,14 @@ fn others(more: usize) -> String {
 }
 
 /// Beginning of a name from outside, for a message.
-pub(super) fn short(text: &str) -> String {
-    beginning(text, 60)
+pub(super) fn excerpt(text: &str) -> String {
+    truncate(text, 60)
 }
 
 /// First letters of a text, on one line.
-fn beginning(text: &str, shown: usize) -> String {
+fn truncate(text: &str, max_chars: usize) -> String {
     let mut letters = text.chars();
-    let mut short: String = letters.by_ref().take(shown).map(|c| if c.is_control() { ' ' } else { c }).collect();
+    let mut short: String = letters.by_ref().take(max_chars).map(|c| if c.is_control() { ' ' } else { c }).collect();
     if letters.next().is_some() {
         short.push('…');
     }
@@ -157,16 +158,16 @@ pub(super) const DUPLICATE_FIELD: &str = "duplicate field ";
 
 /// Error with the parser's own words, which name the field, the line and the column.
 pub(super) fn json_error(what: &'static str, error: &serde_json::Error) -> DocumentError {
-    const SHOWN: usize = 200;
+    const MAX_PROBLEM_CHARS: usize = 200;
     let text = error.to_string();
-    let (problem, place) = text.rsplit_once(" at line ").unwrap_or((&text, ""));
+    let (problem, location) = text.rsplit_once(" at line ").unwrap_or((&text, ""));
     // A parser says “duplicate field `plan`”.
     let twice =
         problem.strip_prefix(DUPLICATE_FIELD).map(|field| format!("“{}” stands twice", field.trim_matches('`')));
     let problem = twice.as_deref().unwrap_or(problem);
-    let problem = match place.split_once(" column ") {
-        Some((line, column)) => format!("line {line}, column {column}: {}", beginning(problem, SHOWN)),
-        None => beginning(problem, SHOWN),
+    let problem = match location.split_once(" column ") {
+        Some((line, column)) => format!("line {line}, column {column}: {}", truncate(problem, MAX_PROBLEM_CHARS)),
+        None => truncate(problem, MAX_PROBLEM_CHARS),
     };
     DocumentError::Json { what, problem }
 }

@@ -8,16 +8,16 @@ use serde::{Deserialize, Serialize};
 
 use super::document::{check_id, check_line};
 use super::error::DocumentError;
-use crate::question::{Next, Note, Question, QuestionFault};
+use crate::question::{InvalidQuestion, Note, Question, QuestionRef};
 
 /// Greatest number of questions in one run.
 pub const MAX_QUESTIONS: usize = 20;
 /// Greatest number of steps with a note.
 pub const MAX_NOTES: usize = 64;
 /// Greatest length of a note, in characters.
-pub const MAX_NOTE: usize = 80;
+pub const MAX_NOTE_CHARS: usize = 80;
 /// Greatest number of parts in the conditions of one question: each is looked for in the run.
-const MAX_PARTS: usize = 128;
+const MAX_JSON_OBJECTS: usize = 128;
 
 /// Density of the page: how much of it is shown.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -39,7 +39,7 @@ pub struct Exercise {
     pub questions: Vec<Question>,
     /// Shipped question that is asked when the run is opened.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub asks: Option<Next>,
+    pub asks: Option<QuestionRef>,
     /// Notes beside steps.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub notes: Vec<Note>,
@@ -55,42 +55,46 @@ impl Exercise {
 
     /// Checks all limits. An exercise that exceeds one must not be used.
     pub fn validate(&self) -> Result<(), DocumentError> {
-        at_most("questions", self.questions.len(), MAX_QUESTIONS)?;
+        check_count("questions", self.questions.len(), MAX_QUESTIONS)?;
         for (place, question) in self.questions.iter().enumerate() {
             let refused = |fault| DocumentError::Question { question: place + 1, fault };
             question.check().map_err(refused)?;
-            check_parts(question).map_err(refused)?;
+            check_complexity(question).map_err(refused)?;
         }
         if let Some(next) = &self.asks {
             check_id("exercise, asks", next.algorithm.as_deref().unwrap_or_default())?;
             check_id("exercise, asks", &next.scenario)?;
         }
-        at_most("notes", self.notes.len(), MAX_NOTES)?;
+        check_count("notes", self.notes.len(), MAX_NOTES)?;
         self.notes.iter().enumerate().try_for_each(|(place, note)| {
             let place = format!("note {}", place + 1);
-            if parts(&note.at) > MAX_PARTS {
-                return Err(DocumentError::LongText { place, given: parts(&note.at), limit: MAX_PARTS });
+            if count_json_objects(&note.at) > MAX_JSON_OBJECTS {
+                return Err(DocumentError::LongText {
+                    place,
+                    given: count_json_objects(&note.at),
+                    limit: MAX_JSON_OBJECTS,
+                });
             }
-            check_line(&place, &note.text, MAX_NOTE)
+            check_line(&place, &note.text, MAX_NOTE_CHARS)
         })
     }
 }
 
-fn at_most(place: &'static str, given: usize, limit: usize) -> Result<(), DocumentError> {
-    if given > limit { Err(DocumentError::Many { place, given, limit }) } else { Ok(()) }
+fn check_count(location: &'static str, given: usize, limit: usize) -> Result<(), DocumentError> {
+    if given > limit { Err(DocumentError::Many { place: location, given, limit }) } else { Ok(()) }
 }
 
-fn check_parts(question: &Question) -> Result<(), QuestionFault> {
-    let (given, place) = (parts(question), "parts of its conditions");
-    if given > MAX_PARTS {
-        return Err(QuestionFault::Many { place, given, limit: MAX_PARTS });
+fn check_complexity(question: &Question) -> Result<(), InvalidQuestion> {
+    let (given, location) = (count_json_objects(question), "parts of its conditions");
+    if given > MAX_JSON_OBJECTS {
+        return Err(InvalidQuestion::Many { place: location, given, limit: MAX_JSON_OBJECTS });
     }
     Ok(())
 }
 
 /// Number of objects in the JSON of a value.
-fn parts(of: &impl Serialize) -> usize {
-    let text = serde_json::to_string(of).unwrap_or_default();
+fn count_json_objects(value: &impl Serialize) -> usize {
+    let text = serde_json::to_string(value).unwrap_or_default();
     let (mut quoted, mut escaped, mut found) = (false, false, 0);
     for letter in text.bytes() {
         match letter {

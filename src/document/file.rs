@@ -8,12 +8,12 @@ use super::error::{DUPLICATE_FIELD, DocumentError, json_error};
 use super::exercise::Exercise;
 use super::limits::VERSION;
 use super::named;
-use crate::recorded::{MAX_FILES, Recorded};
+use crate::recorded::{MAX_RECORD_BYTES, Recorded};
 use crate::sim::Plan;
 
 /// Greatest size of a file in bytes, checked before anything is read. One that holds a record may be as large as the logs from which
-/// records are made: [`MAX_FILES`].
-pub const MAX_FILE: usize = 8 << 20;
+/// records are made: [`MAX_RECORD_BYTES`].
+pub const MAX_FILE_BYTES: usize = 8 << 20;
 
 /// Header of a file: all that is read when the version is not supported.
 #[derive(Deserialize)]
@@ -24,13 +24,13 @@ struct Header {
 
 /// Where a file may hold a record of a run: as a whole, or in its plan.
 #[derive(Deserialize)]
-struct Records {
+struct RecordProbe {
     recorded: Option<IgnoredAny>,
-    plan: Option<PlanRecord>,
+    plan: Option<PlanProbe>,
 }
 
 #[derive(Deserialize)]
-struct PlanRecord {
+struct PlanProbe {
     recorded: Option<IgnoredAny>,
 }
 
@@ -108,12 +108,12 @@ impl Document {
 
     /// Reads the text of a file, and ignores its exercise.
     pub fn from_json(text: &str) -> Result<Document, DocumentError> {
-        whole_file(text).map(|(document, _)| document)
+        parse_file(text).map(|(document, _)| document)
     }
 }
 
-fn whole_file(text: &str) -> Result<(Document, Exercise), DocumentError> {
-    let is_record = text.len() > MAX_FILE && text.len() <= MAX_FILES && has_record(text);
+fn parse_file(text: &str) -> Result<(Document, Exercise), DocumentError> {
+    let is_record = text.len() > MAX_FILE_BYTES && text.len() <= MAX_RECORD_BYTES && has_record(text);
     check_size(text, is_record, "this is hardly a run of Orrery")?;
     let Header { orrery, recorded } = serde_json::from_str(text).map_err(|error| match error.classify() {
         serde_json::error::Category::Data if !error.to_string().starts_with(DUPLICATE_FIELD) => {
@@ -133,9 +133,9 @@ fn whole_file(text: &str) -> Result<(Document, Exercise), DocumentError> {
     }
     let file: File = match serde_json::from_str(text) {
         Ok(file) => file,
-        Err(error) => match named::numbered(text)? {
+        Err(error) => match named::expand_shorthand(text)? {
             // Places in the new text would mislead.
-            Some(text) => serde_json::from_str(&text).map_err(|error| named::error(&error))?,
+            Some(text) => serde_json::from_str(&text).map_err(|error| named::unlocated_error(&error))?,
             None => return Err(json_error("file", &error)),
         },
     };
@@ -147,7 +147,7 @@ fn whole_file(text: &str) -> Result<(Document, Exercise), DocumentError> {
 }
 
 /// Whether a text is meant as a file of Orrery: an object that says so in its first lines.
-pub(super) fn is_file(text: &str) -> bool {
+pub(super) fn is_orrery_file(text: &str) -> bool {
     let start: String = text.chars().take(400).filter(|letter| !letter.is_whitespace()).collect();
     // A record in the file may begin with such a field, too.
     let first = start.split_once("\"orrery\":").map(|(_, value)| value);
@@ -155,19 +155,19 @@ pub(super) fn is_file(text: &str) -> bool {
 }
 
 pub(super) fn read(text: &str) -> Result<(OpenedDocument, Exercise), DocumentError> {
-    let (document, exercise) = whole_file(text)?;
-    Ok((OpenedDocument { warnings: document.earlier_rules().into_iter().collect(), document }, exercise))
+    let (document, exercise) = parse_file(text)?;
+    Ok((OpenedDocument { warnings: document.old_rules_warning().into_iter().collect(), document }, exercise))
 }
 
 fn has_record(text: &str) -> bool {
-    let in_plan = |records: &Records| records.plan.as_ref().is_some_and(|plan| plan.recorded.is_some());
-    serde_json::from_str(text).is_ok_and(|records: Records| records.recorded.is_some() || in_plan(&records))
+    let in_plan = |records: &RecordProbe| records.plan.as_ref().is_some_and(|plan| plan.recorded.is_some());
+    serde_json::from_str(text).is_ok_and(|records: RecordProbe| records.recorded.is_some() || in_plan(&records))
 }
 
-fn check_size(text: &str, is_record: bool, instead: &'static str) -> Result<(), DocumentError> {
-    let limit = if is_record { MAX_FILES } else { MAX_FILE };
+fn check_size(text: &str, is_record: bool, advice: &'static str) -> Result<(), DocumentError> {
+    let limit = if is_record { MAX_RECORD_BYTES } else { MAX_FILE_BYTES };
     if text.len() > limit {
-        return Err(DocumentError::TooLong { what: "file", given: text.len(), limit, instead });
+        return Err(DocumentError::TooLong { what: "file", given: text.len(), limit, instead: advice });
     }
     Ok(())
 }

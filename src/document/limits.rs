@@ -15,10 +15,10 @@ pub const MAX_EVENTS: u32 = 1_000_000;
 pub const MAX_DECISIONS: usize = 10_000;
 
 /// Greatest number of events that are run again to open a document, in all branches together.
-pub const MAX_REPLAY: u64 = 1_000_000;
+pub const MAX_REPLAY_EVENTS: u64 = 1_000_000;
 
 /// Greatest number of entries, in all fault scripts together.
-pub const MAX_SCRIPT: usize = 10_000;
+pub const MAX_SCRIPT_ENTRIES: usize = 10_000;
 
 /// Greatest length of a title, in characters.
 pub const MAX_TITLE: usize = 200;

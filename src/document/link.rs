@@ -13,8 +13,10 @@ use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
 use serde::{Deserialize, Serialize};
 
-use super::document::{Document, DocumentBranch, DocumentView, MovedProcess, OpenedDocument, entry, is_false, is_zero};
-use super::error::{DocumentError, Warning, json_error, short};
+use super::document::{
+    Document, DocumentBranch, DocumentView, MovedProcess, OpenedDocument, find_catalog_entry, is_false, is_zero,
+};
+use super::error::{DocumentError, Warning, excerpt, json_error};
 use super::exercise::Exercise;
 use super::former;
 use super::limits::VERSION;
@@ -22,7 +24,7 @@ use crate::clocks::ClockSetting;
 use crate::links::{LinkOverride, LinkStack, Network, TimingModel};
 use crate::model::{Card, Map, Parameter, Set, digest_of};
 use crate::program::ProgramText;
-use crate::recorded::{MAX_TEXT, Recorded, read_text, write_short_text};
+use crate::recorded::{MAX_DRAWING_BYTES, Recorded, read_text, write_short_text};
 use crate::sim::{Action, BuiltinScenario, CURRENT_RULES, Plan, ScriptEntry};
 use crate::trace::Decision;
 
@@ -31,12 +33,12 @@ pub const MAX_LINK: usize = 64 << 10;
 /// Greatest size of its body in bytes, after inflating.
 pub const MAX_INFLATED: usize = 1 << 20;
 
-const DEFLATED: u8 = 1;
+const DEFLATED_FLAG: u8 = 1;
 const HEADER_BYTES: usize = 4;
-/// Levels of compression: the usual one, and that of texts with more than `LARGE_BODY` bytes.
+/// Levels of compression: the usual one, and that of texts with more than `LARGE_BODY_BYTES` bytes.
 const BEST_COMPRESSION: u8 = 10;
 const QUICK_COMPRESSION: u8 = 3;
-const LARGE_BODY: usize = 128 << 10;
+const LARGE_BODY_BYTES: usize = 128 << 10;
 
 /// Body of a link. What is left out is as in the shipped scenario, or as in a run that nobody has changed.
 #[derive(Default, Serialize, Deserialize)]
@@ -143,18 +145,19 @@ impl Document {
         let entry = self.validate()?;
         exercise.validate()?;
         let shipped = self.origin.as_deref().and_then(|id| entry.scenario(id));
-        let short =
-            |recorded: &Recorded| write_short_text(&recorded.0).ok_or(DocumentError::LongRecord { limit: MAX_TEXT });
+        let short = |recorded: &Recorded| {
+            write_short_text(&recorded.0).ok_or(DocumentError::LongRecord { limit: MAX_DRAWING_BYTES })
+        };
         let record = self.plan.recorded.as_ref().map(short).transpose()?;
-        let body = LinkBody { exercise: exercise.clone(), record, ..self.body(entry.card, shipped.as_ref()) };
+        let body = LinkBody { exercise: exercise.clone(), record, ..self.link_body(entry.card, shipped.as_ref()) };
         let text = serde_json::to_vec(&body).map_err(|error| json_error("link", &error))?;
         if text.len() > MAX_INFLATED {
             return Err(too_long(text.len()));
         }
         // A long text hardly fits into a link at all, and every step of the run asks for one.
         let deflated =
-            compress_to_vec(&text, if text.len() > LARGE_BODY { QUICK_COMPRESSION } else { BEST_COMPRESSION });
-        let (flags, body) = if deflated.len() < text.len() { (DEFLATED, deflated) } else { (0, text) };
+            compress_to_vec(&text, if text.len() > LARGE_BODY_BYTES { QUICK_COMPRESSION } else { BEST_COMPRESSION });
+        let (flags, body) = if deflated.len() < text.len() { (DEFLATED_FLAG, deflated) } else { (0, text) };
         let mut bytes = vec![VERSION as u8, flags];
         bytes.extend(checksum(flags, &body));
         bytes.extend(body);
@@ -162,7 +165,7 @@ impl Document {
         if link.len() > MAX_LINK { Err(too_long(link.len())) } else { Ok(link) }
     }
 
-    fn body(&self, card: &'static Card, shipped: Option<&BuiltinScenario>) -> LinkBody {
+    fn link_body(&self, card: &'static Card, shipped: Option<&BuiltinScenario>) -> LinkBody {
         let Document { algorithm, title, plan, branches, view, origin: _ } = self;
         let recorded = plan.recorded.as_ref().map(|recorded| Plan::of_recorded(recorded.0.clone()));
         let base = shipped.map(|shipped| &shipped.plan).or(recorded.as_ref());
@@ -231,11 +234,11 @@ pub(super) fn read(code: &str) -> Result<(OpenedDocument, Exercise), DocumentErr
         return Err(DocumentError::Version { what: "link", needed: version });
     }
     let flags = header[1];
-    if flags & !DEFLATED != 0 || header[2..] != checksum(flags, body) {
+    if flags & !DEFLATED_FLAG != 0 || header[2..] != checksum(flags, body) {
         return Err(damaged("a part is missing or was changed"));
     }
     let inflated;
-    let text = if flags & DEFLATED != 0 {
+    let text = if flags & DEFLATED_FLAG != 0 {
         inflated = decompress_to_vec_with_limit(body, MAX_INFLATED).map_err(|error| match error.status {
             TINFLStatus::HasMoreOutput => DocumentError::Inflated { limit: MAX_INFLATED },
             _ => damaged("it cannot be unpacked"),
@@ -247,18 +250,18 @@ pub(super) fn read(code: &str) -> Result<(OpenedDocument, Exercise), DocumentErr
     // As text, like files: two kinds of input would double the reading code in the download.
     let text = std::str::from_utf8(text).map_err(|_| damaged("it holds no text"))?;
     let body: LinkBody = serde_json::from_str(text).map_err(|error| json_error("link", &error))?;
-    document_of(body, version)
+    document_from_body(body, version)
 }
 
 /// Makes the whole document from the body of a link.
-fn document_of(body: LinkBody, version: u64) -> Result<(OpenedDocument, Exercise), DocumentError> {
-    let entry = entry(&body.algorithm)?;
+fn document_from_body(body: LinkBody, version: u64) -> Result<(OpenedDocument, Exercise), DocumentError> {
+    let entry = find_catalog_entry(&body.algorithm)?;
     let mut warnings = Vec::new();
     let mut plan = Plan::new(entry.card);
     let (mut title, mut origin) = (String::new(), None);
     if let Some((id, fingerprint)) = &body.scenario {
         let Some(shipped) = entry.scenario(id) else {
-            return Err(DocumentError::UnknownScenario { algorithm: entry.card.name, id: short(id) });
+            return Err(DocumentError::UnknownScenario { algorithm: entry.card.name, id: excerpt(id) });
         };
         (title, origin, plan) = (shipped.title.to_owned(), Some(id.clone()), shipped.plan);
         if !refers_to(*fingerprint, entry.card, &plan) {
@@ -278,7 +281,7 @@ fn document_of(body: LinkBody, version: u64) -> Result<(OpenedDocument, Exercise
     }
     if let Some(id) = &body.network_preset {
         let unknown =
-            || DocumentError::Json { what: "link", problem: format!("there is no network “{}”", short(id)) };
+            || DocumentError::Json { what: "link", problem: format!("there is no network “{}”", excerpt(id)) };
         plan.network = Network::preset(id).ok_or_else(unknown)?;
     }
 
@@ -316,7 +319,7 @@ fn document_of(body: LinkBody, version: u64) -> Result<(OpenedDocument, Exercise
     };
     document.migrate(version)?;
     exercise.validate()?;
-    warnings.extend(document.earlier_rules());
+    warnings.extend(document.old_rules_warning());
     Ok((OpenedDocument { document, warnings }, exercise))
 }
 

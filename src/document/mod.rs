@@ -23,15 +23,16 @@ mod link;
 
 #[doc(hidden)]
 pub use crate::former::document::*;
-pub use document::{Document, DocumentBranch, DocumentView, OpenedDocument, UNTITLED, USUAL_EVENTS};
+pub use document::{DEFAULT_EVENT_LIMIT, Document, DocumentBranch, DocumentView, OpenedDocument, UNTITLED};
 pub use error::{DocumentError, Warning};
-pub use exercise::{Density, Exercise, MAX_NOTE, MAX_NOTES, MAX_QUESTIONS};
-pub use file::MAX_FILE;
+pub use exercise::{Density, Exercise, MAX_NOTE_CHARS, MAX_NOTES, MAX_QUESTIONS};
+pub use file::MAX_FILE_BYTES;
 pub use limits::{
-    MAX_DECISIONS, MAX_EVENTS, MAX_NAME, MAX_REPLAY, MAX_REPLAY_BYTES, MAX_REPLAY_TIME, MAX_SCRIPT, MAX_TITLE, VERSION,
+    MAX_DECISIONS, MAX_EVENTS, MAX_NAME, MAX_REPLAY_BYTES, MAX_REPLAY_EVENTS, MAX_REPLAY_TIME, MAX_SCRIPT_ENTRIES,
+    MAX_TITLE, VERSION,
 };
 pub use link::{MAX_INFLATED, MAX_LINK, fingerprint, refers_to};
-pub use named::{load_names, read_script};
+pub use named::{enable_shorthand, read_script};
 pub use replay::{DocumentReplay, ReplayedDocument};
 
 use std::sync::Arc;
@@ -54,8 +55,8 @@ pub fn open_exercise(text: &str) -> Result<(OpenedDocument, Exercise), DocumentE
         return Ok((OpenedDocument { document, warnings: Vec::new() }, Exercise::default()));
     }
     let input = RecordInput::trimmed("", text);
-    if let Some(own) = open_own_input(&input) {
-        return own;
+    if let Some(native) = open_native_input(&input) {
+        return native;
     }
     let opened = open_inputs(&[input], None);
     let document = opened.map_err(|error| match error {
@@ -66,14 +67,14 @@ pub fn open_exercise(text: &str) -> Result<(OpenedDocument, Exercise), DocumentE
 }
 
 /// Reads a link, a fragment or a file of Orrery; `None` if the text is neither.
-pub fn open_own(text: &str) -> Option<Result<(OpenedDocument, Exercise), DocumentError>> {
-    open_own_input(&RecordInput::trimmed("", text))
+pub fn open_native(text: &str) -> Option<Result<(OpenedDocument, Exercise), DocumentError>> {
+    open_native_input(&RecordInput::trimmed("", text))
 }
 
-/// Like [`open_own`], for a text that is read as a record next if it is neither.
-pub(crate) fn open_own_input(input: &RecordInput<'_>) -> Option<Result<(OpenedDocument, Exercise), DocumentError>> {
+/// Like [`open_native`], for a text that is read as a record next if it is neither.
+pub(crate) fn open_native_input(input: &RecordInput<'_>) -> Option<Result<(OpenedDocument, Exercise), DocumentError>> {
     let text = strip_bom(input.source.text).trim();
-    if file::is_file(text) || (text.starts_with('{') && input.form() == RecordedForm::Text) {
+    if file::is_orrery_file(text) || (text.starts_with('{') && input.form() == RecordedForm::Text) {
         return Some(file::read(text));
     }
     let fragment = text.rsplit_once('#').map_or(text, |(_, fragment)| fragment);

@@ -7,7 +7,7 @@ use std::cell::Cell;
 use serde::Serialize;
 use serde_json::Value;
 
-use super::document::entry;
+use super::document::find_catalog_entry;
 use super::error::{DocumentError, json_error};
 use crate::links::{Network, PRESETS};
 use crate::model::strip_bom;
@@ -37,131 +37,131 @@ pub fn read_script(text: &str, algorithm: &dyn DynAlgorithm, plan: &Plan) -> Res
         return Err("the file has no list with the name “script”".to_owned());
     };
     for (number, entry) in (1..).zip(&mut script) {
-        numbers_of(entry, "act", algorithm, plan, &format!("entry {number}")).map_err(problem)?;
+        expand_entry(entry, "act", algorithm, plan, &format!("entry {number}")).map_err(problem)?;
     }
-    serde_json::from_value(Value::Array(script)).map_err(|found| problem(error(&found)))
+    serde_json::from_value(Value::Array(script)).map_err(|found| problem(unlocated_error(&found)))
 }
 
-type Numbered = fn(&str) -> Result<Option<String>, DocumentError>;
+type Expander = fn(&str) -> Result<Option<String>, DocumentError>;
 
 thread_local! {
-    static NUMBERED: Cell<Option<Numbered>> = const { Cell::new(if cfg!(feature = "parts") { None } else { Some(with_numbers) }) };
+    static EXPANDER: Cell<Option<Expander>> = const { Cell::new(if cfg!(feature = "parts") { None } else { Some(expand_file) }) };
 }
 
 /// Lets files have names. What calls this function brings the reader into its part of the program.
-pub fn load_names() {
-    NUMBERED.set(Some(with_numbers));
+pub fn enable_shorthand() {
+    EXPANDER.set(Some(expand_file));
 }
 
 /// The text of a file with numbers in place of names; `None` if it has no names, or is no JSON.
-pub(super) fn numbered(text: &str) -> Result<Option<String>, DocumentError> {
-    NUMBERED.get().map_or(Ok(None), |numbered| numbered(text))
+pub(super) fn expand_shorthand(text: &str) -> Result<Option<String>, DocumentError> {
+    EXPANDER.get().map_or(Ok(None), |expand| expand(text))
 }
 
 /// Error in a text that was made from another, without its place.
-pub(super) fn error(error: &serde_json::Error) -> DocumentError {
+pub(super) fn unlocated_error(error: &serde_json::Error) -> DocumentError {
     let text = error.to_string();
-    wrong(text.rsplit_once(" at line ").map_or(text.as_str(), |(problem, _)| problem))
+    file_error(text.rsplit_once(" at line ").map_or(text.as_str(), |(problem, _)| problem))
 }
 
-fn wrong(problem: &str) -> DocumentError {
+fn file_error(problem: &str) -> DocumentError {
     DocumentError::Json { what: "file", problem: problem.to_owned() }
 }
 
-fn with_numbers(text: &str) -> Result<Option<String>, DocumentError> {
+fn expand_file(text: &str) -> Result<Option<String>, DocumentError> {
     let Ok(mut file) = serde_json::from_str::<Value>(text) else { return Ok(None) };
     let mut found = false;
     if let Some(network) = file.pointer_mut("/plan/network") {
-        found |= network_of_name(network)?;
+        found |= expand_network(network)?;
     }
-    for rule in list(&mut file, "/plan/links") {
+    for rule in list_at(&mut file, "/plan/links") {
         if let Some(network) = rule.get_mut("network") {
-            found |= network_of_name(network)?;
+            found |= expand_network(network)?;
         }
     }
-    if has_acts(&mut file) {
-        acts_of_words(&mut file)?;
+    if has_text_actions(&mut file) {
+        expand_actions(&mut file)?;
         found = true;
     }
     Ok(found.then(|| file.to_string()))
 }
 
 /// Elements of the list at a place; none if there is no list.
-fn list<'a>(file: &'a mut Value, place: &str) -> impl Iterator<Item = &'a mut Value> {
-    file.pointer_mut(place).and_then(Value::as_array_mut).into_iter().flatten()
+fn list_at<'a>(file: &'a mut Value, pointer: &str) -> impl Iterator<Item = &'a mut Value> {
+    file.pointer_mut(pointer).and_then(Value::as_array_mut).into_iter().flatten()
 }
 
-fn value(of: &impl Serialize) -> Result<Value, DocumentError> {
-    serde_json::to_value(of).map_err(|problem| error(&problem))
+fn to_json_value(item: &impl Serialize) -> Result<Value, DocumentError> {
+    serde_json::to_value(item).map_err(|problem| unlocated_error(&problem))
 }
 
 /// Puts the numbers of a preset in place of its name.
-fn network_of_name(network: &mut Value) -> Result<bool, DocumentError> {
+fn expand_network(network: &mut Value) -> Result<bool, DocumentError> {
     let Some(name) = network.as_str() else { return Ok(false) };
     let Some(preset) = Network::preset(name) else {
         let known: Vec<&str> = PRESETS.iter().map(|preset| preset.id).collect();
-        return Err(wrong(&format!("there is no network “{name}”; there are {}", known.join(", "))));
+        return Err(file_error(&format!("there is no network “{name}”; there are {}", known.join(", "))));
     };
-    *network = value(&preset)?;
+    *network = to_json_value(&preset)?;
     Ok(true)
 }
 
 /// Does something to every script of the file with its place, and to every decision.
-fn each_act(
+fn for_each_action(
     file: &mut Value,
     act: &mut impl FnMut(&str, &mut Value, &'static str) -> Result<(), DocumentError>,
 ) -> Result<(), DocumentError> {
-    for (number, entry) in (1..).zip(list(file, "/plan/script")) {
+    for (number, entry) in (1..).zip(list_at(file, "/plan/script")) {
         act(&format!("script, entry {number}"), entry, "act")?;
     }
-    for (branch, fork) in list(file, "/branches").enumerate() {
-        for (number, entry) in (1..).zip(list(fork, "/script")) {
+    for (branch, fork) in list_at(file, "/branches").enumerate() {
+        for (number, entry) in (1..).zip(list_at(fork, "/script")) {
             act(&format!("branch {branch}, script, entry {number}"), entry, "act")?;
         }
-        for (number, decision) in (1..).zip(list(fork, "/decisions")) {
+        for (number, decision) in (1..).zip(list_at(fork, "/decisions")) {
             act(&format!("branch {branch}, decision {number}"), decision, "action")?;
         }
     }
     Ok(())
 }
 
-fn has_acts(file: &mut Value) -> bool {
+fn has_text_actions(file: &mut Value) -> bool {
     let mut found = false;
-    let told = each_act(file, &mut |_, entry, field| {
+    let result = for_each_action(file, &mut |_, entry, field| {
         found |= entry.is_string() || entry.get(field).is_some_and(Value::is_string);
         Ok(())
     });
-    told.is_ok() && found
+    result.is_ok() && found
 }
 
-fn acts_of_words(file: &mut Value) -> Result<(), DocumentError> {
+fn expand_actions(file: &mut Value) -> Result<(), DocumentError> {
     let id = file.get("algorithm").and_then(Value::as_str).unwrap_or_default();
-    let entry = entry(id)?;
+    let entry = find_catalog_entry(id)?;
     let mut plan = file.get("plan").cloned().unwrap_or_default();
     if let Some(plan) = plan.as_object_mut() {
         // It has the words that are about to be read.
         plan.remove("script");
     }
-    let plan: Plan = serde_json::from_value(plan).map_err(|problem| error(&problem))?;
+    let plan: Plan = serde_json::from_value(plan).map_err(|problem| unlocated_error(&problem))?;
     entry.validate(&plan)?;
     let algorithm = entry.algorithm(&plan);
-    each_act(file, &mut |place, entry, field| numbers_of(entry, field, &*algorithm, &plan, place))
+    for_each_action(file, &mut |location, entry, field| expand_entry(entry, field, &*algorithm, &plan, location))
 }
 
-fn numbers_of(
+fn expand_entry(
     entry: &mut Value,
     field: &str,
     algorithm: &dyn DynAlgorithm,
     plan: &Plan,
-    place: &str,
+    location: &str,
 ) -> Result<(), DocumentError> {
-    let bad = |error: ParseActionError| wrong(&format!("{place}: {error}"));
+    let bad = |error: ParseActionError| file_error(&format!("{location}: {error}"));
     if let Some(text) = entry.as_str() {
-        *entry = value(&read_script_entry(text, algorithm, plan).map_err(bad)?)?;
+        *entry = to_json_value(&read_script_entry(text, algorithm, plan).map_err(bad)?)?;
     } else if let Some(act) = entry.get_mut(field)
         && let Some(text) = act.as_str()
     {
-        *act = value(&read_action(text, algorithm, plan).map_err(bad)?)?;
+        *act = to_json_value(&read_action(text, algorithm, plan).map_err(bad)?)?;
     }
     Ok(())
 }

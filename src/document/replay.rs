@@ -13,7 +13,7 @@ use crate::sim::Plan;
 use crate::trace::{BranchTree, Recording};
 
 /// Number of events that are recorded between two checks of the memory.
-const SLICE: u32 = 20_000;
+const SLICE_EVENTS: u32 = 20_000;
 
 /// Document that was run again.
 pub struct ReplayedDocument {
@@ -26,17 +26,17 @@ pub struct ReplayedDocument {
 pub struct DocumentReplay {
     document: Document,
     /// Number of events that each branch needs.
-    events: Vec<u32>,
+    events_needed: Vec<u32>,
     branches: BranchTree,
     /// Beginning of the next branch, if that has a script of its own.
-    beginning: Option<Recording>,
+    next_prefix: Option<Recording>,
 }
 
 impl Document {
     /// Runs every branch as far as its decisions, its forks and the view need.
     pub fn replay(&self) -> Result<ReplayedDocument, DocumentError> {
         let mut replay = DocumentReplay::new(self.clone())?;
-        while !replay.go(SLICE, Duration::ZERO)? {}
+        while !replay.advance(SLICE_EVENTS, Duration::ZERO)? {}
         Ok(replay.finish())
     }
 
@@ -45,13 +45,15 @@ impl Document {
         let mut warnings = Vec::new();
         for (branch, replayed) in self.branches.iter().zip(branches.list()) {
             let name = || branch.name.clone();
-            let own = |after: u32| after >= branch.from_event;
-            for (decision, why) in replayed.recording.refused().iter().filter(|(decision, _)| own(decision.after)) {
+            let is_after_fork = |after: u32| after >= branch.from_event;
+            for (decision, why) in
+                replayed.recording.refused().iter().filter(|(decision, _)| is_after_fork(decision.after))
+            {
                 let (after, why) = (decision.after, why.to_string());
                 warnings.push(Warning::Refused { branch: name(), after, why });
             }
             let last = replayed.recording.last();
-            let pending = replayed.recording.decisions().iter().filter(|decision| own(decision.after));
+            let pending = replayed.recording.decisions().iter().filter(|decision| is_after_fork(decision.after));
             warnings.extend(
                 pending
                     .filter(|decision| decision.after >= last)
@@ -76,50 +78,50 @@ impl DocumentReplay {
         let mut branches = BranchTree::new(recording);
         branches.get_mut(0).name.clone_from(&first.name);
         branches.get_mut(0).starred = first.starred;
-        Ok(DocumentReplay { events: document.events(), branches, beginning: None, document })
+        Ok(DocumentReplay { events_needed: document.events_needed(), branches, next_prefix: None, document })
     }
 
     /// Records at most `events` further events. Returns whether the replay is finished. `spent` is how long it has
     /// taken so far; beyond [`MAX_REPLAY_TIME`], or [`MAX_REPLAY_BYTES`] of recordings, the document is refused.
-    pub fn go(&mut self, events: u32, spent: Duration) -> Result<bool, DocumentError> {
+    pub fn advance(&mut self, events: u32, spent: Duration) -> Result<bool, DocumentError> {
         let (done, all) = self.progress();
         if spent > MAX_REPLAY_TIME {
             return Err(DocumentError::SlowReplay { done, all });
         }
-        if self.bytes() > MAX_REPLAY_BYTES {
+        if self.memory_bytes() > MAX_REPLAY_BYTES {
             return Err(DocumentError::LargeReplay { done, all });
         }
-        let mut left = events;
-        while left > 0 {
+        let mut remaining = events;
+        while remaining > 0 {
             let next = self.branches.list().len();
-            let (recording, wanted) = match &mut self.beginning {
-                Some(beginning) => (beginning, self.document.branches[next].from_event + 1),
-                None => (&mut self.branches.get_mut(next - 1).recording, self.events[next - 1]),
+            let (recording, wanted) = match &mut self.next_prefix {
+                Some(prefix) => (prefix, self.document.branches[next].from_event + 1),
+                None => (&mut self.branches.get_mut(next - 1).recording, self.events_needed[next - 1]),
             };
             let before = recording.len();
-            let until = before.saturating_add(left).min(wanted);
+            let until = before.saturating_add(remaining).min(wanted);
             if recording.record_to(until) && until < wanted {
                 return Ok(false);
             }
-            left -= recording.len().saturating_sub(before).min(left);
-            if let Some(beginning) = self.beginning.take() {
-                self.add(beginning);
+            remaining -= recording.len().saturating_sub(before).min(remaining);
+            if let Some(prefix) = self.next_prefix.take() {
+                self.add_branch(prefix);
                 continue;
             }
             let Some(branch) = self.document.branches.get(next) else { return Ok(true) };
             let parent = self.branches.get(branch.parent.unwrap_or(0) as usize).recording.clone();
             match &branch.script {
-                None => self.add(parent),
-                Some(script) => self.beginning = Some(parent.with_script(script.clone(), parent.decisions()).0),
+                None => self.add_branch(parent),
+                Some(script) => self.next_prefix = Some(parent.with_script(script.clone(), parent.decisions()).0),
             }
         }
         Ok(false)
     }
 
-    /// Adds the next branch. `beginning` is its recording, at least up to where it leaves its parent.
-    fn add(&mut self, beginning: Recording) {
+    /// Adds the next branch. `prefix` is its recording, at least up to where it leaves its parent.
+    fn add_branch(&mut self, prefix: Recording) {
         let branch = &self.document.branches[self.branches.list().len()];
-        let recording = beginning.truncated_with(branch.from_event, branch.decisions.iter().cloned());
+        let recording = prefix.truncated_with(branch.from_event, branch.decisions.iter().cloned());
         let parent = (branch.parent.unwrap_or(0) as usize, branch.from_event);
         self.branches.add(branch.name.clone(), parent, branch.starred, recording);
     }
@@ -142,20 +144,21 @@ impl DocumentReplay {
 
     /// Number of recorded events, and number of all events if no run ends before.
     pub fn progress(&self) -> (u64, u64) {
-        let own = |(end, branch): (u32, &DocumentBranch)| u64::from(end.saturating_sub(branch.from_event));
-        let all = self.events.iter().copied().zip(&self.document.branches).map(own).sum();
+        let events_after_fork =
+            |(end, branch): (u32, &DocumentBranch)| u64::from(end.saturating_sub(branch.from_event));
+        let all = self.events_needed.iter().copied().zip(&self.document.branches).map(events_after_fork).sum();
         let lengths = self.branches.list().iter().map(|branch| branch.recording.len());
-        let done: u64 = lengths.zip(&self.document.branches).map(own).sum();
+        let done: u64 = lengths.zip(&self.document.branches).map(events_after_fork).sum();
         (done.min(all), all)
     }
 
     /// Memory of all recordings, in bytes. The part that a branch shares with its parent is counted once.
-    fn bytes(&self) -> usize {
-        let own = |branch: &crate::trace::Branch| {
+    fn memory_bytes(&self) -> usize {
+        let bytes_after_fork = |branch: &crate::trace::Branch| {
             let (from, len) = (branch.parent.map_or(0, |(_, from)| from) as usize, branch.recording.len() as usize);
             branch.recording.bytes() / len * len.saturating_sub(from)
         };
-        self.branches.list().iter().map(own).sum()
+        self.branches.list().iter().map(bytes_after_fork).sum()
     }
 
     pub fn document(&self) -> &Document {

@@ -9,6 +9,6 @@ mod words;
 
 pub use concepts::{Concept, Glossary};
 pub use course::{Chapter, chapters};
-pub use search::{CommandNames, Finder, Found, Thing};
+pub use search::{CommandNames, Finder, SearchHit, SearchTarget};
 pub use stories::{Idea, Story, idea, load_stories, story};
 pub use terms::Piece;

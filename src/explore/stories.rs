@@ -54,12 +54,12 @@ pub fn idea(algorithm: &str) -> Option<Idea> {
 }
 
 /// The columns behind this beginning of a line.
-fn columns<const N: usize>(table: &'static str, beginning: &str) -> Option<[&'static str; N]> {
-    let rest = table.lines().find_map(|line| line.strip_prefix(beginning))?;
+fn columns<const N: usize>(table: &'static str, prefix: &str) -> Option<[&'static str; N]> {
+    let rest = table.lines().find_map(|line| line.strip_prefix(prefix))?;
     let mut columns = rest.split('\t');
     let mut found = [""; N];
-    for place in &mut found {
-        *place = columns.next()?;
+    for slot in &mut found {
+        *slot = columns.next()?;
     }
     Some(found)
 }

@@ -21,7 +21,7 @@ impl Glossary {
             // “Happened-before” is a noun; in a sentence one event happened before another.
             let named: Vec<_> = names
                 .flat_map(|name| [name.to_owned(), name.replace('-', " ")])
-                .flat_map(|name| places(&plain, &name))
+                .flat_map(|name| occurrences(&plain, &name))
                 .collect();
             let free = |(from, to): &(usize, usize)| !found.iter().any(|(start, end, _)| from < end && start < to);
             if let Some((from, to)) = named.into_iter().find(free) {
@@ -41,15 +41,15 @@ impl Glossary {
 }
 
 /// Where a name stands as whole words, with the ending of a plural.
-fn places(text: &str, name: &str) -> Vec<(usize, usize)> {
+fn occurrences(text: &str, name: &str) -> Vec<(usize, usize)> {
     let is_inside = |letter: Option<char>| letter.is_some_and(|letter| letter.is_alphanumeric() || letter == '-');
-    let place = |(from, _): (usize, &str)| {
+    let whole_word_range = |(from, _): (usize, &str)| {
         let to = from + name.len();
         let to = if text[to..].starts_with('s') { to + 1 } else { to };
         let is_whole = !is_inside(text[..from].chars().next_back()) && !is_inside(text[to..].chars().next());
         is_whole.then_some((from, to))
     };
-    text.match_indices(name).filter_map(place).collect()
+    text.match_indices(name).filter_map(whole_word_range).collect()
 }
 
 #[cfg(test)]

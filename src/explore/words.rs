@@ -1,7 +1,7 @@
 //! Comparing words as people type them: other endings, British and American spelling, a letter wrong.
 
 /// Text with one space before, between and after its words, in lower case and one spelling.
-fn plain(text: &str) -> String {
+fn normalise(text: &str) -> String {
     let mut plain = String::from(" ");
     for letter in text.chars() {
         if letter.is_alphanumeric() {
@@ -42,33 +42,36 @@ fn is_filler(word: &str) -> bool {
 }
 
 /// The words of a text in one spelling, without fillers unless there is nothing else.
-pub fn words(text: &str) -> Vec<String> {
-    let plain = plain(text);
+pub fn search_words(text: &str) -> Vec<String> {
+    let plain = normalise(text);
     let fillers_only = plain.split_whitespace().all(is_filler);
     plain.split_whitespace().filter(|word| fillers_only || !is_filler(word)).map(str::to_owned).collect()
 }
 
-/// Points for a typed word and a written one, both from `words`: 20 for the same word, 0 for another one.
+/// Points for a typed word and a written one, both from `search_words`: 20 for the same word, 0 for another one.
 ///
-/// With `forgive` a mistake counts as a letter that is missing, too many, wrong or in its neighbour's place: none in words of
+/// With `allow_typos` a mistake counts as a letter that is missing, too many, wrong or in its neighbour's place: none in words of
 /// up to three letters, one up to seven, two in longer ones. The beginning of a longer word needs five letters.
-pub fn fit(typed: &str, written: &str, forgive: bool) -> u32 {
+pub fn match_score(typed: &str, written: &str, allow_typos: bool) -> u32 {
     if typed == written {
         return 20;
     }
-    if !forgive && typed.as_bytes().first() != written.as_bytes().first() {
+    if !allow_typos && typed.as_bytes().first() != written.as_bytes().first() {
         return 0;
     }
     let (typed, written) = (typed.as_bytes(), written.as_bytes());
-    let same = typed.iter().zip(written).take_while(|(a, b)| a == b).count();
-    let (typed_end, written_end) = (&typed[same..], &written[same..]);
-    if same >= 3 && is_ending(typed_end, typed[same - 1]) && is_ending(written_end, typed[same - 1]) {
+    let common_length = typed.iter().zip(written).take_while(|(a, b)| a == b).count();
+    let (typed_end, written_end) = (&typed[common_length..], &written[common_length..]);
+    if common_length >= 3
+        && is_ending(typed_end, typed[common_length - 1])
+        && is_ending(written_end, typed[common_length - 1])
+    {
         return 19;
     }
     if typed_end.is_empty() {
         return 14;
     }
-    if !forgive {
+    if !allow_typos {
         return 0;
     }
     let allowed = match typed.len() {
@@ -76,7 +79,7 @@ pub fn fit(typed: &str, written: &str, forgive: bool) -> u32 {
         4..=7 => 1,
         _ => 2,
     };
-    let (whole, beginning) = mistakes(typed, written);
+    let (whole, beginning) = edit_distances(typed, written);
     match (whole <= allowed, beginning <= allowed) {
         (true, _) => 12 - 2 * u32::from(whole),
         (false, true) if typed.len() > 4 => 6 - u32::from(beginning),
@@ -94,27 +97,27 @@ fn is_ending(end: &[u8], last: u8) -> bool {
 }
 
 /// The longest word that is compared letter by letter; what follows does not count.
-const LONGEST: usize = 23;
+const MAX_WORD_BYTES: usize = 23;
 
 /// The fewest mistakes that turn the written word into the typed one; and the same for the best beginning of the written one.
-fn mistakes(typed: &[u8], written: &[u8]) -> (u8, u8) {
-    let typed = &typed[..typed.len().min(LONGEST)];
-    let written = &written[..written.len().min(LONGEST)];
-    let mut before = [0; LONGEST + 1];
-    let mut last: [u8; LONGEST + 1] = std::array::from_fn(|place| place as u8);
+fn edit_distances(typed: &[u8], written: &[u8]) -> (u8, u8) {
+    let typed = &typed[..typed.len().min(MAX_WORD_BYTES)];
+    let written = &written[..written.len().min(MAX_WORD_BYTES)];
+    let mut two_rows_up = [0; MAX_WORD_BYTES + 1];
+    let mut previous_row: [u8; MAX_WORD_BYTES + 1] = std::array::from_fn(|column| column as u8);
     for (row, letter) in typed.iter().enumerate() {
-        let mut next = [row as u8 + 1; LONGEST + 1];
-        for (place, other) in written.iter().enumerate() {
-            let wrong = last[place] + u8::from(letter != other);
-            let mut fewest = wrong.min(last[place + 1] + 1).min(next[place] + 1);
-            if row > 0 && place > 0 && typed[row - 1] == *other && written[place - 1] == *letter {
-                fewest = fewest.min(before[place - 1] + 1);
+        let mut next = [row as u8 + 1; MAX_WORD_BYTES + 1];
+        for (column, other) in written.iter().enumerate() {
+            let substitution = previous_row[column] + u8::from(letter != other);
+            let mut fewest = substitution.min(previous_row[column + 1] + 1).min(next[column] + 1);
+            if row > 0 && column > 0 && typed[row - 1] == *other && written[column - 1] == *letter {
+                fewest = fewest.min(two_rows_up[column - 1] + 1);
             }
-            next[place + 1] = fewest;
+            next[column + 1] = fewest;
         }
-        (before, last) = (last, next);
+        (two_rows_up, previous_row) = (previous_row, next);
     }
-    let ends = &last[..=written.len()];
+    let ends = &previous_row[..=written.len()];
     (ends[written.len()], ends.iter().copied().min().unwrap_or(u8::MAX))
 }
 
@@ -123,26 +126,26 @@ mod tests {
     use super::*;
 
     fn typed(word: &str, written: &str) -> u32 {
-        fit(plain(word).trim(), plain(written).trim(), true)
+        match_score(normalise(word).trim(), normalise(written).trim(), true)
     }
 
     #[test]
     fn spellings_and_endings_are_one_word() {
         for (a, b) in [("synchronize", "synchronise"), ("rumor", "rumour"), ("center", "centre"), ("2", "two")] {
-            assert_eq!(plain(a), plain(b));
+            assert_eq!(normalise(a), normalise(b));
         }
         for (a, b) in [("copies", "copy"), ("stopped", "stop"), ("voting", "vote"), ("linearizability", "linearisable")]
         {
             assert_eq!((typed(a, b), typed(b, a)), (19, 19), "{a} {b}");
         }
-        assert_eq!(plain("A server’s clock – 2PC!"), " a servers clock 2pc ");
+        assert_eq!(normalise("A server’s clock – 2PC!"), " a servers clock 2pc ");
     }
 
     #[test]
     fn one_mistake_is_forgiven_and_short_words_must_be_right() {
         for word in ["qourum", "quoum", "quorrum", "quorom"] {
             assert_eq!(typed(word, "quorum"), 10, "{word}");
-            assert_eq!(fit(word, "quorum", false), 0, "{word}");
+            assert_eq!(match_score(word, "quorum", false), 0, "{word}");
         }
         assert_eq!(typed("linaerizabel", "linearizable"), 8);
         for (word, written) in [("cpa", "cap"), ("rafters", "paxos"), ("qorm", "quorum"), ("", "")] {

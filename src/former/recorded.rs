@@ -58,7 +58,7 @@ impl Draft {
         swap(&mut self.cuts, &mut builder.run.cuts);
         swap(&mut self.remarks, &mut builder.run.remarks);
         swap(&mut self.text, &mut builder.run.text);
-        swap(&mut self.names, &mut builder.names);
+        swap(&mut self.names, &mut builder.process_ids);
     }
 
     fn as_builder<T>(&mut self, change: impl FnOnce(&mut RunBuilder) -> T) -> T {
@@ -70,7 +70,7 @@ impl Draft {
     }
 
     pub fn process(&mut self, name: &str) -> ProcessId {
-        self.as_builder(|builder| builder.process(name))
+        self.as_builder(|builder| builder.intern_process(name))
     }
 
     pub fn known_process(&self, name: &str) -> Option<ProcessId> {
@@ -78,18 +78,18 @@ impl Draft {
     }
 
     pub fn event(&mut self, event: RecordedEvent) -> u32 {
-        self.as_builder(|builder| builder.event(event))
+        self.as_builder(|builder| builder.add_event(event))
     }
 
     pub fn message(&mut self, message: RecordedMessage) -> u32 {
-        self.as_builder(|builder| builder.message(message))
+        self.as_builder(|builder| builder.add_message(message))
     }
 
     pub fn remark(&mut self, line: u32, event: Option<u32>, text: String) {
-        self.as_builder(|builder| builder.remark(line, event, text));
+        self.as_builder(|builder| builder.add_remark(line, event, text));
     }
 
     pub fn arranged(mut self, strict: bool) -> Result<RecordedRun, RecordedError> {
-        self.as_builder(std::mem::take).arranged(strict)
+        self.as_builder(std::mem::take).build(strict)
     }
 }

@@ -11,13 +11,13 @@ pub mod read;
 mod screen;
 
 pub use figure::{Figure, Handle, Shape};
-pub use moves::{Move, Verb};
-pub use screen::{Button, Group, Press, Screen, Slider, Words};
+pub use moves::{Move, MoveKind};
+pub use screen::{Button, ButtonAction, ButtonGroup, LabTexts, Screen, Slider};
 
 /// Beginning of the address of a laboratory: `#lab=partition/a0w1`.
-pub const LINK: &str = "#lab=";
+pub const LAB_LINK_PREFIX: &str = "#lab=";
 /// Address of “When was it too late?”. It stands under a run, so it is the session's and no [`Lab`].
-pub const LATE_LINK: &str = "#lab=late";
+pub const TOO_LATE_LINK: &str = "#lab=late";
 /// Limit on the moves in an address.
 const MAX_MOVES: usize = 2_000;
 
@@ -30,19 +30,19 @@ pub enum LabKind {
 }
 
 /// What a learner has achieved: a bit for each of the eight puzzles, then one for each other laboratory.
-pub type Marks = u16;
+pub type Badges = u16;
 
-const FIRST_FIVE_PUZZLES: Marks = 0b1_1111;
-const PARTITION_MARK: Marks = 1 << 8;
-const CERTAIN_MARK: Marks = 1 << 9;
+const FIRST_FIVE_PUZZLES: Badges = 0b1_1111;
+const PARTITION_BADGE: Badges = 1 << 8;
+const CERTAIN_BADGE: Badges = 1 << 9;
 /// Mark for a change that has made the curve of “When was it too late?” flat.
-pub const LATE_MARK: Marks = 1 << 10;
+pub const TOO_LATE_BADGE: Badges = 1 << 10;
 
 impl LabKind {
     /// All, in the order of their list.
     pub const ALL: [LabKind; 3] = [LabKind::Read, LabKind::Partition, LabKind::Certain];
 
-    /// Name in addresses, and key of the title in [`Words`].
+    /// Name in addresses, and key of the title in [`LabTexts`].
     pub fn id(self) -> &'static str {
         match self {
             LabKind::Read => "read",
@@ -61,7 +61,7 @@ impl LabKind {
     }
 
     /// The laboratory that asks the question behind the chapter of this algorithm.
-    pub fn behind(algorithm: &str) -> Option<LabKind> {
+    pub fn for_algorithm(algorithm: &str) -> Option<LabKind> {
         match crate::catalog::CHAPTERS.iter().find(|(_, ids)| ids.contains(&algorithm))?.0 {
             "Consensus" => Some(LabKind::Certain),
             "Replication and consistency" => Some(LabKind::Partition),
@@ -69,27 +69,27 @@ impl LabKind {
         }
     }
 
-    fn required_marks(self) -> Marks {
+    fn required_badges(self) -> Badges {
         match self {
             LabKind::Read => FIRST_FIVE_PUZZLES,
-            LabKind::Partition => PARTITION_MARK,
-            LabKind::Certain => CERTAIN_MARK,
+            LabKind::Partition => PARTITION_BADGE,
+            LabKind::Certain => CERTAIN_BADGE,
         }
     }
 
     /// Whether somebody with these marks has understood it.
-    pub fn is_understood(self, marks: Marks) -> bool {
-        marks & self.required_marks() == self.required_marks()
+    pub fn is_completed(self, badges: Badges) -> bool {
+        badges & self.required_badges() == self.required_badges()
     }
 }
 
 /// State of a laboratory.
 trait LabState {
     /// Makes a move. `None`: it is not possible now, and nothing has changed.
-    fn apply(&mut self, made: Move) -> Option<()>;
+    fn apply(&mut self, lab_move: Move) -> Option<()>;
     /// Marks that the present state deserves.
-    fn earned(&self) -> Marks;
-    fn show(&self, words: &Words, screen: &mut Screen);
+    fn earned_badges(&self) -> Badges;
+    fn show(&self, texts: &LabTexts, screen: &mut Screen);
 }
 
 /// A laboratory, with what was done in it.
@@ -111,60 +111,60 @@ impl Lab {
     }
 
     /// A laboratory after these moves, if all are possible.
-    pub fn after(kind: LabKind, moves: Vec<Move>) -> Option<Lab> {
+    pub fn replay(kind: LabKind, moves: Vec<Move>) -> Option<Lab> {
         let mut lab = Lab::new(kind);
-        moves.iter().try_for_each(|made| lab.state.apply(*made))?;
+        moves.iter().try_for_each(|lab_move| lab.state.apply(*lab_move))?;
         Some(Lab { moves, ..lab })
     }
 
     /// The laboratory that an address names.
     pub fn from_link(link: &str) -> Option<Lab> {
-        let named = link.strip_prefix(LINK)?;
+        let named = link.strip_prefix(LAB_LINK_PREFIX)?;
         let (id, moves) = named.split_once('/').unwrap_or((named, ""));
         let kind = LabKind::ALL.into_iter().find(|kind| kind.id() == id)?;
-        Lab::after(kind, Move::read_all(moves).filter(|moves| moves.len() <= MAX_MOVES)?)
+        Lab::replay(kind, Move::read_all(moves).filter(|moves| moves.len() <= MAX_MOVES)?)
     }
 
     /// Fragment of its address.
     pub fn link(&self) -> String {
         let moves: String = self.moves.iter().take(MAX_MOVES).map(Move::to_string).collect();
-        format!("{LINK}{}{}{moves}", self.kind.id(), if moves.is_empty() { "" } else { "/" })
+        format!("{LAB_LINK_PREFIX}{}{}{moves}", self.kind.id(), if moves.is_empty() { "" } else { "/" })
     }
 
     /// Makes a move if it is possible, and returns the marks that it earns. A solution that came with a link earns none.
-    pub fn play(&mut self, made: Move) -> Marks {
-        let before = self.state.earned();
-        if self.state.apply(made).is_some() {
-            if made.verb == Verb::Puzzle {
+    pub fn play(&mut self, lab_move: Move) -> Badges {
+        let before = self.state.earned_badges();
+        if self.state.apply(lab_move).is_some() {
+            if lab_move.kind == MoveKind::Puzzle {
                 self.moves.clear();
             }
-            self.moves.pop_if(|last| last.verb == made.verb && made.verb.replaces_itself());
-            self.moves.push(made);
+            self.moves.pop_if(|last| last.kind == lab_move.kind && lab_move.kind.coalesces());
+            self.moves.push(lab_move);
         }
-        self.state.earned() & !before
+        self.state.earned_badges() & !before
     }
 
     /// Takes back the last move that did more than select.
     pub fn undo(&mut self) {
         let mut moves = self.moves.clone();
-        while moves.pop().is_some_and(|made| made.verb == Verb::Select) {}
-        if let Some(before) = Lab::after(self.kind, moves) {
+        while moves.pop().is_some_and(|lab_move| lab_move.kind == MoveKind::Select) {}
+        if let Some(before) = Lab::replay(self.kind, moves) {
             *self = before;
         }
     }
 
     /// What is shown to a learner with these marks. `is_narrow`: on a phone.
-    pub fn screen(&self, words: &Words, marks: Marks, is_narrow: bool) -> Screen {
-        let mut screen = Screen { marks, figure: Figure::new(is_narrow), ..Screen::default() };
+    pub fn screen(&self, texts: &LabTexts, badges: Badges, is_narrow: bool) -> Screen {
+        let mut screen = Screen { badges, figure: Figure::new(is_narrow), ..Screen::default() };
         if !self.moves.is_empty() {
-            screen.foot.push(words.button("undo", Press::Undo).key("Control+z"));
+            screen.footer_buttons.push(texts.button("undo", ButtonAction::Undo).key("Control+z"));
             let restart = match self.moves[..] {
-                [first, _, ..] if first.verb == Verb::Puzzle => Press::Move(first),
-                _ => Press::Link(Lab::new(self.kind).link()),
+                [first, _, ..] if first.kind == MoveKind::Puzzle => ButtonAction::Move(first),
+                _ => ButtonAction::Link(Lab::new(self.kind).link()),
             };
-            screen.foot.push(words.button("restart", restart));
+            screen.footer_buttons.push(texts.button("restart", restart));
         }
-        self.state.show(words, &mut screen);
+        self.state.show(texts, &mut screen);
         screen
     }
 }

@@ -5,7 +5,7 @@ use std::fmt;
 /// Kind of a move, with its letter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u8)]
-pub enum Verb {
+pub enum MoveKind {
     /// Gives the n-th answer to the open question.
     Answer = b'a',
     /// Goes on to the next stage.
@@ -15,17 +15,17 @@ pub enum Verb {
     /// Selects the n-th operation.
     Select = b's',
     /// Moves the selected operation to the free place nearest to n.
-    Place = b'x',
+    MoveBar = b'x',
     /// Moves its call.
-    Call = b'f',
+    MoveCall = b'f',
     /// Moves its answer.
-    End = b'e',
+    MoveAnswer = b'e',
     /// Sets the value that it reads.
-    Value = b'v',
+    SetValue = b'v',
     /// Takes the answer of a write away, or gives it back.
-    Unanswered = b'u',
+    ToggleAnswered = b'u',
     /// Gives it to the n-th client.
-    Client = b'k',
+    SetClient = b'k',
     /// Adds a read (0) or a write (1).
     Add = b'i',
     /// Removes the selected operation.
@@ -37,41 +37,67 @@ pub enum Verb {
     /// Shows the order of the n-th client, or the run in which Ann does not write.
     View = b'o',
     /// Chooses who asks first: B (1), A (2), both (3).
-    Way = b'w',
+    SetPolicy = b'w',
     /// Heals the cut, or cuts again.
-    Heal = b'h',
+    ToggleCut = b'h',
     /// Sets the delay between the servers, in milliseconds.
-    Distance = b'd',
+    SetLatency = b'd',
     /// Lets the message arrive (0) or delays it (1).
     Delay = b'l',
     /// Begins a game with coins, from the seed n.
-    Coins = b'c',
+    StartWithCoins = b'c',
 }
 
-impl Verb {
-    const ALL: [Verb; 20] = {
-        use Verb::*;
+impl MoveKind {
+    const ALL: [MoveKind; 20] = {
+        use MoveKind::*;
         [
-            Answer, Next, Puzzle, Select, Place, Call, End, Value, Unanswered, Client, Add, Remove, Import, Model,
-            View, Way, Heal, Distance, Delay, Coins,
+            Answer,
+            Next,
+            Puzzle,
+            Select,
+            MoveBar,
+            MoveCall,
+            MoveAnswer,
+            SetValue,
+            ToggleAnswered,
+            SetClient,
+            Add,
+            Remove,
+            Import,
+            Model,
+            View,
+            SetPolicy,
+            ToggleCut,
+            SetLatency,
+            Delay,
+            StartWithCoins,
         ]
     };
 
     /// The move with this number.
     pub fn with(self, number: usize) -> Move {
-        Move { verb: self, number }
+        Move { kind: self, number }
     }
 
     /// Whether only the last of several in a row counts, so that a drag is one move.
-    pub(super) fn replaces_itself(self) -> bool {
-        matches!(self, Verb::Select | Verb::Place | Verb::Call | Verb::End | Verb::Model | Verb::Distance)
+    pub(super) fn coalesces(self) -> bool {
+        matches!(
+            self,
+            MoveKind::Select
+                | MoveKind::MoveBar
+                | MoveKind::MoveCall
+                | MoveKind::MoveAnswer
+                | MoveKind::Model
+                | MoveKind::SetLatency
+        )
     }
 }
 
 /// One thing that a learner does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Move {
-    pub verb: Verb,
+    pub kind: MoveKind,
     pub number: usize,
 }
 
@@ -79,13 +105,13 @@ impl Move {
     /// Moves as an address has them.
     pub fn read_all(text: &str) -> Option<Vec<Move>> {
         let mut moves: Vec<Move> = Vec::new();
-        for sign in text.bytes() {
-            if sign.is_ascii_digit() {
+        for byte in text.bytes() {
+            if byte.is_ascii_digit() {
                 // Nine digits fit the numbers of every platform.
                 let last = moves.last_mut().filter(|last| last.number < 100_000_000)?;
-                last.number = last.number * 10 + usize::from(sign - b'0');
+                last.number = last.number * 10 + usize::from(byte - b'0');
             } else {
-                moves.push(Verb::ALL.into_iter().find(|verb| *verb as u8 == sign)?.with(0));
+                moves.push(MoveKind::ALL.into_iter().find(|kind| *kind as u8 == byte)?.with(0));
             }
         }
         Some(moves)
@@ -94,6 +120,6 @@ impl Move {
 
 impl fmt::Display for Move {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}{}", char::from(self.verb as u8), self.number)
+        write!(f, "{}{}", char::from(self.kind as u8), self.number)
     }
 }

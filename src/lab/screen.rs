@@ -2,27 +2,27 @@
 
 use std::fmt::Display;
 
-use super::{Figure, Marks, Move, Verb};
+use super::{Badges, Figure, Move, MoveKind};
 
 /// Everything that a laboratory shows.
 #[derive(Default)]
 pub struct Screen {
-    pub marks: Marks,
+    pub badges: Badges,
     /// Small line over the sentence.
-    pub line: String,
+    pub context_line: String,
     pub sentence: String,
     /// What the figure shows, for a screen reader after each move.
-    pub heard: String,
+    pub announcement: String,
     pub figure: Figure,
     /// Order that the figure draws, as a list.
-    pub order: Vec<String>,
+    pub operation_order: Vec<String>,
     /// Controls under the figure, and beside it.
-    pub under: Vec<Group>,
-    pub side: Vec<Group>,
+    pub groups_below: Vec<ButtonGroup>,
+    pub side_groups: Vec<ButtonGroup>,
     pub slider: Option<Slider>,
     /// What to do next, or the rules.
     pub task: String,
-    pub foot: Vec<Button>,
+    pub footer_buttons: Vec<Button>,
     /// Keys that have no button of their own.
     pub keys: Vec<(&'static str, Move)>,
 }
@@ -30,56 +30,56 @@ pub struct Screen {
 impl Screen {
     /// All buttons.
     pub fn buttons(&self) -> impl Iterator<Item = &Button> {
-        self.side.iter().chain(&self.under).flat_map(|group| &group.buttons).chain(&self.foot)
+        self.side_groups.iter().chain(&self.groups_below).flat_map(|group| &group.buttons).chain(&self.footer_buttons)
     }
 
     /// All that can be pressed now, by its name in the search.
-    pub fn named_presses(&self) -> Vec<(String, Press)> {
-        let mut named: Vec<(String, Press)> = Vec::new();
-        for button in self.buttons().filter(|button| button.press != Press::Nothing) {
-            let name = button.name.as_ref().unwrap_or(&button.text);
+    pub fn searchable_actions(&self) -> Vec<(String, ButtonAction)> {
+        let mut named: Vec<(String, ButtonAction)> = Vec::new();
+        for button in self.buttons().filter(|button| button.action != ButtonAction::Disabled) {
+            let name = button.search_name.as_ref().unwrap_or(&button.text);
             if named.iter().all(|(other, _)| other != name) {
-                named.push((name.clone(), button.press.clone()));
+                named.push((name.clone(), button.action.clone()));
             }
         }
         named
     }
 
     /// What a key does, by its name in `aria-keyshortcuts`.
-    pub fn key(&self, key: &str) -> Option<Press> {
-        let other = self.keys.iter().find(|(name, _)| *name == key).map(|(_, made)| Press::Move(*made));
-        other.or_else(|| self.buttons().find(|button| button.key == Some(key)).map(|button| button.press.clone()))
+    pub fn action_for_key(&self, key: &str) -> Option<ButtonAction> {
+        let other = self.keys.iter().find(|(name, _)| *name == key).map(|(_, lab_move)| ButtonAction::Move(*lab_move));
+        other.or_else(|| self.buttons().find(|button| button.key == Some(key)).map(|button| button.action.clone()))
     }
 
     /// Adds up to three large buttons, numbered so that a room can vote with its fingers.
-    pub(super) fn offer(&mut self, buttons: Vec<Button>) {
+    pub(super) fn add_choices(&mut self, buttons: Vec<Button>) {
         let numbered = buttons.into_iter().zip(["1", "2", "3"]).map(|(button, key)| button.key(key));
-        self.side.push(Group::new("picks", String::new(), numbered.collect()));
+        self.side_groups.push(ButtonGroup::new("picks", String::new(), numbered.collect()));
     }
 }
 
 /// What a button does.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Press {
+pub enum ButtonAction {
     /// Nothing: it is not possible now.
-    Nothing,
+    Disabled,
     Move(Move),
     Undo,
     /// Opens what this fragment of an address names.
     Link(String),
     /// Opens the panel of histories.
-    Histories,
+    OpenHistories,
 }
 
-impl From<Move> for Press {
-    fn from(made: Move) -> Press {
-        Press::Move(made)
+impl From<Move> for ButtonAction {
+    fn from(lab_move: Move) -> ButtonAction {
+        ButtonAction::Move(lab_move)
     }
 }
 
-impl From<Option<Move>> for Press {
-    fn from(made: Option<Move>) -> Press {
-        made.map_or(Press::Nothing, Press::Move)
+impl From<Option<Move>> for ButtonAction {
+    fn from(lab_move: Option<Move>) -> ButtonAction {
+        lab_move.map_or(ButtonAction::Disabled, ButtonAction::Move)
     }
 }
 
@@ -87,10 +87,10 @@ impl From<Option<Move>> for Press {
 pub struct Button {
     pub text: String,
     /// Name in the search, where the text means nothing without its neighbours.
-    name: Option<String>,
+    search_name: Option<String>,
     /// Smaller lines, each with its class.
     pub notes: Vec<(&'static str, String)>,
-    pub press: Press,
+    pub action: ButtonAction,
     pub class: &'static str,
     pub key: Option<&'static str>,
     pub pressed: Option<bool>,
@@ -98,14 +98,14 @@ pub struct Button {
 
 impl Button {
     /// Button with a text; what follows a bar in it is a note.
-    pub(super) fn new(text: &str, press: impl Into<Press>) -> Button {
+    pub(super) fn new(text: &str, action: impl Into<ButtonAction>) -> Button {
         let mut parts = text.split('|').map(str::to_owned);
         let text = parts.next().unwrap_or_default();
         Button {
             text,
-            name: None,
+            search_name: None,
             notes: parts.map(|note| ("", note)).collect(),
-            press: press.into(),
+            action: action.into(),
             class: "",
             key: None,
             pressed: None,
@@ -116,8 +116,8 @@ impl Button {
         Button { key: Some(key), ..self }
     }
 
-    pub(super) fn named(self, name: String) -> Button {
-        Button { name: Some(name), ..self }
+    pub(super) fn search_name(self, name: String) -> Button {
+        Button { search_name: Some(name), ..self }
     }
 
     pub(super) fn class(self, class: &'static str) -> Button {
@@ -125,7 +125,7 @@ impl Button {
     }
 
     /// The one that leads on, which a presenter's remote control presses.
-    pub(super) fn leading(self) -> Button {
+    pub(super) fn primary(self) -> Button {
         self.class("primary").key("Enter")
     }
 
@@ -140,15 +140,15 @@ impl Button {
 }
 
 /// Buttons that belong together.
-pub struct Group {
+pub struct ButtonGroup {
     pub class: &'static str,
     pub title: String,
     pub buttons: Vec<Button>,
 }
 
-impl Group {
-    pub(super) fn new(class: &'static str, title: String, buttons: Vec<Button>) -> Group {
-        Group { class, title, buttons }
+impl ButtonGroup {
+    pub(super) fn new(class: &'static str, title: String, buttons: Vec<Button>) -> ButtonGroup {
+        ButtonGroup { class, title, buttons }
     }
 }
 
@@ -156,22 +156,22 @@ impl Group {
 pub struct Slider {
     pub label: String,
     /// Move that sets the present value.
-    pub at: Move,
+    pub current_move: Move,
     pub max: usize,
 }
 
 /// Text of `shipped/words.txt`, by key.
-pub struct Words(Vec<(&'static str, &'static str)>);
+pub struct LabTexts(Vec<(&'static str, &'static str)>);
 
-impl Words {
+impl LabTexts {
     /// Reads lines of the form `key = text`.
-    pub fn new(text: &'static str) -> Words {
-        Words(text.lines().filter_map(|line| line.split_once(" = ")).collect())
+    pub fn new(text: &'static str) -> LabTexts {
+        LabTexts(text.lines().filter_map(|line| line.split_once(" = ")).collect())
     }
 
     /// The n-th text with this key. One that is missing shows as an empty gap, which the tests look for.
-    pub fn nth(&self, key: &str, place: usize) -> &'static str {
-        self.0.iter().filter(|(name, _)| *name == key).nth(place).map_or("{}", |(_, text)| text)
+    pub fn nth(&self, key: &str, index: usize) -> &'static str {
+        self.0.iter().filter(|(name, _)| *name == key).nth(index).map_or("{}", |(_, text)| text)
     }
 
     /// The text with this key.
@@ -180,26 +180,26 @@ impl Words {
     }
 
     /// The n-th text, with `{0}`, `{1}` and so on filled in.
-    pub(super) fn fill(&self, key: &str, place: usize, values: &[&dyn Display]) -> String {
-        let text = self.nth(key, place).to_owned();
+    pub(super) fn fill(&self, key: &str, index: usize, values: &[&dyn Display]) -> String {
+        let text = self.nth(key, index).to_owned();
         values
             .iter()
             .enumerate()
             .fold(text, |text, (gap, value)| text.replace(&format!("{{{gap}}}"), &value.to_string()))
     }
 
-    pub(super) fn button(&self, key: &str, press: impl Into<Press>) -> Button {
-        Button::new(self.nth(key, 0), press)
+    pub(super) fn button(&self, key: &str, action: impl Into<ButtonAction>) -> Button {
+        Button::new(self.nth(key, 0), action)
     }
 
     /// The three answers to a question.
-    pub(super) fn answers(&self, key: &str) -> Vec<Button> {
-        (0..3).map(|place| Button::new(self.nth(key, place), Verb::Answer.with(place))).collect()
+    pub(super) fn answer_buttons(&self, key: &str) -> Vec<Button> {
+        (0..3).map(|index| Button::new(self.nth(key, index), MoveKind::Answer.with(index))).collect()
     }
 
     /// The n-th way on: a text that begins with its address.
-    pub(super) fn way_on(&self, key: &str, place: usize) -> Button {
-        let (link, text) = self.nth(key, place).split_once('|').unwrap_or_default();
-        Button::new(text, Press::Link(link.to_owned()))
+    pub(super) fn link_button(&self, key: &str, index: usize) -> Button {
+        let (link, text) = self.nth(key, index).split_once('|').unwrap_or_default();
+        Button::new(text, ButtonAction::Link(link.to_owned()))
     }
 }

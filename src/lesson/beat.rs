@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use super::fill::Blanks;
 use super::setup::Setup;
 use super::task::Task;
-use crate::question::{Next, Note, Question};
+use crate::question::{Note, Question, QuestionRef};
 
 /// A chain of beats towards one goal.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -32,11 +32,11 @@ pub struct Lesson {
 
 impl Lesson {
     /// Places of all beats from 0, each once, in the order in which they are gone through.
-    pub fn order(&self) -> Vec<usize> {
+    pub fn beat_order(&self) -> Vec<usize> {
         let mut order = Vec::new();
-        for place in self.first.iter().map(|number| number.wrapping_sub(1)).chain(0..self.beats.len()) {
-            if place < self.beats.len() && !order.contains(&place) {
-                order.push(place);
+        for index in self.first.iter().map(|number| number.wrapping_sub(1)).chain(0..self.beats.len()) {
+            if index < self.beats.len() && !order.contains(&index) {
+                order.push(index);
             }
         }
         order
@@ -54,7 +54,7 @@ impl Lesson {
 pub struct Beat {
     /// A question of those that ship. It brings its run along.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub ask: Option<Next>,
+    pub ask: Option<QuestionRef>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub run: Option<Setup>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -72,7 +72,7 @@ pub struct Beat {
 #[derive(Clone, Copy, Debug)]
 pub enum Exercise<'a> {
     /// Answer a question of those that ship.
-    Ask(&'a Next),
+    Ask(&'a QuestionRef),
     /// Answer one of the lesson's own.
     Predict(&'a Setup, &'a Question),
     Do(&'a Setup, &'a Task),

@@ -11,16 +11,16 @@ use super::task::Task;
 use crate::trace::Decision;
 
 /// Name of the file that has all of them, as a lesson has its id.
-pub const CHALLENGES: &str = "challenges";
+pub const CHALLENGES_FILE_ID: &str = "challenges";
 
 /// Greatest size of the file in bytes, and greatest number of challenges in it.
-const LONGEST_FILE: usize = 100_000;
-const MOST_CHALLENGES: usize = 200;
+const MAX_FILE_BYTES: usize = 100_000;
+const MAX_CHALLENGES: usize = 200;
 
 /// Beginning of the fragment that names a challenge.
 const LINK_PREFIX: &str = "#challenge=";
 /// Part of a link, behind the id, that switches off the rule which makes the challenge impossible.
-const WITHOUT: &str = "without";
+const RULE_OFF_SEGMENT: &str = "without";
 
 /// A challenge.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -32,7 +32,7 @@ pub struct Challenge {
     pub task: Task,
     /// Given where the algorithm cannot be brought to it as long as it keeps its rules.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub impossible: Option<Impossible>,
+    pub impossible: Option<Impossibility>,
     /// A shortest way to do it, without the rule that prevents it.
     pub solution: Vec<Decision>,
 }
@@ -40,7 +40,7 @@ pub struct Challenge {
 /// Why a challenge cannot be met.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Impossible {
+pub struct Impossibility {
     /// Reason, after “It can't be done.”
     pub because: String,
     /// The rule without which it can: the id of a variant.
@@ -53,23 +53,25 @@ pub struct Attempt {
     /// Id of the challenge.
     pub challenge: String,
     /// Whether the rule was left out that prevents it.
-    pub without: bool,
+    pub is_rule_off: bool,
     /// In the order of their events.
-    pub acts: Vec<Decision>,
+    pub decisions: Vec<Decision>,
 }
 
 impl Challenge {
-    /// The run in which it is tried. `without`: the rule that prevents it is left out.
-    pub fn setup(&self, without: bool) -> Setup {
+    /// The run in which it is tried. `is_rule_off`: the rule that prevents it is left out.
+    pub fn setup(&self, is_rule_off: bool) -> Setup {
         let mut setup = self.run.clone();
-        setup.without.extend(self.impossible.iter().filter(|_| without).map(|impossible| impossible.without.clone()));
+        setup
+            .without
+            .extend(self.impossible.iter().filter(|_| is_rule_off).map(|impossible| impossible.without.clone()));
         setup
     }
 
     /// Makes the run anew, does in it what was done, and says whether that meets the challenge.
     pub fn is_met_by(&self, attempt: &Attempt) -> bool {
-        let begun = self.setup(attempt.without).begin().ok();
-        begun.and_then(|begun| self.task.is_done_by(begun, &attempt.acts)).unwrap_or(false)
+        let begun = self.setup(attempt.is_rule_off).begin().ok();
+        begun.and_then(|begun| self.task.is_solved_by(begun, &attempt.decisions)).unwrap_or(false)
     }
 }
 
@@ -83,29 +85,29 @@ impl Attempt {
     /// for one.
     pub fn to_link(&self) -> Option<String> {
         let mut link = format!("{LINK_PREFIX}{}", self.challenge);
-        if self.without {
-            link = format!("{link}/{WITHOUT}");
+        if self.is_rule_off {
+            link = format!("{link}/{RULE_OFF_SEGMENT}");
         }
-        if self.acts.is_empty() {
+        if self.decisions.is_empty() {
             return Some(link);
         }
-        pack(&format!("{link}/"), &self.acts)
+        pack(&format!("{link}/"), &self.decisions)
     }
 
     /// Reads such a fragment.
     pub fn from_link(fragment: &str) -> Result<Attempt, PackedError> {
         let named = fragment.strip_prefix(LINK_PREFIX).ok_or(PackedError::Damaged)?;
         let (challenge, rest) = named.split_once('/').unwrap_or((named, ""));
-        let (without, work) = match rest.strip_prefix(WITHOUT) {
+        let (is_rule_off, packed) = match rest.strip_prefix(RULE_OFF_SEGMENT) {
             Some("") => (true, ""),
-            Some(work) if work.starts_with('/') => (true, &work[1..]),
+            Some(packed) if packed.starts_with('/') => (true, &packed[1..]),
             _ => (false, rest),
         };
-        let acts = match work {
+        let decisions = match packed {
             "" => Vec::new(),
-            work => unpack_body(work)?,
+            packed => unpack_body(packed)?,
         };
-        Ok(Attempt { challenge: challenge.to_owned(), without, acts })
+        Ok(Attempt { challenge: challenge.to_owned(), is_rule_off, decisions })
     }
 }
 
@@ -122,16 +124,16 @@ pub fn shipped_goals() -> &'static [&'static str] {
 
 /// Reads the file with all challenges, from easy to hard.
 pub fn read_challenges(text: &str) -> Result<Vec<Challenge>, LessonError> {
-    if text.len() > LONGEST_FILE {
-        return Err(LessonError::LongFile { limit: LONGEST_FILE });
+    if text.len() > MAX_FILE_BYTES {
+        return Err(LessonError::LongFile { limit: MAX_FILE_BYTES });
     }
     let all: Vec<Challenge> =
         serde_json::from_str(text).map_err(|error| LessonError::Json { problem: error.to_string() })?;
-    if all.len() > MOST_CHALLENGES {
-        return Err(LessonError::ManyChallenges { given: all.len(), limit: MOST_CHALLENGES });
+    if all.len() > MAX_CHALLENGES {
+        return Err(LessonError::ManyChallenges { given: all.len(), limit: MAX_CHALLENGES });
     }
-    for (challenge, one) in (1..).zip(&all) {
-        one.check().map_err(|fault| LessonError::Challenge { challenge, fault })?;
+    for (challenge, parsed) in (1..).zip(&all) {
+        parsed.check().map_err(|fault| LessonError::Challenge { challenge, fault })?;
     }
     Ok(all)
 }

@@ -2,7 +2,7 @@
 
 use thiserror::Error;
 
-use crate::question::QuestionFault;
+use crate::question::InvalidQuestion;
 
 /// Error in the file of a lesson, or in that of the challenges. Beats and challenges are counted from 1.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
@@ -16,21 +16,21 @@ pub enum LessonError {
     #[error("the lesson has {given} beats; give it 1 to {limit}")]
     Beats { given: usize, limit: usize },
     #[error("{0}")]
-    Head(LessonFault),
+    Head(InvalidLesson),
     #[error("beat {beat}: {fault}")]
-    Beat { beat: usize, fault: LessonFault },
+    Beat { beat: usize, fault: InvalidLesson },
     #[error("challenge {challenge}: {fault}")]
-    Challenge { challenge: usize, fault: LessonFault },
+    Challenge { challenge: usize, fault: InvalidLesson },
     #[error("{given} challenges are more than the limit of {limit}")]
     ManyChallenges { given: usize, limit: usize },
 }
 
 /// Error in one place of a lesson.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-pub enum LessonFault {
+pub enum InvalidLesson {
     /// Texts and lists have the rules of those in questions.
     #[error(transparent)]
-    Part(#[from] QuestionFault),
+    Part(#[from] InvalidQuestion),
     #[error("give either “ask” alone, or “run” with one of “predict”, “do” and “fill”")]
     Exercise,
     #[error("ask: name the algorithm of the question")]

@@ -24,7 +24,7 @@ pub struct Blanks {
 #[serde(deny_unknown_fields)]
 pub struct Blank {
     pub label: String,
-    pub is: Stands,
+    pub is: BlankSource,
     /// Rule that a wrong value breaks.
     pub rule: String,
 }
@@ -32,7 +32,7 @@ pub struct Blank {
 /// Value of a blank: found in the run, never written down.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Stands {
+pub enum BlankSource {
     /// The Lamport time of an event, counted from the start of the run.
     Lamport(Event),
     /// Its vector clock.
@@ -43,33 +43,35 @@ pub enum Stands {
 
 impl Blanks {
     /// The text that belongs in each blank; `None` where the run does not get there.
-    pub fn right(&self, run: &Recording) -> Option<Vec<String>> {
+    pub fn solutions(&self, run: &Recording) -> Option<Vec<String>> {
         let mut run = run.clone();
         let stop = self.stop.reach(&mut run)?;
         self.blanks.iter().map(|blank| blank.is.read(&mut run, stop)).collect()
     }
 
     /// Label of a blank. That of a timestamp begins with the letter that stands at its event.
-    pub fn label(&self, place: usize) -> String {
-        match self.blanks.get(place) {
-            Some(blank) if blank.is.stamped().is_some() => format!("{}: {}", letter(place), blank.label),
+    pub fn label(&self, index: usize) -> String {
+        match self.blanks.get(index) {
+            Some(blank) if blank.is.stamped_event().is_some() => format!("{}: {}", letter(index), blank.label),
             blank => blank.map_or_else(String::new, |blank| blank.label.clone()),
         }
     }
 
     /// Words beside events: a letter at each whose timestamp is asked for, and once all are right, the timestamps of all.
     pub fn notes(&self, run: &Recording, is_solved: bool) -> Vec<(u32, String)> {
-        let Some(kind) = self.blanks.iter().map(|blank| &blank.is).find(|is| is.stamped().is_some()) else {
+        let Some(kind) = self.blanks.iter().map(|blank| &blank.is).find(|source| source.stamped_event().is_some())
+        else {
             return Vec::new();
         };
         let mut run = run.clone();
         let stop = self.stop.reach(&mut run).unwrap_or(0);
-        let asked: Vec<Option<u32>> = self.blanks.iter().map(|blank| blank.is.stamped()?.reach(&mut run)).collect();
-        let stands = if matches!(kind, Stands::Vector(_)) { Stands::Vector } else { Stands::Lamport };
+        let asked: Vec<Option<u32>> =
+            self.blanks.iter().map(|blank| blank.is.stamped_event()?.reach(&mut run)).collect();
+        let source_at = if matches!(kind, BlankSource::Vector(_)) { BlankSource::Vector } else { BlankSource::Lamport };
         let note = |event: u32| {
-            let stamp = is_solved.then(|| stands(Event::Number(event)).read(&mut run, stop)).flatten();
+            let stamp = is_solved.then(|| source_at(Event::Number(event)).read(&mut run, stop)).flatten();
             let text = match asked.iter().position(|asked| *asked == Some(event)) {
-                Some(place) => format!("{}: {}", letter(place), stamp.as_deref().unwrap_or("?")),
+                Some(index) => format!("{}: {}", letter(index), stamp.as_deref().unwrap_or("?")),
                 None => stamp?,
             };
             Some((event, text))
@@ -78,10 +80,10 @@ impl Blanks {
     }
 
     /// For each blank, is what was filled in right?
-    pub fn mark(&self, run: &Recording, filled: &[String]) -> Vec<bool> {
-        let right = self.right(run).unwrap_or_default();
-        let is_right = |place: usize| match (right.get(place), filled.get(place)) {
-            (Some(right), Some(given)) => says_the_same(right, given),
+    pub fn grade(&self, run: &Recording, filled: &[String]) -> Vec<bool> {
+        let right = self.solutions(run).unwrap_or_default();
+        let is_right = |index: usize| match (right.get(index), filled.get(index)) {
+            (Some(right), Some(given)) => is_same_answer(right, given),
             _ => false,
         };
         (0..self.blanks.len()).map(is_right).collect()
@@ -89,39 +91,39 @@ impl Blanks {
 }
 
 /// Letter of a blank: a, b, c.
-fn letter(place: usize) -> char {
-    ('a'..='z').nth(place).unwrap_or('z')
+fn letter(index: usize) -> char {
+    ('a'..='z').nth(index).unwrap_or('z')
 }
 
-impl Stands {
+impl BlankSource {
     /// Event whose timestamp it is.
-    fn stamped(&self) -> Option<&Event> {
+    fn stamped_event(&self) -> Option<&Event> {
         match self {
-            Stands::Lamport(event) | Stands::Vector(event) => Some(event),
-            Stands::Variable(_) | Stands::Number(_) => None,
+            BlankSource::Lamport(event) | BlankSource::Vector(event) => Some(event),
+            BlankSource::Variable(_) | BlankSource::Number(_) => None,
         }
     }
 
     fn read(&self, run: &mut Recording, stop: u32) -> Option<String> {
         match self {
-            Stands::Lamport(event) => {
+            BlankSource::Lamport(event) => {
                 let event = event.reach(run)?;
                 run.row(event).map(|row| row.lamport.to_string())
             }
-            Stands::Vector(event) => {
+            BlankSource::Vector(event) => {
                 let event = event.reach(run)?;
                 let history = run.causal_order();
                 let past = history.past(history.point(event)?);
                 Some(history.vector(&past).to_string())
             }
-            Stands::Variable(variable) => variable.read(run, stop).map(|value| value.to_string()),
-            Stands::Number(measure) => measure.read(run, stop).map(|number| number.to_string()),
+            BlankSource::Variable(variable) => variable.read(run, stop).map(|value| value.to_string()),
+            BlankSource::Number(measure) => measure.read(run, stop).map(|number| number.to_string()),
         }
     }
 }
 
 /// People write a vector with brackets, commas or neither: the same words and numbers in the same order are the same.
-fn says_the_same(right: &str, given: &str) -> bool {
+fn is_same_answer(right: &str, given: &str) -> bool {
     let words = |text: &str| -> Vec<String> {
         let words = text.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
         words.map(|word| word.to_lowercase()).collect()
@@ -131,15 +133,15 @@ fn says_the_same(right: &str, given: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::says_the_same;
+    use super::is_same_answer;
 
     #[test]
     fn a_vector_can_be_written_in_several_ways() {
         for given in ["(2, 0, 1)", "2 0 1", "2,0,1", " [2;0;1] "] {
-            assert!(says_the_same("(2, 0, 1)", given), "{given}");
+            assert!(is_same_answer("(2, 0, 1)", given), "{given}");
         }
         for given in ["", "2 0", "201", "2 0 1 0", "0 2 1"] {
-            assert!(!says_the_same("(2, 0, 1)", given), "{given}");
+            assert!(!is_same_answer("(2, 0, 1)", given), "{given}");
         }
     }
 }

@@ -5,7 +5,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::beat::Lesson;
-use super::mark::{Mark, Work};
+use super::mark::{Grade, Work};
 use super::packed::{PackedError, pack, unpack};
 use crate::question::Questions;
 
@@ -13,12 +13,12 @@ use crate::question::Questions;
 const LINK_PREFIX: &str = "#learn=";
 
 /// Longest name of a learner, in characters.
-pub const LONGEST_NAME: usize = 60;
+pub const MAX_LEARNER_NAME_CHARS: usize = 60;
 
 /// A lesson and what was done in it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Handed {
+pub struct LessonWork {
     /// Its id.
     pub lesson: String,
     /// Beat by beat.
@@ -28,7 +28,7 @@ pub struct Handed {
 /// Lesson that is handed in, with the name of who does it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Submission {
-    pub work: Handed,
+    pub work: LessonWork,
     /// Empty if nobody asked for one.
     pub name: String,
 }
@@ -46,18 +46,18 @@ struct SubmissionBody {
 impl Submission {
     /// The fragment of the link. `None`: what was done is too much for one.
     pub fn to_link(&self) -> Option<String> {
-        let Handed { lesson, work } = self.work.clone();
+        let LessonWork { lesson, work } = self.work.clone();
         pack(LINK_PREFIX, &SubmissionBody { lesson, work, name: self.name.clone() })
     }
 
     /// Reads a fragment or a whole link.
     pub fn from_link(text: &str) -> Result<Submission, PackedError> {
         let SubmissionBody { lesson, work, name } = unpack(LINK_PREFIX, text)?;
-        Ok(Submission { work: Handed { lesson, work }, name: name_in(&name) })
+        Ok(Submission { work: LessonWork { lesson, work }, name: clean_name(&name) })
     }
 }
 
-impl Handed {
+impl LessonWork {
     /// Whether this is a link to work that was handed in, rather than to a run.
     pub fn is_link(text: &str) -> bool {
         text.contains(LINK_PREFIX)
@@ -69,30 +69,30 @@ impl Handed {
     }
 
     /// Reads a fragment or a whole link.
-    pub fn from_link(text: &str) -> Result<Handed, PackedError> {
+    pub fn from_link(text: &str) -> Result<LessonWork, PackedError> {
         Submission::from_link(text).map(|submission| submission.work)
     }
 
     /// Marks every step of the lesson, by doing everything once more.
-    pub fn mark(&self, lesson: &Lesson, questions: &Questions) -> Vec<Mark> {
-        let work = |place: usize| self.work.get(place).and_then(Option::as_ref);
+    pub fn grade(&self, lesson: &Lesson, questions: &Questions) -> Vec<Grade> {
+        let work = |index: usize| self.work.get(index).and_then(Option::as_ref);
         let beats = lesson.beats.iter().enumerate();
-        beats.map(|(place, beat)| work(place).map_or(Mark::Missing, |work| beat.mark(work, questions))).collect()
+        beats.map(|(index, beat)| work(index).map_or(Grade::Missing, |work| beat.grade(work, questions))).collect()
     }
 }
 
 /// Most links that are marked at once.
-const MOST_LINKS: usize = 1_000;
+const MAX_LINKS: usize = 1_000;
 
 /// The links in a text that people have sent: in lines, in mails, or one after the other.
-pub fn links_in(text: &str) -> impl Iterator<Item = &str> {
+pub fn submission_links(text: &str) -> impl Iterator<Item = &str> {
     // Mails and tables put brackets, quotes and commas round a link, and a sentence ends after it.
     let words = text.split(|letter: char| letter.is_whitespace() || "<>()[]\"',;|".contains(letter));
     let is_outside = |letter: char| !letter.is_ascii_alphanumeric() && !"-_=".contains(letter);
-    words.filter(|word| Handed::is_link(word)).map(move |link| link.trim_end_matches(is_outside)).take(MOST_LINKS)
+    words.filter(|word| LessonWork::is_link(word)).map(move |link| link.trim_end_matches(is_outside)).take(MAX_LINKS)
 }
 
 /// A name as it is shown: one line of letters.
-pub fn name_in(text: &str) -> String {
-    text.trim().chars().filter(|letter| !letter.is_control()).take(LONGEST_NAME).collect()
+pub fn clean_name(text: &str) -> String {
+    text.trim().chars().filter(|letter| !letter.is_control()).take(MAX_LEARNER_NAME_CHARS).collect()
 }

@@ -20,15 +20,15 @@ use thiserror::Error;
 
 use super::beat::Lesson;
 use super::packed::{PackedError, pack, unpack};
-use crate::question::Next;
+use crate::question::QuestionRef;
 
 /// Beginning of the fragment that holds a lecture.
 const LINK_PREFIX: &str = "#own-lecture=";
 /// Longest file, in bytes.
-const LONGEST_FILE: usize = 1 << 20;
-const MOST_STEPS: usize = 60;
+const MAX_FILE_BYTES: usize = 1 << 20;
+const MAX_STEPS: usize = 60;
 /// Longest text of a title, a question or a note, in characters.
-const LONGEST_TEXT: usize = 1_000;
+const MAX_TEXT_CHARS: usize = 1_000;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -67,7 +67,7 @@ pub enum LectureItem {
     Question(String),
     /// The change that turns the outcome of such a question.
     Change(String),
-    Run(RunStretch),
+    Run(RunExcerpt),
     /// Part of a lesson: `lesson/number`.
     Lesson(String),
     /// Any run, drawing or question of one's own, as its link holds it, with its title.
@@ -80,7 +80,7 @@ pub enum LectureItem {
 /// Scenario from one event to another.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct RunStretch {
+pub struct RunExcerpt {
     /// `algorithm/scenario`.
     pub of: String,
     #[serde(default)]
@@ -97,13 +97,13 @@ fn is_zero(minutes: &u16) -> bool {
 /// Error in the file or the link of a lecture.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum LectureError {
-    #[error("the file is longer than {LONGEST_FILE} bytes, which no lecture needs")]
+    #[error("the file is longer than {MAX_FILE_BYTES} bytes, which no lecture needs")]
     LongFile,
     #[error("the lecture cannot be read: {problem}")]
     Json { problem: String },
-    #[error("a lecture has 1 to {MOST_STEPS} steps, and this one has {given}")]
+    #[error("a lecture has 1 to {MAX_STEPS} steps, and this one has {given}")]
     Steps { given: usize },
-    #[error("a text in step {step} is longer than {LONGEST_TEXT} characters")]
+    #[error("a text in step {step} is longer than {MAX_TEXT_CHARS} characters")]
     LongText { step: usize },
     #[error(transparent)]
     Link(#[from] PackedError),
@@ -112,19 +112,19 @@ pub enum LectureError {
 impl Lecture {
     /// Reads a file with one lecture.
     pub fn read(text: &str) -> Result<Lecture, LectureError> {
-        if text.len() > LONGEST_FILE {
+        if text.len() > MAX_FILE_BYTES {
             return Err(LectureError::LongFile);
         }
         let lecture: Lecture =
             serde_json::from_str(text).map_err(|error| LectureError::Json { problem: error.to_string() })?;
-        lecture.checked()
+        lecture.validate()
     }
 
     /// Reads the file with the lectures that ship, or those that a browser has kept. What cannot be read is left out.
     pub fn read_all(text: &str) -> Vec<Lecture> {
         let all: Vec<Lecture> =
-            if text.len() > LONGEST_FILE { Vec::new() } else { serde_json::from_str(text).unwrap_or_default() };
-        all.into_iter().filter_map(|lecture| lecture.checked().ok()).collect()
+            if text.len() > MAX_FILE_BYTES { Vec::new() } else { serde_json::from_str(text).unwrap_or_default() };
+        all.into_iter().filter_map(|lecture| lecture.validate().ok()).collect()
     }
 
     pub fn write(&self) -> String {
@@ -141,7 +141,7 @@ impl Lecture {
             #[serde(rename = "steps")]
             _steps: IgnoredAny,
         }
-        text.len() <= LONGEST_FILE && text.trim_start().starts_with('{') && serde_json::from_str::<Head>(text).is_ok()
+        text.len() <= MAX_FILE_BYTES && text.trim_start().starts_with('{') && serde_json::from_str::<Head>(text).is_ok()
     }
 
     pub fn is_link(text: &str) -> bool {
@@ -154,7 +154,7 @@ impl Lecture {
     }
 
     pub fn from_link(text: &str) -> Result<Lecture, LectureError> {
-        unpack::<Lecture>(LINK_PREFIX, text)?.checked()
+        unpack::<Lecture>(LINK_PREFIX, text)?.validate()
     }
 
     /// A lesson for a room: its parts in their order.
@@ -168,7 +168,7 @@ impl Lecture {
         Lecture {
             title: lesson.title.clone(),
             ask: String::new(),
-            steps: lesson.order().into_iter().map(|place| step(place + 1)).collect(),
+            steps: lesson.beat_order().into_iter().map(|index| step(index + 1)).collect(),
             remember: lesson.summary().first().cloned().unwrap_or_default(),
         }
     }
@@ -181,27 +181,27 @@ impl Lecture {
     /// The algorithms of its questions, by id.
     pub fn algorithms(&self) -> impl Iterator<Item = String> + '_ {
         self.steps.iter().filter_map(|step| match &step.show {
-            LectureItem::Question(place) | LectureItem::Change(place) => Next::named(place)?.algorithm,
+            LectureItem::Question(path) | LectureItem::Change(path) => QuestionRef::parse(path)?.algorithm,
             _ => None,
         })
     }
 
-    fn checked(self) -> Result<Lecture, LectureError> {
-        if self.steps.is_empty() || self.steps.len() > MOST_STEPS {
+    fn validate(self) -> Result<Lecture, LectureError> {
+        if self.steps.is_empty() || self.steps.len() > MAX_STEPS {
             return Err(LectureError::Steps { given: self.steps.len() });
         }
-        let is_long = |text: &String| text.chars().count() > LONGEST_TEXT;
+        let is_long = |text: &String| text.chars().count() > MAX_TEXT_CHARS;
         let step = self.steps.iter().position(|step| is_long(&step.ask) || is_long(&step.note));
         let is_head_long = [&self.title, &self.ask, &self.remember].into_iter().any(is_long);
         match step.or(is_head_long.then_some(0)) {
-            Some(place) => Err(LectureError::LongText { step: place + 1 }),
+            Some(index) => Err(LectureError::LongText { step: index + 1 }),
             None => Ok(self),
         }
     }
 }
 
 /// Reads `lesson/number`, the number from 1; without it the first part is meant. Returns it from 0.
-pub fn lesson_part(text: &str) -> (&str, u16) {
+pub fn parse_lesson_step(text: &str) -> (&str, u16) {
     let (id, number) = text.split_once('/').unwrap_or((text, "1"));
     (id, number.parse().unwrap_or(1u16).saturating_sub(1))
 }

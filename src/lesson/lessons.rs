@@ -5,7 +5,7 @@ use super::error::LessonError;
 use crate::model::Map;
 
 /// The lessons that ship, in the order of the course.
-pub const IDS: [&str; 12] = [
+pub const LESSON_IDS: [&str; 12] = [
     "clocks",
     "calls",
     "failure-detection",
@@ -21,7 +21,7 @@ pub const IDS: [&str; 12] = [
 ];
 
 /// Titles of these lessons, in the same order. They are known before the files are here, so that a search finds them.
-pub const TITLES: [&str; 12] = [
+pub const LESSON_TITLES: [&str; 12] = [
     "Clocks and happened-before",
     "Calls without an answer",
     "Crashed or slow?",
@@ -37,7 +37,7 @@ pub const TITLES: [&str; 12] = [
 ];
 
 /// A lesson's file is no longer than this, in bytes.
-const LONGEST_FILE: usize = 100_000;
+const MAX_FILE_BYTES: usize = 100_000;
 
 /// The lessons that have been read.
 #[derive(Clone, Debug, Default)]
@@ -57,8 +57,8 @@ impl Lessons {
 
     /// Reads the file of a lesson.
     pub fn add(&mut self, id: &str, text: &str) -> Result<(), LessonError> {
-        if text.len() > LONGEST_FILE {
-            return Err(LessonError::LongFile { limit: LONGEST_FILE });
+        if text.len() > MAX_FILE_BYTES {
+            return Err(LessonError::LongFile { limit: MAX_FILE_BYTES });
         }
         let lesson: Lesson =
             serde_json::from_str(text).map_err(|error| LessonError::Json { problem: error.to_string() })?;
@@ -76,7 +76,7 @@ impl Lessons {
 
     /// In the order of the course.
     pub fn iter(&self) -> impl Iterator<Item = &Lesson> + '_ {
-        IDS.iter().filter_map(|id| self.get(id))
+        LESSON_IDS.iter().filter_map(|id| self.get(id))
     }
 }
 
@@ -115,6 +115,6 @@ mod tests {
     fn titles_are_those_of_the_files() {
         let lessons = Lessons::shipped();
         let titles: Vec<&str> = lessons.iter().map(|lesson| lesson.title.as_str()).collect();
-        assert_eq!(titles, TITLES);
+        assert_eq!(titles, LESSON_TITLES);
     }
 }

@@ -27,18 +27,18 @@ mod task;
 pub use crate::former::lesson::*;
 pub use beat::{Beat, Exercise, Lesson};
 pub use challenge::{
-    Attempt, CHALLENGES, Challenge, Impossible, goals_of, read_challenges, shipped_challenges, shipped_goals,
+    Attempt, CHALLENGES_FILE_ID, Challenge, Impossibility, goals_of, read_challenges, shipped_challenges, shipped_goals,
 };
-pub use error::{LessonError, LessonFault};
-pub use fill::{Blank, Blanks, Stands};
-pub use handed::{Handed, LONGEST_NAME, Submission, links_in, name_in};
-pub use lecture::{Lecture, LectureError, LectureItem, LectureStep, RunStretch, lesson_part};
-pub use lessons::{IDS, Lessons, TITLES};
-pub use mark::{Mark, Work};
+pub use error::{InvalidLesson, LessonError};
+pub use fill::{Blank, BlankSource, Blanks};
+pub use handed::{LessonWork, MAX_LEARNER_NAME_CHARS, Submission, clean_name, submission_links};
+pub use lecture::{Lecture, LectureError, LectureItem, LectureStep, RunExcerpt, parse_lesson_step};
+pub use lessons::{LESSON_IDS, LESSON_TITLES, Lessons};
+pub use mark::{Grade, Work};
 pub use packed::PackedError;
 pub(crate) use packed::{pack, unpack};
 pub use progress::Progress;
-pub use report::{HandedReport, MarkedBeat, mark_all, table};
-pub use setup::{Begun, Setup};
-pub use tally::{Tallied, Tally};
-pub use task::{Goal, Standing, Task, Verb};
+pub use report::{GradedBeat, SubmissionReport, grade_all, reports_csv};
+pub use setup::{Setup, StartedRun};
+pub use tally::{CutTotals, Tally};
+pub use task::{ActionKind, Goal, Task, TaskStatus};

@@ -9,15 +9,15 @@ use serde::de::DeserializeOwned;
 use thiserror::Error;
 
 /// Greatest length of a link in characters, checked before decoding, and of its inflated text in bytes.
-const LONGEST_LINK: usize = 16 << 10;
-const LONGEST_TEXT: usize = 128 << 10;
+const MAX_LINK_CHARS: usize = 16 << 10;
+const MAX_INFLATED_BYTES: usize = 128 << 10;
 const BEST_COMPRESSION: u8 = 10;
 
 /// Error in a link that somebody has sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
 pub enum PackedError {
-    #[error("the link is longer than {LONGEST_LINK} characters, which none of Orrery's is")]
-    Long,
+    #[error("the link is longer than {MAX_LINK_CHARS} characters, which none of Orrery's is")]
+    TooLong,
     #[error("the link is damaged; ask for it again")]
     Damaged,
 }
@@ -26,7 +26,7 @@ pub enum PackedError {
 pub fn pack(prefix: &str, value: &impl Serialize) -> Option<String> {
     let text = serde_json::to_vec(value).ok()?;
     let link = format!("{prefix}{}", URL_SAFE_NO_PAD.encode(compress_to_vec(&text, BEST_COMPRESSION)));
-    (text.len() <= LONGEST_TEXT && link.len() <= LONGEST_LINK).then_some(link)
+    (text.len() <= MAX_INFLATED_BYTES && link.len() <= MAX_LINK_CHARS).then_some(link)
 }
 
 /// Reads a fragment or a whole link.
@@ -37,10 +37,10 @@ pub fn unpack<T: DeserializeOwned>(prefix: &str, text: &str) -> Result<T, Packed
 
 /// Reads what stands behind the prefix.
 pub fn unpack_body<T: DeserializeOwned>(body: &str) -> Result<T, PackedError> {
-    if body.len() > LONGEST_LINK {
-        return Err(PackedError::Long);
+    if body.len() > MAX_LINK_CHARS {
+        return Err(PackedError::TooLong);
     }
     let bytes = URL_SAFE_NO_PAD.decode(body).map_err(|_| PackedError::Damaged)?;
-    let text = decompress_to_vec_with_limit(&bytes, LONGEST_TEXT).map_err(|_| PackedError::Damaged)?;
+    let text = decompress_to_vec_with_limit(&bytes, MAX_INFLATED_BYTES).map_err(|_| PackedError::Damaged)?;
     serde_json::from_slice(&text).map_err(|_| PackedError::Damaged)
 }

@@ -34,7 +34,7 @@ pub struct Setup {
 }
 
 /// A run at its start.
-pub struct Begun {
+pub struct StartedRun {
     pub entry: &'static CatalogEntry,
     pub plan: Rc<Plan>,
     pub run: Recording,
@@ -42,7 +42,7 @@ pub struct Begun {
 
 impl Setup {
     /// Makes the run. What is not possible is refused in one sentence without a full stop.
-    pub fn begin(&self) -> Result<Begun, String> {
+    pub fn begin(&self) -> Result<StartedRun, String> {
         let entry =
             catalog::find(&self.algorithm).ok_or_else(|| format!("there is no algorithm “{}”", self.algorithm))?;
         let mut plan = match &self.scenario {
@@ -63,6 +63,6 @@ impl Setup {
         entry.validate(&plan).map_err(|error| error.to_string())?;
         let plan = Rc::new(plan);
         let run = Recording::new(entry.algorithm(&plan), plan.clone(), Vec::new());
-        Ok(Begun { entry, plan, run })
+        Ok(StartedRun { entry, plan, run })
     }
 }

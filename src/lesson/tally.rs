@@ -21,13 +21,13 @@ pub struct Tally {
 
 /// Sum over one cut.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Tallied {
+pub struct CutTotals {
     pub processes: Vec<i64>,
     /// Sent inside the cut, and not received there.
     pub on_the_way: i64,
 }
 
-impl Tallied {
+impl CutTotals {
     pub fn sum(&self) -> i64 {
         self.processes.iter().sum::<i64>() + self.on_the_way
     }
@@ -35,7 +35,7 @@ impl Tallied {
 
 impl Tally {
     /// Counts. An inconsistent cut counts wrong, and that is the point.
-    pub fn count(&self, run: &Recording, cut: &Frontier) -> Tallied {
+    pub fn count(&self, run: &Recording, cut: &Frontier) -> CutTotals {
         let history = run.causal_order();
         let last = |process| history.nth_of(process, cut.of(process)).map_or(0, |point| point.event);
         let in_cut = |process: ProcessId, event: u32| event <= last(process);
@@ -47,17 +47,17 @@ impl Tally {
             found.map_or(0, |variable| number(&variable.value))
         };
         let newest = ProcessId::all(cut.0.len() as u16).map(last).max().unwrap_or(0);
-        let flying = run.sent_between(0, newest).filter(|serial| {
+        let in_flight = run.sent_between(0, newest).filter(|serial| {
             run.message(*serial).is_some_and(|message| {
                 let received = message.ended != NEVER && in_cut(message.id.to, message.ended);
                 in_cut(message.id.from, message.sent) && !received
             })
         });
-        let on_the_way = flying.map(|serial| self.carried(run, serial)).sum();
-        Tallied { processes: ProcessId::all(cut.0.len() as u16).map(balance).collect(), on_the_way }
+        let on_the_way = in_flight.map(|serial| self.amount_in_message(run, serial)).sum();
+        CutTotals { processes: ProcessId::all(cut.0.len() as u16).map(balance).collect(), on_the_way }
     }
 
-    fn carried(&self, run: &Recording, serial: u32) -> i64 {
+    fn amount_in_message(&self, run: &Recording, serial: u32) -> i64 {
         let Some(sent) = run.message(serial).map(|message| message.sent) else { return 0 };
         let world = run.world_at(sent);
         let payload = world.pending().iter().find_map(|pending| match &pending.what {

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use super::tally::Tally;
 use crate::causality::process_of;
 use crate::faults::Fault;
-use crate::question::{Condition, Cut, Event, Shown};
+use crate::question::{Condition, ConditionResult, Cut, Event};
 use crate::sim::{Action, Plan};
 use crate::trace::Recording;
 
@@ -28,7 +28,7 @@ pub struct Task {
     pub within: Option<u32>,
     /// Kinds of acts that count. A cut needs none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub allow: Vec<Verb>,
+    pub allow: Vec<ActionKind>,
     /// Greatest number of faults; repairs, delays and requests are none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub faults: Option<u16>,
@@ -61,7 +61,7 @@ pub enum Goal {
 /// A kind of act.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Verb {
+pub enum ActionKind {
     Request,
     Deliver,
     /// A timer goes off at once.
@@ -81,31 +81,31 @@ pub enum Verb {
 
 /// Status of a task.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Standing {
+pub enum TaskStatus {
     Open,
     /// The events show it.
-    Done(Shown),
+    Done(ConditionResult),
     /// The act does not count, for this reason.
     Beside(String),
 }
 
-impl Verb {
+impl ActionKind {
     /// Of what kind an act is; `None`: of one that no task asks for.
-    pub fn of(action: &Action) -> Option<Verb> {
+    pub fn of(action: &Action) -> Option<ActionKind> {
         Some(match action {
-            Action::Deliver { .. } => Verb::Deliver,
-            Action::Fire { .. } => Verb::Fire,
-            Action::Request { .. } => Verb::Request,
+            Action::Deliver { .. } => ActionKind::Deliver,
+            Action::Fire { .. } => ActionKind::Fire,
+            Action::Request { .. } => ActionKind::Request,
             Action::Fault(fault) => match fault {
-                Fault::Crash { .. } => Verb::Crash,
-                Fault::Recover { .. } => Verb::Recover,
-                Fault::Pause { .. } => Verb::Pause,
-                Fault::Resume { .. } => Verb::Resume,
-                Fault::Drop { .. } => Verb::Drop,
-                Fault::Delay { .. } | Fault::Hold { .. } | Fault::Release { .. } => Verb::Delay,
-                Fault::Cut { .. } => Verb::Cut,
-                Fault::Isolate { .. } | Fault::Partition { .. } => Verb::Isolate,
-                Fault::Heal { .. } | Fault::HealAll => Verb::Heal,
+                Fault::Crash { .. } => ActionKind::Crash,
+                Fault::Recover { .. } => ActionKind::Recover,
+                Fault::Pause { .. } => ActionKind::Pause,
+                Fault::Resume { .. } => ActionKind::Resume,
+                Fault::Drop { .. } => ActionKind::Drop,
+                Fault::Delay { .. } | Fault::Hold { .. } | Fault::Release { .. } => ActionKind::Delay,
+                Fault::Cut { .. } => ActionKind::Cut,
+                Fault::Isolate { .. } | Fault::Partition { .. } => ActionKind::Isolate,
+                Fault::Heal { .. } | Fault::HealAll => ActionKind::Heal,
                 _ => return None,
             },
         })
@@ -113,99 +113,101 @@ impl Verb {
 
     /// Whether it counts among the faults. A message may take any time, so a delay does not.
     pub fn is_fault(self) -> bool {
-        matches!(self, Verb::Drop | Verb::Crash | Verb::Pause | Verb::Cut | Verb::Isolate)
+        matches!(self, ActionKind::Drop | ActionKind::Crash | ActionKind::Pause | ActionKind::Cut | ActionKind::Isolate)
     }
 
     /// On a button, with a process, message or link behind it.
     pub fn word(self) -> &'static str {
         match self {
-            Verb::Request => "Ask",
-            Verb::Deliver => "Deliver now",
-            Verb::Fire => "Timer goes off",
-            Verb::Delay => "Delay",
-            Verb::Drop => "Drop",
-            Verb::Crash => "Crash",
-            Verb::Recover => "Recover",
-            Verb::Pause => "Pause",
-            Verb::Resume => "Resume",
-            Verb::Cut => "Cut the link",
-            Verb::Isolate => "Cut off",
-            Verb::Heal => "Heal",
+            ActionKind::Request => "Ask",
+            ActionKind::Deliver => "Deliver now",
+            ActionKind::Fire => "Timer goes off",
+            ActionKind::Delay => "Delay",
+            ActionKind::Drop => "Drop",
+            ActionKind::Crash => "Crash",
+            ActionKind::Recover => "Recover",
+            ActionKind::Pause => "Pause",
+            ActionKind::Resume => "Resume",
+            ActionKind::Cut => "Cut the link",
+            ActionKind::Isolate => "Cut off",
+            ActionKind::Heal => "Heal",
         }
     }
 
     /// What a person may do, within a sentence.
     pub fn phrase(self) -> &'static str {
         match self {
-            Verb::Request => "let a client ask",
-            Verb::Deliver => "let a message arrive now",
-            Verb::Fire => "let a timer run out",
-            Verb::Delay => "hold a message back",
-            Verb::Drop => "lose a message",
-            Verb::Crash => "crash a process",
-            Verb::Recover => "bring a process back",
-            Verb::Pause => "pause a process",
-            Verb::Resume => "wake a process",
-            Verb::Cut => "cut a link",
-            Verb::Isolate => "cut processes off",
-            Verb::Heal => "heal every link",
+            ActionKind::Request => "let a client ask",
+            ActionKind::Deliver => "let a message arrive now",
+            ActionKind::Fire => "let a timer run out",
+            ActionKind::Delay => "hold a message back",
+            ActionKind::Drop => "lose a message",
+            ActionKind::Crash => "crash a process",
+            ActionKind::Recover => "bring a process back",
+            ActionKind::Pause => "pause a process",
+            ActionKind::Resume => "wake a process",
+            ActionKind::Cut => "cut a link",
+            ActionKind::Isolate => "cut processes off",
+            ActionKind::Heal => "heal every link",
         }
     }
 }
 
 impl Task {
     /// The last event that is looked at, where the task begins after `start`.
-    pub fn last(&self, start: u32) -> u32 {
+    pub fn horizon(&self, start: u32) -> u32 {
         start.saturating_add(self.within.unwrap_or(LOOKAHEAD_EVENTS))
     }
 
     /// Whether this number of acts uses up all that are allowed.
-    pub fn is_spent(&self, acts: usize) -> bool {
-        self.acts.is_some_and(|most| acts >= usize::from(most))
+    pub fn is_out_of_actions(&self, action_count: usize) -> bool {
+        self.acts.is_some_and(|limit| action_count >= usize::from(limit))
     }
 
     /// Number of faults that the person has caused in this run.
     pub fn faults_in(&self, run: &Recording) -> usize {
-        let verbs = run.decisions().iter().filter_map(|decision| Verb::of(&decision.action));
-        verbs.filter(|verb| verb.is_fault()).count()
+        let kinds = run.decisions().iter().filter_map(|decision| ActionKind::of(&decision.action));
+        kinds.filter(|kind| kind.is_fault()).count()
     }
 
     /// Judges a run in which the person has acted. `plan` and `start`: the plan with which the step began, and the
     /// event after which it did.
-    pub fn judge(&self, run: &Recording, plan: &Plan, start: u32) -> Standing {
+    pub fn judge(&self, run: &Recording, plan: &Plan, start: u32) -> TaskStatus {
         if **run.plan() != *plan {
-            return Standing::Beside("The run was set up anew. Begin this task again.".to_owned());
+            return TaskStatus::Beside("The run was set up anew. Begin this task again.".to_owned());
         }
         for decision in run.decisions() {
-            let allowed = Verb::of(&decision.action).is_some_and(|verb| self.allow.contains(&verb));
+            let allowed = ActionKind::of(&decision.action).is_some_and(|kind| self.allow.contains(&kind));
             if !allowed || decision.after < start {
-                return Standing::Beside("What you did last is not one of the acts for this task. Undo it.".to_owned());
+                return TaskStatus::Beside(
+                    "What you did last is not one of the acts for this task. Undo it.".to_owned(),
+                );
             }
         }
-        if let Some(most) = self.faults
-            && self.faults_in(run) > usize::from(most)
+        if let Some(limit) = self.faults
+            && self.faults_in(run) > usize::from(limit)
         {
-            let faults = if most == 1 { "one fault is".to_owned() } else { format!("{most} faults are") };
-            return Standing::Beside(format!("At most {faults} allowed. Undo the last one."));
+            let faults = if limit == 1 { "one fault is".to_owned() } else { format!("{limit} faults are") };
+            return TaskStatus::Beside(format!("At most {faults} allowed. Undo the last one."));
         }
-        if let Some(most) = self.acts
-            && run.decisions().len() > usize::from(most)
+        if let Some(limit) = self.acts
+            && run.decisions().len() > usize::from(limit)
         {
-            let acts = if most == 1 { "one act is".to_owned() } else { format!("{most} acts are") };
-            return Standing::Beside(format!("At most {acts} allowed. Undo the last one."));
+            let acts = if limit == 1 { "one act is".to_owned() } else { format!("{limit} acts are") };
+            return TaskStatus::Beside(format!("At most {acts} allowed. Undo the last one."));
         }
-        let last = self.last(start);
-        let shown = match &self.until {
+        let last = self.horizon(start);
+        let evidence = match &self.until {
             Goal::Cut { .. } => None,
-            Goal::Apart(apart) => far_apart(run, *apart, last),
-            Goal::Run(condition) => condition.shown_in(run, start, last),
+            Goal::Apart(apart) => find_concurrent_pair(run, *apart, last),
+            Goal::Run(condition) => condition.evaluate(run, start, last),
         };
-        shown.map_or(Standing::Open, Standing::Done)
+        evidence.map_or(TaskStatus::Open, TaskStatus::Done)
     }
 }
 
 /// Two concurrent events whose Lamport times differ by this.
-fn far_apart(run: &Recording, apart: u32, last: u32) -> Option<Shown> {
+fn find_concurrent_pair(run: &Recording, difference: u32, last: u32) -> Option<ConditionResult> {
     let mut run = run.clone();
     run.record_to(last.saturating_add(1));
     let history = run.causal_order();
@@ -213,8 +215,8 @@ fn far_apart(run: &Recording, apart: u32, last: u32) -> Option<Shown> {
     for (later, row) in points() {
         for (earlier, other) in points().take_while(|(event, _)| *event < later) {
             let (Some(a), Some(b)) = (history.point(earlier), history.point(later)) else { continue };
-            if row.lamport.abs_diff(other.lamport) == apart && history.concurrent(a, b) {
-                return Some(Shown { event: Some(later), lit: vec![earlier, later] });
+            if row.lamport.abs_diff(other.lamport) == difference && history.concurrent(a, b) {
+                return Some(ConditionResult { event: Some(later), lit: vec![earlier, later] });
             }
         }
     }

@@ -2,8 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::event::{Event, Pattern, has_words};
-use super::judge::{Judge, Shown, value_of};
+use super::event::{Event, Pattern, contains_phrase};
+use super::judge::{ConditionResult, Judge, variable_value};
 use super::measure::{Measure, Variable};
 use super::turn::Change;
 use crate::model::{ProcessId, Value};
@@ -17,7 +17,7 @@ pub enum Condition {
     Happens(Pattern),
     /// There is none.
     Never(Pattern),
-    State(State),
+    State(PropertyCondition),
     /// The variable's value has these words.
     Shows {
         of: Variable,
@@ -65,10 +65,10 @@ pub enum Condition {
 /// Status of a property, as a condition.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct State {
+pub struct PropertyCondition {
     /// Its name.
     pub property: String,
-    pub is: Is,
+    pub is: ExpectedStatus,
     /// After this event; otherwise at the end of the run, as far as it is looked at.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub at: Option<Event>,
@@ -76,7 +76,7 @@ pub struct State {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Is {
+pub enum ExpectedStatus {
     /// Nothing has broken it.
     Holds,
     /// It is broken, or what it promises can no longer come in time.
@@ -89,79 +89,90 @@ pub enum Is {
 
 impl Judge {
     /// Evaluates a condition. Returns the events that show it; `None` if it is false.
-    pub(super) fn holds(&mut self, condition: &Condition) -> Option<Shown> {
+    pub(super) fn eval_condition(&mut self, condition: &Condition) -> Option<ConditionResult> {
         match condition {
-            Condition::Happens(pattern) => self.seek(pattern).map(Shown::at),
-            Condition::Never(pattern) => self.seek(pattern).is_none().then(Shown::default),
-            Condition::State(state) => self.state(state),
+            Condition::Happens(pattern) => self.find_match(pattern).map(ConditionResult::at),
+            Condition::Never(pattern) => self.find_match(pattern).is_none().then(ConditionResult::default),
+            Condition::State(state) => self.eval_property(state),
             Condition::Shows { of, text } => {
-                let (value, event) = self.value(of)?;
-                has_words(&value.to_string(), text).then(|| Shown::at(event))
+                let (value, event) = self.eval_variable(of)?;
+                contains_phrase(&value.to_string(), text).then(|| ConditionResult::at(event))
             }
             Condition::Who { event, is } => {
-                let (who, events) = self.who(event);
+                let (who, events) = self.matching_processes(event);
                 let same =
                     is.iter().all(|process| who.contains(process)) && who.iter().all(|process| is.contains(process));
-                same.then(|| Shown::last_of(events))
+                same.then(|| ConditionResult::last_of(events))
             }
             Condition::Before([a, b]) => {
-                let (a, b) = (self.find(a)?, self.find(b)?);
-                self.precedes(a, b).then(|| Shown::last_of(vec![a, b]))
+                let (a, b) = (self.find_event(a)?, self.find_event(b)?);
+                self.precedes(a, b).then(|| ConditionResult::last_of(vec![a, b]))
             }
             Condition::Concurrent([a, b]) => {
-                let (a, b) = (self.find(a)?, self.find(b)?);
+                let (a, b) = (self.find_event(a)?, self.find_event(b)?);
                 let ordered = a == b || self.precedes(a, b) || self.precedes(b, a);
-                (!ordered).then(|| Shown::last_of(vec![a, b]))
+                (!ordered).then(|| ConditionResult::last_of(vec![a, b]))
             }
             Condition::Equal(pair) => self.compare(pair, i64::eq),
             Condition::Less(pair) => self.compare(pair, i64::lt),
             Condition::Greater(pair) => self.compare(pair, i64::gt),
-            Condition::Alike { process, change } => self.alike(*process, change).then(Shown::default),
-            Condition::AtOnce { role, processes } => self.at_once(role, usize::from(*processes)),
+            Condition::Alike { process, change } => {
+                self.is_indistinguishable(*process, change).then(ConditionResult::default)
+            }
+            Condition::AtOnce { role, processes } => self.eval_at_once(role, usize::from(*processes)),
             Condition::Was { variable, recorded } => {
-                let end = self.end();
+                let end = self.record_to_end();
                 let values = |event: u32, name: &str| -> Vec<Option<Value>> {
                     let world = self.run.world_at(event);
-                    ProcessId::all(self.run.plan().processes).map(|process| value_of(&world, process, name)).collect()
+                    ProcessId::all(self.run.plan().processes)
+                        .map(|process| variable_value(&world, process, name))
+                        .collect()
                 };
                 let recorded = values(end, recorded);
-                (0..=end).find(|event| values(*event, variable) == recorded).map(Shown::at)
+                (0..=end).find(|event| values(*event, variable) == recorded).map(ConditionResult::at)
             }
             Condition::Elsewhere { change, is } => {
-                let other = change.made_in(&self.run)?;
-                Judge::new(&other, self.stop).holds(is).map(|_| Shown::default())
+                let other = change.apply_to(&self.run)?;
+                Judge::new(&other, self.stop_event).eval_condition(is).map(|_| ConditionResult::default())
             }
             Condition::All(all) => {
-                let shown: Option<Vec<Shown>> = all.iter().map(|condition| self.holds(condition)).collect();
-                Some(shown?.into_iter().fold(Shown::default(), Shown::and))
+                let evidence: Option<Vec<ConditionResult>> =
+                    all.iter().map(|condition| self.eval_condition(condition)).collect();
+                Some(evidence?.into_iter().fold(ConditionResult::default(), ConditionResult::merge))
             }
             Condition::Any(any) => {
-                let shown = any.iter().filter_map(|condition| self.holds(condition));
-                shown.min_by_key(|shown| shown.event.unwrap_or(u32::MAX))
+                let evidence = any.iter().filter_map(|condition| self.eval_condition(condition));
+                evidence.min_by_key(|evidence| evidence.event.unwrap_or(u32::MAX))
             }
-            Condition::Not(not) => self.holds(not).is_none().then(Shown::default),
+            Condition::Not(not) => self.eval_condition(not).is_none().then(ConditionResult::default),
         }
     }
 
-    fn state(&mut self, State { property, is, at }: &State) -> Option<Shown> {
-        let place = self.run.algorithm().properties().iter().position(|info| info.name == property)?;
+    fn eval_property(&mut self, PropertyCondition { property, is, at }: &PropertyCondition) -> Option<ConditionResult> {
+        let index = self.run.algorithm().properties().iter().position(|info| info.name == property)?;
         let at = match at {
-            Some(at) => Some(self.find(at)?),
+            Some(at) => Some(self.find_event(at)?),
             None => None,
         };
-        let end = at.unwrap_or_else(|| self.end());
-        let status = self.run.world_at(end).property_status(place as u8);
+        let end = at.unwrap_or_else(|| self.record_to_end());
+        let status = self.run.world_at(end).property_status(index as u8);
         match (is, status) {
-            (Is::Violated, PropertyStatus::Broken { event, .. }) if event < end => {
-                Some(Shown::at(event.max(self.stop)))
+            (ExpectedStatus::Violated, PropertyStatus::Broken { event, .. }) if event < end => {
+                Some(ConditionResult::at(event.max(self.stop_event)))
             }
-            (Is::Violated, PropertyStatus::Broken { .. }) => Some(Shown::at(self.first_broken(place as u8, end))),
-            (Is::Holds, PropertyStatus::Holds) | (Is::Reached, PropertyStatus::Reached) => {
-                Some(Shown { event: at, ..Shown::default() })
+            (ExpectedStatus::Violated, PropertyStatus::Broken { .. }) => {
+                Some(ConditionResult::at(self.first_violation(index as u8, end)))
             }
-            (Is::Waits, PropertyStatus::Open(_) | PropertyStatus::Blocked(_)) => Some(Shown::default()),
-            (Is::Waits, PropertyStatus::Broken { .. }) if self.run.world_at(end).progress(place as u8).is_some() => {
-                Some(Shown::default())
+            (ExpectedStatus::Holds, PropertyStatus::Holds) | (ExpectedStatus::Reached, PropertyStatus::Reached) => {
+                Some(ConditionResult { event: at, ..ConditionResult::default() })
+            }
+            (ExpectedStatus::Waits, PropertyStatus::Open(_) | PropertyStatus::Blocked(_)) => {
+                Some(ConditionResult::default())
+            }
+            (ExpectedStatus::Waits, PropertyStatus::Broken { .. })
+                if self.run.world_at(end).progress(index as u8).is_some() =>
+            {
+                Some(ConditionResult::default())
             }
             _ => None,
         }
@@ -169,33 +180,34 @@ impl Judge {
 
     /// The first event after the stop at which a property is broken that is broken at `end`. That something has not come in
     /// time is told of the moment that is looked at, not of the event at which its time was up.
-    fn first_broken(&self, property: u8, end: u32) -> u32 {
-        let (mut whole, mut broken) = (self.stop, end);
-        while whole + 1 < broken {
-            let middle = whole + (broken - whole) / 2;
+    fn first_violation(&self, property: u8, end: u32) -> u32 {
+        let (mut intact, mut broken) = (self.stop_event, end);
+        while intact + 1 < broken {
+            let middle = intact + (broken - intact) / 2;
             match self.run.world_at(middle).property_status(property) {
                 PropertyStatus::Broken { .. } => broken = middle,
-                _ => whole = middle,
+                _ => intact = middle,
             }
         }
         broken
     }
 
     /// First event from the stop on after which the number of processes with this role is at least `processes`.
-    fn at_once(&mut self, role: &str, processes: usize) -> Option<Shown> {
-        let (stop, end) = (self.stop, self.end());
+    fn eval_at_once(&mut self, role: &str, processes: usize) -> Option<ConditionResult> {
+        let (stop, end) = (self.stop_event, self.record_to_end());
         // Only what changes a role can make them more.
-        let turns = |event: &u32| *event == stop || self.run.row(*event).is_some_and(|row| row.has(flags::ROLE));
-        let have_it = |event: &u32| {
+        let may_change_role =
+            |event: &u32| *event == stop || self.run.row(*event).is_some_and(|row| row.has(flags::ROLE));
+        let enough_have_role = |event: &u32| {
             let world = self.run.world_at(*event);
-            let has_it = |process: &ProcessId| world.role(*process).is_some_and(|own| own.name == role);
-            ProcessId::all(self.run.plan().processes).filter(has_it).count() >= processes
+            let has_role = |process: &ProcessId| world.role(*process).is_some_and(|own| own.name == role);
+            ProcessId::all(self.run.plan().processes).filter(has_role).count() >= processes
         };
-        (stop..=end).filter(turns).find(have_it).map(Shown::at)
+        (stop..=end).filter(may_change_role).find(enough_have_role).map(ConditionResult::at)
     }
 
-    fn compare(&mut self, [left, right]: &[Measure; 2], fits: fn(&i64, &i64) -> bool) -> Option<Shown> {
-        let (left, right) = (self.measure(left)?, self.measure(right)?);
-        fits(&left.0, &right.0).then(|| left.1.and(right.1))
+    fn compare(&mut self, [left, right]: &[Measure; 2], fits: fn(&i64, &i64) -> bool) -> Option<ConditionResult> {
+        let (left, right) = (self.eval_measure(left)?, self.eval_measure(right)?);
+        fits(&left.0, &right.0).then(|| left.1.merge(right.1))
     }
 }

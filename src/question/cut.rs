@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::event::{Event, is_false};
-use super::judge::{Judge, value_of};
+use super::judge::{Judge, variable_value};
 use crate::causality::Frontier;
 use crate::model::{ProcessId, Value};
 
@@ -26,9 +26,9 @@ pub struct Cut {
 impl Judge {
     /// Whether this cut is right. `lanes`: for each process, how many events of its lane are inside, its start
     /// included; none is later than the stop.
-    pub(super) fn is_cut(&mut self, cut: &Cut, lanes: &[u32]) -> bool {
+    pub(super) fn accepts_cut(&mut self, cut: &Cut, lanes: &[u32]) -> bool {
         let through = match &cut.through {
-            Some(event) => match self.lane_of(event) {
+            Some(event) => match self.position_in_lane(event) {
                 Some(through) => Some(through),
                 None => return false,
             },
@@ -36,10 +36,10 @@ impl Judge {
         };
         let frontier = Frontier(lanes.to_vec());
         let history = self.run.causal_order();
-        let drawn = history.frontier_at(self.stop);
+        let drawn = history.frontier_at(self.stop_event);
         let is_drawn =
             lanes.len() == drawn.0.len() && lanes.iter().zip(&drawn.0).all(|(n, all)| (1..=*all).contains(n));
-        if !is_drawn || through.is_some_and(|(process, places)| frontier.of(process) != places) {
+        if !is_drawn || through.is_some_and(|(process, count)| frontier.of(process) != count) {
             return false;
         }
         let is_consistent = history.is_consistent(&frontier);
@@ -49,24 +49,24 @@ impl Judge {
         }
         let Some(name) = &cut.nowhere else { return true };
         let world = self.run.state_of(&frontier);
-        let is_nowhere = |process| value_of(&world, process, name).is_none_or(|value| value == Value::Number(0));
+        let is_nowhere = |process| variable_value(&world, process, name).is_none_or(|value| value == Value::Number(0));
         ProcessId::all(lanes.len() as u16).all(is_nowhere)
     }
 
     /// The cut in which these are the last events of their processes. Of a process that has none of them, only the start
     /// is in it.
-    pub(super) fn cut_of(&mut self, events: &[Event]) -> Option<Vec<u32>> {
+    pub(super) fn cut_through(&mut self, events: &[Event]) -> Option<Vec<u32>> {
         let mut lanes = vec![1; usize::from(self.run.plan().processes)];
         for event in events {
-            let (process, places) = self.lane_of(event)?;
-            *lanes.get_mut(process.index())? = places;
+            let (process, count) = self.position_in_lane(event)?;
+            *lanes.get_mut(process.index())? = count;
         }
         Some(lanes)
     }
 
     /// Process of an event, and the event's place in that lane.
-    fn lane_of(&mut self, event: &Event) -> Option<(ProcessId, u32)> {
-        let event = self.find(event)?;
+    fn position_in_lane(&mut self, event: &Event) -> Option<(ProcessId, u32)> {
+        let event = self.find_event(event)?;
         let history = self.run.causal_order();
         let point = history.point(event)?;
         Some((point.process, history.number_in_lane(point)))

@@ -12,12 +12,12 @@ pub enum QuestionError {
     #[error("{given} questions are more than the limit of {limit}")]
     ManyQuestions { given: usize, limit: usize },
     #[error("question {question}: {fault}")]
-    Question { question: usize, fault: QuestionFault },
+    Question { question: usize, fault: InvalidQuestion },
 }
 
 /// Error inside one question.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-pub enum QuestionFault {
+pub enum InvalidQuestion {
     #[error("{place} is empty; say something there")]
     Empty { place: &'static str },
     #[error("{place} has {given} characters, more than the limit of {limit}")]

@@ -83,55 +83,56 @@ impl Pattern {
     /// Whether this event fits the pattern, apart from its place among others.
     pub(super) fn matches(&self, run: &Recording, event: u32) -> bool {
         let Some(row) = run.row(event) else { return false };
-        self.fits_row(row) && self.fits_messages(run, event, row) && self.fits_handler(run, event, row)
+        self.matches_row(row) && self.matches_messages(run, event, row) && self.matches_handler(run, event, row)
     }
 
-    fn fits_row(&self, row: &EventRow) -> bool {
+    fn matches_row(&self, row: &EventRow) -> bool {
         let crashes = || row.has(flags::CRASHED) && self.kind.as_deref() == Some(EventKind::Crash.word());
         self.kind.as_deref().is_none_or(|kind| kind == row.kind.word() || crashes())
             && self.process.is_none_or(|process| process == row.process)
             && self.from.is_none_or(|from| from == row.peer)
     }
 
-    fn fits_messages(&self, run: &Recording, event: u32, row: &EventRow) -> bool {
+    fn matches_messages(&self, run: &Recording, event: u32, row: &EventRow) -> bool {
         let sends = self.sends.is_some() || self.to.is_some();
         let sign = self.sign.filter(|_| !sends);
         let arrives = self.message.is_some() || sign.is_some();
-        (!arrives || fits(run, row.message, self.message.as_deref(), sign))
-            && (!sends || run.sent_between(event, event).any(|serial| self.is_sent(run, serial)))
+        (!arrives || message_matches(run, row.message, self.message.as_deref(), sign))
+            && (!sends || run.sent_between(event, event).any(|serial| self.matches_sent(run, serial)))
     }
 
     /// Whether this message is one that the pattern says is sent.
-    pub(super) fn is_sent(&self, run: &Recording, serial: u32) -> bool {
+    pub(super) fn matches_sent(&self, run: &Recording, serial: u32) -> bool {
         let to = run.message(serial).map(|message| message.id.to);
-        fits(run, serial, self.sends.as_deref(), self.sign) && self.to.is_none_or(|receiver| Some(receiver) == to)
+        message_matches(run, serial, self.sends.as_deref(), self.sign)
+            && self.to.is_none_or(|receiver| Some(receiver) == to)
     }
 
-    fn fits_handler(&self, run: &Recording, event: u32, row: &EventRow) -> bool {
-        let speaks = self.says.is_some() || self.text.is_some();
-        if speaks && row.mark.is_none() {
+    fn matches_handler(&self, run: &Recording, event: u32, row: &EventRow) -> bool {
+        let needs_indication = self.says.is_some() || self.text.is_some();
+        if needs_indication && row.mark.is_none() {
             return false;
         }
         match self.rule.as_deref() {
             Some("ignored") if !row.has(flags::IGNORED) => return false,
             Some("held") if !row.has(flags::BUFFERED) => return false,
-            None if !speaks => return true,
+            None if !needs_indication => return true,
             _ => {}
         }
         let step = run.replayed(event).step;
-        let named =
+        let has_rule =
             |rule: &str| matches!(rule, "ignored" | "held") || step.effects.steps.iter().any(|step| step.label == rule);
-        self.rule.as_deref().is_none_or(named)
-            && (!speaks
-                || said(run, event).iter().any(|(name, sentence)| {
+        self.rule.as_deref().is_none_or(has_rule)
+            && (!needs_indication
+                || indications_at(run, event).iter().any(|(name, sentence)| {
                     self.says.as_deref().is_none_or(|says| says == *name)
-                        && self.text.as_deref().is_none_or(|text| has_words(sentence, text))
+                        && self.text.as_deref().is_none_or(|text| contains_phrase(sentence, text))
                 }))
     }
 }
 
 /// Whether the message has this kind and this sign.
-fn fits(run: &Recording, serial: u32, name: Option<&str>, sign: Option<ReplyVerdict>) -> bool {
+fn message_matches(run: &Recording, serial: u32, name: Option<&str>, sign: Option<ReplyVerdict>) -> bool {
     run.message(serial).is_some_and(|message| {
         let kind = run.algorithm().kinds().get(usize::from(message.kind)).map(|kind| kind.name);
         name.is_none_or(|name| Some(name) == kind) && sign.is_none_or(|sign| Some(sign) == message.sign)
@@ -139,62 +140,62 @@ fn fits(run: &Recording, serial: u32, name: Option<&str>, sign: Option<ReplyVerd
 }
 
 /// Indications of an event: the name and the sentence of each.
-pub(super) fn said(run: &Recording, event: u32) -> Vec<(&'static str, String)> {
+pub(super) fn indications_at(run: &Recording, event: u32) -> Vec<(&'static str, String)> {
     let step = run.replayed(event).step;
-    let told = step.effects.list.iter().take(step.done).filter_map(|layered| match &layered.effect {
+    let indications = step.effects.list.iter().take(step.done).filter_map(|layered| match &layered.effect {
         Effect::Indicate { indication, .. } => Some(run.algorithm().indication(&**indication)),
         Effect::Inner { indication, tell, .. } => Some(tell(&**indication)),
         _ => None,
     });
-    told.map(|(name, _, sentence)| (name, sentence)).collect()
+    indications.map(|(name, _, sentence)| (name, sentence)).collect()
 }
 
 /// Whether the sentence has these whole words: “x=2” is not in “x=20”.
-pub(super) fn has_words(sentence: &str, words: &str) -> bool {
-    let is_open = |next: Option<char>| next.is_none_or(|next| !next.is_alphanumeric());
-    sentence.match_indices(words).any(|(from, found)| {
+pub(super) fn contains_phrase(sentence: &str, phrase: &str) -> bool {
+    let is_boundary = |next: Option<char>| next.is_none_or(|next| !next.is_alphanumeric());
+    sentence.match_indices(phrase).any(|(from, found)| {
         let (before, after) = (&sentence[..from], &sentence[from + found.len()..]);
-        is_open(before.chars().next_back()) && is_open(after.chars().next())
+        is_boundary(before.chars().next_back()) && is_boundary(after.chars().next())
     })
 }
 
 impl Judge {
     /// The event, if the run gets there.
-    pub(super) fn find(&mut self, event: &Event) -> Option<u32> {
+    pub(super) fn find_event(&mut self, event: &Event) -> Option<u32> {
         match event {
             Event::Number(number) => self.reaches(*number).then_some(*number),
-            Event::Pattern(pattern) => self.seek(pattern),
+            Event::Pattern(pattern) => self.find_match(pattern),
         }
     }
 
-    pub(super) fn seek(&mut self, pattern: &Pattern) -> Option<u32> {
+    pub(super) fn find_match(&mut self, pattern: &Pattern) -> Option<u32> {
         let nth = pattern.nth.max(1) as usize;
         match pattern.before {
-            None => self.all(pattern, nth).get(nth - 1).copied(),
-            Some(_) => self.all(pattern, usize::MAX).into_iter().rev().nth(nth - 1),
+            None => self.find_matches(pattern, nth).get(nth - 1).copied(),
+            Some(_) => self.find_matches(pattern, usize::MAX).into_iter().rev().nth(nth - 1),
         }
     }
 
-    /// First `most` events that match the pattern, in their order.
-    pub(super) fn all(&mut self, pattern: &Pattern, most: usize) -> Vec<u32> {
-        let mut from = if pattern.past { 0 } else { self.stop + 1 };
+    /// First `max_count` events that match the pattern, in their order.
+    pub(super) fn find_matches(&mut self, pattern: &Pattern, max_count: usize) -> Vec<u32> {
+        let mut from = if pattern.past { 0 } else { self.stop_event + 1 };
         if let Some(after) = &pattern.after {
-            let Some(after) = self.find(after) else { return Vec::new() };
+            let Some(after) = self.find_event(after) else { return Vec::new() };
             from = after + 1;
         }
         let mut to = match &pattern.before {
-            Some(before) => match self.find(before) {
+            Some(before) => match self.find_event(before) {
                 Some(before) => before,
                 None => return Vec::new(),
             },
             None => u32::MAX,
         };
-        if let Some(until) = pattern.until.as_ref().and_then(|until| self.find(until)) {
+        if let Some(until) = pattern.until.as_ref().and_then(|until| self.find_event(until)) {
             to = to.min(until + 1);
         }
         let mut found = Vec::new();
         let mut event = from;
-        while event < to && found.len() < most && self.reaches(event) {
+        while event < to && found.len() < max_count && self.reaches(event) {
             if pattern.matches(&self.run, event) {
                 found.push(event);
             }

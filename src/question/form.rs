@@ -3,25 +3,25 @@
 use serde::{Deserialize, Serialize};
 
 use super::condition::Condition;
-use super::error::QuestionFault;
+use super::error::InvalidQuestion;
 use super::event::Event;
-use super::given::Offered;
-use super::measure::Right;
+use super::given::OfferedValue;
+use super::measure::AnswerRule;
 use super::turn::Turn;
 use crate::model::ProcessId;
 
 /// Greatest number of answers on offer: each has a key, and they stand below one another.
-pub const MOST_ANSWERS: usize = 6;
+pub const MAX_ANSWERS: usize = 6;
 
 /// Greatest number of notes, and of acts of a turn.
-const MOST_NOTES: usize = 64;
+const MAX_LIST_ITEMS: usize = 64;
 
 /// Greatest length of a sentence and of an answer, in characters.
-const LONGEST_TEXT: usize = 300;
-const LONGEST_ANSWER: usize = 80;
+const MAX_SENTENCE_CHARS: usize = 300;
+const MAX_ANSWER_CHARS: usize = 80;
 
 /// A whole question as JSON, in bytes. It bounds what marking an answer can cost.
-const LONGEST_QUESTION: usize = 8_000;
+const MAX_QUESTION_BYTES: usize = 8_000;
 
 /// A question that stands after an event of a run. [`crate::question`] describes the form.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -44,7 +44,7 @@ pub struct Question {
     pub stop: Event,
     /// The right answer itself; without it the question is a choice.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub right: Option<Right>,
+    pub right: Option<AnswerRule>,
     pub answers: Vec<Answer>,
     /// The event up to which the run plays on where no single event shows what is right.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -55,7 +55,7 @@ pub struct Question {
     pub turn: Option<Turn>,
     /// The question that follows.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub next: Option<Next>,
+    pub next: Option<QuestionRef>,
     /// A few words beside events, for a simple picture.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub notes: Vec<Note>,
@@ -71,7 +71,7 @@ pub struct Answer {
     pub condition: Option<Condition>,
     /// Of all other questions: what it stands for.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub is: Option<Offered>,
+    pub is: Option<OfferedValue>,
     /// Reason why it is wrong in the run for which the question was written. The right answer has none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub why: Option<String>,
@@ -88,7 +88,7 @@ pub struct Note {
 /// Another question of those that ship.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Next {
+pub struct QuestionRef {
     /// The id of the algorithm, if it is another one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub algorithm: Option<String>,
@@ -98,17 +98,17 @@ pub struct Next {
     pub index: u16,
 }
 
-impl Next {
+impl QuestionRef {
     /// Reads `algorithm/scenario/number`, the number from 1; without it the first question is meant.
-    pub fn named(text: &str) -> Option<Next> {
+    pub fn parse(text: &str) -> Option<QuestionRef> {
         let mut parts = text.split('/');
         let (algorithm, scenario) = (parts.next()?.to_owned(), parts.next()?.to_owned());
         let number: u16 = parts.next().and_then(|number| number.parse().ok()).unwrap_or(1);
-        Some(Next { algorithm: Some(algorithm), scenario, index: number.saturating_sub(1) })
+        Some(QuestionRef { algorithm: Some(algorithm), scenario, index: number.saturating_sub(1) })
     }
 
-    /// Text that [`Next::named`] reads.
-    pub fn name(&self) -> String {
+    /// Text that [`QuestionRef::parse`] reads.
+    pub fn to_path(&self) -> String {
         let algorithm = self.algorithm.as_deref().unwrap_or_default();
         format!("{algorithm}/{}/{}", self.scenario, self.index + 1)
     }
@@ -116,53 +116,56 @@ impl Next {
 
 impl Question {
     /// Checks that everything is there and within its limits.
-    pub fn check(&self) -> Result<(), QuestionFault> {
-        text("situation", &self.situation, LONGEST_TEXT)?;
-        text("ask", &self.ask, LONGEST_TEXT)?;
-        text("consequence", &self.consequence, LONGEST_TEXT)?;
+    pub fn check(&self) -> Result<(), InvalidQuestion> {
+        check_text("situation", &self.situation, MAX_SENTENCE_CHARS)?;
+        check_text("ask", &self.ask, MAX_SENTENCE_CHARS)?;
+        check_text("consequence", &self.consequence, MAX_SENTENCE_CHARS)?;
         let answers = self.answers.len();
         if answers < 2 {
-            return Err(QuestionFault::FewAnswers);
+            return Err(InvalidQuestion::FewAnswers);
         }
-        at_most("answers", answers, MOST_ANSWERS)?;
-        for (place, answer) in self.answers.iter().enumerate() {
-            text("the text of an answer", &answer.text, LONGEST_ANSWER)?;
-            answer.why.as_ref().map_or(Ok(()), |why| text("the reason against an answer", why, LONGEST_TEXT))?;
+        check_count("answers", answers, MAX_ANSWERS)?;
+        for (index, answer) in self.answers.iter().enumerate() {
+            check_text("the text of an answer", &answer.text, MAX_ANSWER_CHARS)?;
+            answer
+                .why
+                .as_ref()
+                .map_or(Ok(()), |why| check_text("the reason against an answer", why, MAX_SENTENCE_CHARS))?;
             let problem = match (&self.right, &answer.condition, &answer.is) {
                 (None, None, _) => "say with “if” when it is right",
                 (None, _, Some(_)) => "“is” needs a “right” of the question",
                 (Some(_), Some(_), _) => "leave out “if”, because the question has a “right”",
                 _ => continue,
             };
-            return Err(QuestionFault::Answer { answer: place + 1, problem });
+            return Err(InvalidQuestion::Answer { answer: index + 1, problem });
         }
         if let Some(turn) = &self.turn {
-            text("the label of the turn", &turn.label, LONGEST_ANSWER)?;
-            text("what follows from the turn", &turn.then, LONGEST_TEXT)?;
-            at_most("acts", turn.change.acts.len(), MOST_NOTES)?;
+            check_text("the label of the turn", &turn.label, MAX_ANSWER_CHARS)?;
+            check_text("what follows from the turn", &turn.then, MAX_SENTENCE_CHARS)?;
+            check_count("acts", turn.change.acts.len(), MAX_LIST_ITEMS)?;
         }
-        at_most("notes", self.notes.len(), MOST_NOTES)?;
-        self.notes.iter().try_for_each(|note| text("a note", &note.text, LONGEST_ANSWER))?;
+        check_count("notes", self.notes.len(), MAX_LIST_ITEMS)?;
+        self.notes.iter().try_for_each(|note| check_text("a note", &note.text, MAX_ANSWER_CHARS))?;
         let given = serde_json::to_string(self).map_or(usize::MAX, |text| text.len());
-        if given > LONGEST_QUESTION {
-            return Err(QuestionFault::Long { given, limit: LONGEST_QUESTION });
+        if given > MAX_QUESTION_BYTES {
+            return Err(InvalidQuestion::Long { given, limit: MAX_QUESTION_BYTES });
         }
         Ok(())
     }
 }
 
 /// Checks that there are no more than the limit.
-pub(crate) fn at_most(place: &'static str, given: usize, limit: usize) -> Result<(), QuestionFault> {
-    if given > limit { Err(QuestionFault::Many { place, given, limit }) } else { Ok(()) }
+pub(crate) fn check_count(location: &'static str, given: usize, limit: usize) -> Result<(), InvalidQuestion> {
+    if given > limit { Err(InvalidQuestion::Many { place: location, given, limit }) } else { Ok(()) }
 }
 
 /// Checks that it is one line of text with at least one and at most this many characters.
-pub(crate) fn text(place: &'static str, text: &str, limit: usize) -> Result<(), QuestionFault> {
+pub(crate) fn check_text(location: &'static str, text: &str, limit: usize) -> Result<(), InvalidQuestion> {
     let given = text.chars().count();
     match given {
-        _ if text.trim().is_empty() => Err(QuestionFault::Empty { place }),
-        _ if given > limit => Err(QuestionFault::LongText { place, given, limit }),
-        _ if text.chars().any(char::is_control) => Err(QuestionFault::Control { place }),
+        _ if text.trim().is_empty() => Err(InvalidQuestion::Empty { place: location }),
+        _ if given > limit => Err(InvalidQuestion::LongText { place: location, given, limit }),
+        _ if text.chars().any(char::is_control) => Err(InvalidQuestion::Control { place: location }),
         _ => Ok(()),
     }
 }

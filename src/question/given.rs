@@ -8,7 +8,7 @@ use crate::model::{MessageId, ProcessId};
 /// An answer that a person gave. Small, because links carry it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Given {
+pub enum GivenAnswer {
     /// One of the answers on offer, by its place from 0. Allowed for every kind of question.
     Choice(u16),
     Number(i64),
@@ -25,7 +25,7 @@ pub enum Given {
 /// Value of an answer on offer, where the question is not a choice.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Offered {
+pub enum OfferedValue {
     Number(i64),
     /// Any of these.
     Processes(Vec<ProcessId>),
@@ -39,11 +39,11 @@ pub enum Offered {
 
 /// An answer, marked by the run.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Judged {
+pub struct GradedAnswer {
     /// The places of the right answers among those on offer. Empty where the run went so differently that none is right.
     pub right: Vec<u16>,
     /// Right values, where the question is not a choice; each of them is right.
-    pub values: Vec<Given>,
+    pub values: Vec<GivenAnswer>,
     /// Whether the person's answer is right. `None`: no answer on offer is, so nothing is marked.
     pub is_right: Option<bool>,
     /// The event that decides: the run plays on up to there.

@@ -11,54 +11,54 @@ const LOOKAHEAD_EVENTS: u32 = 2_000;
 pub(super) struct Judge {
     pub run: Recording,
     /// The question stands after this event.
-    pub stop: u32,
+    pub stop_event: u32,
     /// No later event is looked at.
-    pub last: u32,
+    pub horizon: u32,
 }
 
 /// The events by which the run shows something.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Shown {
+pub struct ConditionResult {
     /// Event that decides; `None` if it takes the whole run.
     pub event: Option<u32>,
     /// Events to highlight.
     pub lit: Vec<u32>,
 }
 
-impl Shown {
-    pub(super) fn at(event: u32) -> Shown {
-        Shown { event: Some(event), lit: vec![event] }
+impl ConditionResult {
+    pub(super) fn at(event: u32) -> ConditionResult {
+        ConditionResult { event: Some(event), lit: vec![event] }
     }
 
-    pub(super) fn last_of(lit: Vec<u32>) -> Shown {
-        Shown { event: lit.iter().copied().max(), lit }
+    pub(super) fn last_of(events: Vec<u32>) -> ConditionResult {
+        ConditionResult { event: events.iter().copied().max(), lit: events }
     }
 
-    pub(super) fn and(mut self, other: Shown) -> Shown {
+    pub(super) fn merge(mut self, other: ConditionResult) -> ConditionResult {
         self.lit.extend(other.lit);
-        Shown { event: self.event.max(other.event), lit: self.lit }
+        ConditionResult { event: self.event.max(other.event), lit: self.lit }
     }
 }
 
 impl Judge {
     pub fn new(run: &Recording, stop: u32) -> Judge {
-        Judge { run: run.clone(), stop, last: stop.saturating_add(LOOKAHEAD_EVENTS) }
+        Judge { run: run.clone(), stop_event: stop, horizon: stop.saturating_add(LOOKAHEAD_EVENTS) }
     }
 
     /// Whether the run gets to this event. Records it that far.
     pub fn reaches(&mut self, event: u32) -> bool {
-        event <= self.last && (event < self.run.len() || self.run.record_to(event + 1))
+        event <= self.horizon && (event < self.run.len() || self.run.record_to(event + 1))
     }
 
     /// The last event that is looked at.
-    pub fn end(&mut self) -> u32 {
-        self.run.record_to(self.last.saturating_add(1));
-        self.run.last().min(self.last)
+    pub fn record_to_end(&mut self) -> u32 {
+        self.run.record_to(self.horizon.saturating_add(1));
+        self.run.last().min(self.horizon)
     }
 }
 
 /// Value of a variable as the inspector shows it; of a crashed process, as it was stored.
-pub(super) fn value_of(world: &World, process: ProcessId, name: &str) -> Option<Value> {
+pub(super) fn variable_value(world: &World, process: ProcessId, name: &str) -> Option<Value> {
     let (host, algorithm) = (world.host(process)?, world.algorithm());
     let mut variables = host.state.as_ref().map(|state| algorithm.variables(&**state)).unwrap_or_default();
     variables.extend(algorithm.stable_variables(host.stable.as_deref()));

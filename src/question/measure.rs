@@ -3,9 +3,9 @@
 use serde::{Deserialize, Serialize};
 
 use super::cut::Cut;
-use super::event::{Event, Pattern, has_words, said};
-use super::given::Given;
-use super::judge::{Judge, Shown, value_of};
+use super::event::{Event, Pattern, contains_phrase, indications_at};
+use super::given::GivenAnswer;
+use super::judge::{ConditionResult, Judge, variable_value};
 use super::turn::Change;
 use crate::causality::ProcessEvent;
 use crate::model::{ProcessId, Time, Value};
@@ -58,7 +58,7 @@ pub enum Measure {
 /// Condition on a variable that holds in a number of processes at once.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Holding {
+pub struct VariableCondition {
     /// The name of a variable.
     pub name: String,
     /// Its value has these words. Without them: it has a value, and the same one in all of them.
@@ -75,7 +75,7 @@ pub struct Holding {
 /// The right answer itself, where the question is not a choice.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Right {
+pub enum AnswerRule {
     Number(Measure),
     /// Processes that have such an event.
     Processes(Pattern),
@@ -87,7 +87,7 @@ pub enum Right {
     Order(Pattern),
     Event(Event),
     /// The first event of the run, up to the stop, after which this is so.
-    Since(Holding),
+    Since(VariableCondition),
     /// Message that arrives at this event. Each step `back` leads to the message whose receipt sent it.
     Message {
         at: Event,
@@ -102,52 +102,65 @@ pub enum Right {
 
 impl Judge {
     /// Right values, and the events that show them.
-    pub(super) fn right(&mut self, right: &Right) -> (Vec<Given>, Shown) {
-        let one =
-            |found: Option<(Given, Shown)>| found.map_or_else(Default::default, |(given, shown)| (vec![given], shown));
-        let each = |who: Vec<ProcessId>| who.into_iter().map(Given::Process).collect();
+    pub(super) fn right_values(&mut self, right: &AnswerRule) -> (Vec<GivenAnswer>, ConditionResult) {
+        let one = |found: Option<(GivenAnswer, ConditionResult)>| {
+            found.map_or_else(Default::default, |(given, evidence)| (vec![given], evidence))
+        };
+        let each = |who: Vec<ProcessId>| who.into_iter().map(GivenAnswer::Process).collect();
         match right {
-            Right::Number(measure) => one(self.measure(measure).map(|(number, shown)| (Given::Number(number), shown))),
-            Right::Processes(pattern) => {
-                let (who, events) = self.who(pattern);
-                (each(who), Shown::last_of(events))
+            AnswerRule::Number(measure) => {
+                one(self.eval_measure(measure).map(|(number, evidence)| (GivenAnswer::Number(number), evidence)))
             }
-            Right::First(pattern) => {
-                let (who, events) = self.who(pattern);
+            AnswerRule::Processes(pattern) => {
+                let (who, events) = self.matching_processes(pattern);
+                (each(who), ConditionResult::last_of(events))
+            }
+            AnswerRule::First(pattern) => {
+                let (who, events) = self.matching_processes(pattern);
                 let time = |event: u32| self.run.row(event).map(|row| row.at);
                 let first = events.first().copied().and_then(time);
                 let same = events.iter().filter(|event| time(**event) == first).count();
-                (each(who[..same].to_vec()), Shown::last_of(events[..same].to_vec()))
+                (each(who[..same].to_vec()), ConditionResult::last_of(events[..same].to_vec()))
             }
-            Right::Unaware(change) => {
+            AnswerRule::Unaware(change) => {
                 let all = ProcessId::all(self.run.plan().processes);
-                (each(all.filter(|process| self.alike(*process, change)).collect()), Shown::default())
+                (
+                    each(all.filter(|process| self.is_indistinguishable(*process, change)).collect()),
+                    ConditionResult::default(),
+                )
             }
-            Right::Order(pattern) => {
-                let (who, events) = self.who(pattern);
-                if who.is_empty() { Default::default() } else { (vec![Given::Order(who)], Shown::last_of(events)) }
+            AnswerRule::Order(pattern) => {
+                let (who, events) = self.matching_processes(pattern);
+                if who.is_empty() {
+                    Default::default()
+                } else {
+                    (vec![GivenAnswer::Order(who)], ConditionResult::last_of(events))
+                }
             }
-            Right::Event(event) => one(self.find(event).map(|event| (Given::Event(event), Shown::at(event)))),
-            Right::Since(holding) => {
-                let since = (0..=self.stop).find(|event| self.is_holding(holding, *event));
-                one(since.map(|event| (Given::Event(event), Shown::at(event))))
+            AnswerRule::Event(event) => {
+                one(self.find_event(event).map(|event| (GivenAnswer::Event(event), ConditionResult::at(event))))
             }
-            Right::Sent(pattern) => {
-                let event = self.seek(pattern);
+            AnswerRule::Since(holding) => {
+                let since = (0..=self.stop_event).find(|event| self.holds_at(holding, *event));
+                one(since.map(|event| (GivenAnswer::Event(event), ConditionResult::at(event))))
+            }
+            AnswerRule::Sent(pattern) => {
+                let event = self.find_match(pattern);
                 let run = &self.run;
-                let like = |event| run.sent_between(event, event).find(|serial| pattern.is_sent(run, *serial));
-                let sent = event.and_then(like).and_then(|serial| run.message(serial));
-                one(sent.map(|sent| (Given::Message(sent.id), Shown::at(sent.sent))))
+                let first_match =
+                    |event| run.sent_between(event, event).find(|serial| pattern.matches_sent(run, *serial));
+                let sent = event.and_then(first_match).and_then(|serial| run.message(serial));
+                one(sent.map(|sent| (GivenAnswer::Message(sent.id), ConditionResult::at(sent.sent))))
             }
-            Right::Cut(_) => Default::default(),
-            Right::Message { at, back } => one(self.received(at, *back)),
+            AnswerRule::Cut(_) => Default::default(),
+            AnswerRule::Message { at, back } => one(self.trace_message_back(at, *back)),
         }
     }
 
     /// Processes that do this, in the order of their first time, with the event of each.
-    pub(super) fn who(&mut self, pattern: &Pattern) -> (Vec<ProcessId>, Vec<u32>) {
+    pub(super) fn matching_processes(&mut self, pattern: &Pattern) -> (Vec<ProcessId>, Vec<u32>) {
         let (mut who, mut events) = (Vec::new(), Vec::new());
-        for event in self.all(pattern, usize::MAX) {
+        for event in self.find_matches(pattern, usize::MAX) {
             let process = self.run.row(event).and_then(|row| row.at_process());
             if let Some(process) = process.filter(|process| !who.contains(process)) {
                 who.push(process);
@@ -157,86 +170,89 @@ impl Judge {
         (who, events)
     }
 
-    fn received(&mut self, at: &Event, back: u8) -> Option<(Given, Shown)> {
-        let mut event = self.find(at)?;
-        let shown = Shown::at(event);
+    fn trace_message_back(&mut self, at: &Event, back: u8) -> Option<(GivenAnswer, ConditionResult)> {
+        let mut event = self.find_event(at)?;
+        let evidence = ConditionResult::at(event);
         for _ in 0..back {
             event = self.run.message(self.run.row(event)?.message)?.sent;
         }
         let serial = self.run.row(event)?.message;
         let message = self.run.message(serial).filter(|_| serial != NO_MESSAGE)?;
-        Some((Given::Message(message.id), shown.and(Shown::at(message.sent))))
+        Some((GivenAnswer::Message(message.id), evidence.merge(ConditionResult::at(message.sent))))
     }
 
-    pub(super) fn value(&mut self, of: &Variable) -> Option<(Value, u32)> {
-        let event = match &of.at {
-            Some(at) => self.find(at)?,
-            None => self.seek(&Pattern { process: Some(of.process), ..Pattern::default() })?,
+    pub(super) fn eval_variable(&mut self, variable: &Variable) -> Option<(Value, u32)> {
+        let event = match &variable.at {
+            Some(at) => self.find_event(at)?,
+            None => self.find_match(&Pattern { process: Some(variable.process), ..Pattern::default() })?,
         };
-        let value = self.variable(event, of.process, &of.name)?;
-        let value = match (of.entry, value) {
+        let value = self.variable_at(event, variable.process, &variable.name)?;
+        let value = match (variable.entry, value) {
             (Some(entry), Value::List(list)) => list.into_iter().nth(usize::from(entry))?,
-            (Some(entry), Value::Text(text)) => Value::Number(numbers(&text).nth(usize::from(entry))?),
+            (Some(entry), Value::Text(text)) => Value::Number(integers_in(&text).nth(usize::from(entry))?),
             (_, value) => value,
         };
         Some((value, event))
     }
 
-    pub(super) fn variable(&self, event: u32, process: ProcessId, name: &str) -> Option<Value> {
-        value_of(&self.run.world_at(event), process, name)
+    pub(super) fn variable_at(&self, event: u32, process: ProcessId, name: &str) -> Option<Value> {
+        variable_value(&self.run.world_at(event), process, name)
     }
 
-    fn is_holding(&self, Holding { name, text, process, processes }: &Holding, event: u32) -> bool {
+    fn holds_at(&self, VariableCondition { name, text, process, processes }: &VariableCondition, event: u32) -> bool {
         let all = ProcessId::all(self.run.plan().processes).filter(|one| process.is_none_or(|only| only == *one));
         let world = self.run.world_at(event);
-        let values: Vec<Value> = all.filter_map(|process| value_of(&world, process, name)).collect();
+        let values: Vec<Value> = all.filter_map(|process| variable_value(&world, process, name)).collect();
         let enough = usize::from((*processes).max(1));
         match text {
-            Some(text) => values.iter().filter(|value| has_words(&value.to_string(), text)).count() >= enough,
+            Some(text) => values.iter().filter(|value| contains_phrase(&value.to_string(), text)).count() >= enough,
             None => values
                 .iter()
                 .any(|one| *one != Value::Nothing && values.iter().filter(|other| *other == one).count() >= enough),
         }
     }
 
-    pub(super) fn measure(&mut self, measure: &Measure) -> Option<(i64, Shown)> {
+    pub(super) fn eval_measure(&mut self, measure: &Measure) -> Option<(i64, ConditionResult)> {
         match measure {
-            Measure::Number(number) => Some((*number, Shown::default())),
+            Measure::Number(number) => Some((*number, ConditionResult::default())),
             Measure::Value(variable) => {
-                let (value, event) = self.value(variable)?;
-                Some((number_of(&value)?, Shown::at(event)))
+                let (value, event) = self.eval_variable(variable)?;
+                Some((number_of(&value)?, ConditionResult::at(event)))
             }
             Measure::Count(pattern) => {
-                let events = self.all(pattern, usize::MAX);
-                Some((events.len() as i64, Shown::last_of(events)))
+                let events = self.find_matches(pattern, usize::MAX);
+                Some((events.len() as i64, ConditionResult::last_of(events)))
             }
             Measure::Sum(all) => {
-                let all: Option<Vec<(i64, Shown)>> = all.iter().map(|measure| self.measure(measure)).collect();
-                let add = |(sum, shown): (i64, Shown), (number, other)| (sum.saturating_add(number), shown.and(other));
-                Some(all?.into_iter().fold((0, Shown::default()), add))
+                let all: Option<Vec<(i64, ConditionResult)>> =
+                    all.iter().map(|measure| self.eval_measure(measure)).collect();
+                let add = |(sum, evidence): (i64, ConditionResult), (number, other)| {
+                    (sum.saturating_add(number), evidence.merge(other))
+                };
+                Some(all?.into_iter().fold((0, ConditionResult::default()), add))
             }
             Measure::Messages { from, until } => {
                 let from = match from {
-                    Some(from) => self.find(from)?,
-                    None => self.stop + 1,
+                    Some(from) => self.find_event(from)?,
+                    None => self.stop_event + 1,
                 };
                 let until = match until {
-                    Some(until) => self.find(until)?,
-                    None => self.end(),
+                    Some(until) => self.find_event(until)?,
+                    None => self.record_to_end(),
                 };
-                Some((self.run.sent_between(from, until).len() as i64, Shown::at(until)))
+                Some((self.run.sent_between(from, until).len() as i64, ConditionResult::at(until)))
             }
             Measure::Said { event, number } => {
-                let event = self.seek(event)?;
-                let (_, sentence) = said(&self.run, event).pop()?;
-                let number = numbers(&sentence).nth(usize::from(number.saturating_sub(1)))?;
-                Some((number, Shown::at(event)))
+                let event = self.find_match(event)?;
+                let (_, sentence) = indications_at(&self.run, event).pop()?;
+                let number = integers_in(&sentence).nth(usize::from(number.saturating_sub(1)))?;
+                Some((number, ConditionResult::at(event)))
             }
             Measure::Error { process, at } => {
-                let event = self.find(at)?;
+                let event = self.find_event(at)?;
                 let world = self.run.world_at(event);
                 let error = world.clock(*process)?.0 as i64 - world.true_time().0 as i64;
-                Some((in_milliseconds(error.abs()), Shown::at(event)))
+                Some((in_milliseconds(error.abs()), ConditionResult::at(event)))
             }
         }
     }
@@ -258,13 +274,13 @@ fn number_of(value: &Value) -> Option<i64> {
         Value::Number(number) => Some(*number),
         Value::Stamp { clock, .. } => i64::try_from(*clock).ok(),
         Value::Time(Time(micros)) => Some(in_milliseconds(*micros as i64)),
-        Value::Text(text) => numbers(text).next(),
+        Value::Text(text) => integers_in(text).next(),
         _ => None,
     }
 }
 
 /// The whole numbers in a text, in their order.
-fn numbers(text: &str) -> impl Iterator<Item = i64> + '_ {
+fn integers_in(text: &str) -> impl Iterator<Item = i64> + '_ {
     let text = text.split(|c: char| !(c.is_ascii_digit() || c == '-' || c == '−'));
     text.filter_map(|number| number.replace('−', "-").parse().ok())
 }

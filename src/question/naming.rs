@@ -1,6 +1,6 @@
 //! Patterns for events, so that a question finds them again in a run that somebody changed.
 
-use super::event::{Event, Pattern, said};
+use super::event::{Event, Pattern, indications_at};
 use crate::model::{ProcessId, Set};
 use crate::sim::{NO_MESSAGE, NO_PROCESS};
 use crate::trace::Recording;
@@ -26,12 +26,12 @@ impl Event {
 }
 
 /// The names of all that processes say in a run, as far as it is recorded: what `says` of a [`Pattern`] can name.
-pub fn sayings(run: &Recording) -> Set<&'static str> {
-    sayings_in(run, 0..=run.last())
+pub fn indication_names(run: &Recording) -> Set<&'static str> {
+    indication_names_in(run, 0..=run.last())
 }
 
 /// Names of the indications of these events.
-pub fn sayings_in(run: &Recording, events: impl Iterator<Item = u32>) -> Set<&'static str> {
-    let speaks = events.filter(|event| run.row(*event).is_some_and(|row| row.mark.is_some()));
-    speaks.flat_map(|event| said(run, event)).map(|(name, _)| name).collect()
+pub fn indication_names_in(run: &Recording, events: impl Iterator<Item = u32>) -> Set<&'static str> {
+    let indicating = events.filter(|event| run.row(*event).is_some_and(|row| row.mark.is_some()));
+    indicating.flat_map(|event| indications_at(run, event)).map(|(name, _)| name).collect()
 }

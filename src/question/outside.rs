@@ -3,7 +3,7 @@
 use super::condition::Condition;
 use super::cut::Cut;
 use super::event::Event;
-use super::judge::{Judge, Shown};
+use super::judge::{ConditionResult, Judge};
 use super::measure::{Measure, Variable};
 use crate::model::Value;
 use crate::trace::Recording;
@@ -11,15 +11,15 @@ use crate::trace::Recording;
 impl Condition {
     /// Evaluates the condition on what follows `stop`, up to `last`. Returns the events that show it; `None` if it is
     /// false. The run goes on in a copy, so the recording need not have a future.
-    pub fn shown_in(&self, run: &Recording, stop: u32, last: u32) -> Option<Shown> {
-        Judge { last, ..Judge::new(run, stop) }.holds(self)
+    pub fn evaluate(&self, run: &Recording, stop: u32, last: u32) -> Option<ConditionResult> {
+        Judge { horizon: last, ..Judge::new(run, stop) }.eval_condition(self)
     }
 }
 
 impl Event {
     /// The event, counted from the start of the run. Records as far as it takes: at most 2,000 events.
     pub fn reach(&self, run: &mut Recording) -> Option<u32> {
-        let event = Judge::new(run, 0).find(self)?;
+        let event = Judge::new(run, 0).find_event(self)?;
         run.record_to(event + 1);
         Some(event)
     }
@@ -28,14 +28,14 @@ impl Event {
 impl Measure {
     /// Value of the measure, its events counted from `stop`.
     pub fn read(&self, run: &Recording, stop: u32) -> Option<i64> {
-        Judge::new(run, stop).measure(self).map(|(number, _)| number)
+        Judge::new(run, stop).eval_measure(self).map(|(number, _)| number)
     }
 }
 
 impl Variable {
     /// Its value, its event counted from `stop`.
     pub fn read(&self, run: &Recording, stop: u32) -> Option<Value> {
-        Judge::new(run, stop).value(self).map(|(value, _)| value)
+        Judge::new(run, stop).eval_variable(self).map(|(value, _)| value)
     }
 }
 
@@ -43,6 +43,6 @@ impl Cut {
     /// Whether this cut fulfils the condition. `lanes`: for each process, how many events of its lane are inside, its start
     /// included; none is later than `stop`.
     pub fn is_met_by(&self, run: &Recording, stop: u32, lanes: &[u32]) -> bool {
-        Judge::new(run, stop).is_cut(self, lanes)
+        Judge::new(run, stop).accepts_cut(self, lanes)
     }
 }

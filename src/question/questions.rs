@@ -1,14 +1,14 @@
 //! All questions that are known, by algorithm.
 
 use super::error::QuestionError;
-use super::form::{Next, Question};
+use super::form::{Question, QuestionRef};
 use crate::model::Map;
 
 /// A file of questions is no longer than this, in bytes.
-const LONGEST_FILE: usize = 200_000;
+const MAX_FILE_BYTES: usize = 200_000;
 
 /// Greatest number of questions of one algorithm.
-const MOST_QUESTIONS: usize = 500;
+const MAX_QUESTIONS: usize = 500;
 
 /// The questions of each algorithm, in the order of their file.
 #[derive(Clone, Debug, Default)]
@@ -43,29 +43,29 @@ impl Questions {
     }
 
     /// The questions of a scenario, in order.
-    pub fn of<'a>(&'a self, algorithm: &str, scenario: &'a str) -> impl Iterator<Item = &'a Question> + 'a {
+    pub fn of_scenario<'a>(&'a self, algorithm: &str, scenario: &'a str) -> impl Iterator<Item = &'a Question> + 'a {
         self.of_algorithm(algorithm).iter().filter(move |question| question.scenario == scenario)
     }
 
     /// The question that follows one of this algorithm.
-    pub fn next<'a>(&'a self, algorithm: &str, next: &'a Next) -> Option<&'a Question> {
+    pub fn next<'a>(&'a self, algorithm: &str, next: &'a QuestionRef) -> Option<&'a Question> {
         let algorithm = next.algorithm.as_deref().unwrap_or(algorithm);
-        self.of(algorithm, &next.scenario).nth(usize::from(next.index))
+        self.of_scenario(algorithm, &next.scenario).nth(usize::from(next.index))
     }
 }
 
 /// Reads a list of questions from outside, and checks each.
 pub(super) fn read(text: &str) -> Result<Vec<Question>, QuestionError> {
-    if text.len() > LONGEST_FILE {
-        return Err(QuestionError::LongFile { limit: LONGEST_FILE });
+    if text.len() > MAX_FILE_BYTES {
+        return Err(QuestionError::LongFile { limit: MAX_FILE_BYTES });
     }
     let questions: Vec<Question> =
         serde_json::from_str(text).map_err(|error| QuestionError::Json { problem: error.to_string() })?;
-    if questions.len() > MOST_QUESTIONS {
-        return Err(QuestionError::ManyQuestions { given: questions.len(), limit: MOST_QUESTIONS });
+    if questions.len() > MAX_QUESTIONS {
+        return Err(QuestionError::ManyQuestions { given: questions.len(), limit: MAX_QUESTIONS });
     }
-    for (place, question) in questions.iter().enumerate() {
-        question.check().map_err(|fault| QuestionError::Question { question: place + 1, fault })?;
+    for (index, question) in questions.iter().enumerate() {
+        question.check().map_err(|fault| QuestionError::Question { question: index + 1, fault })?;
     }
     Ok(questions)
 }

@@ -1,14 +1,14 @@
 //! Marks of the picture that stand for answers on offer.
 
 use super::form::Question;
-use super::given::Offered;
+use super::given::OfferedValue;
 use super::judge::Judge;
 use crate::model::ProcessId;
 use crate::trace::Recording;
 
 /// Process, event or message that is in the picture when the question is asked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Thing {
+pub enum AnswerTarget {
     Process(ProcessId),
     /// By its number in the run.
     Event(u32),
@@ -18,18 +18,20 @@ pub enum Thing {
 
 impl Question {
     /// For each answer the thing that it stands for. `None`: it stands for none, or for one that is yet to come.
-    pub fn things_in(&self, run: &Recording, stop: u32) -> Vec<Option<Thing>> {
+    pub fn answer_targets(&self, run: &Recording, stop: u32) -> Vec<Option<AnswerTarget>> {
         let mut judge = Judge::new(run, stop);
-        let mut thing = |is: &Offered| match is {
-            Offered::Processes(who) => match who[..] {
-                [process] => Some(Thing::Process(process)),
+        let mut thing = |offered: &OfferedValue| match offered {
+            OfferedValue::Processes(who) => match who[..] {
+                [process] => Some(AnswerTarget::Process(process)),
                 _ => None,
             },
-            Offered::Event(event) => judge.find(event).filter(|event| *event <= stop).map(Thing::Event),
-            Offered::Message(event) => {
-                let event = judge.find(event)?;
+            OfferedValue::Event(event) => {
+                judge.find_event(event).filter(|event| *event <= stop).map(AnswerTarget::Event)
+            }
+            OfferedValue::Message(event) => {
+                let event = judge.find_event(event)?;
                 let serial = judge.run.row(event)?.message;
-                judge.run.message(serial).filter(|message| message.sent <= stop).map(|_| Thing::Message(serial))
+                judge.run.message(serial).filter(|message| message.sent <= stop).map(|_| AnswerTarget::Message(serial))
             }
             _ => None,
         };

@@ -70,7 +70,7 @@ impl Change {
     }
 
     /// The changed run, recorded up to its last act. `None` if an event for an act never comes, or an act is refused.
-    pub fn made_in(&self, run: &Recording) -> Option<Recording> {
+    pub fn apply_to(&self, run: &Recording) -> Option<Recording> {
         let mut run = if self.is_new_run() {
             let plan = Rc::new(self.plan(run)?);
             let entry = catalog::find(run.algorithm().card().id)?;
@@ -80,12 +80,12 @@ impl Change {
         } else {
             run.clone()
         };
-        let mut done = 0;
+        let mut last_event = 0;
         for act in &self.acts {
             let mut judge = Judge::new(&run, 0);
-            let event = judge.find(&act.after)?.max(done);
+            let event = judge.find_event(&act.after)?.max(last_event);
             run = judge.run.fork(event, &act.action).ok()?;
-            done = run.last();
+            last_event = run.last();
         }
         Some(run)
     }
@@ -94,18 +94,18 @@ impl Change {
 impl Judge {
     /// Whether the process, up to the stop, has seen the same as in the run with this change: messages, timers and
     /// requests, and the state after each.
-    pub(super) fn alike(&self, process: ProcessId, change: &Change) -> bool {
-        let Some(other) = change.made_in(&self.run) else { return false };
+    pub(super) fn is_indistinguishable(&self, process: ProcessId, change: &Change) -> bool {
+        let Some(other) = change.apply_to(&self.run) else { return false };
         let mut other = Judge::new(&other, 0);
-        let here = local_history(&self.run, process, self.stop);
-        let mut until = self.stop;
-        let is_its =
+        let here = local_history(&self.run, process, self.stop_event);
+        let mut until = self.stop_event;
+        let is_at_process =
             |run: &Recording, event: u32| run.row(event).and_then(crate::causality::process_of) == Some(process);
-        let mut elsewhere = (1..=until.min(other.run.last())).filter(|event| is_its(&other.run, *event)).count();
+        let mut elsewhere = (1..=until.min(other.run.last())).filter(|event| is_at_process(&other.run, *event)).count();
         // Elsewhere it may take more events until as much has happened to it.
         while elsewhere < here.len() && other.reaches(until + 1) {
             until += 1;
-            elsewhere += usize::from(is_its(&other.run, until));
+            elsewhere += usize::from(is_at_process(&other.run, until));
         }
         local_history(&other.run, process, until).get(..here.len()) == Some(&here[..])
     }

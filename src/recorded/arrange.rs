@@ -15,7 +15,7 @@ use super::run::{MAX_EVENTS, MAX_PROCESSES, RecordedEvent, RecordedMessage, Reco
 use crate::model::{MILLISECOND, ProcessId, SECOND, Time};
 
 /// Longest run in microseconds, about a year, which leaves room to add to its times.
-const MAX_DURATION: i64 = 32_000_000 * SECOND as i64;
+const MAX_DURATION_MICROS: i64 = 32_000_000 * SECOND as i64;
 
 /// Reason why a record is not opened.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
@@ -33,43 +33,43 @@ pub enum RecordedError {
 /// Run as a form states it. Events of one process stand in their order; those of different processes need not.
 #[derive(Clone, Debug, Default)]
 pub struct RunBuilder {
-    /// The run so far. [`RunBuilder::arranged`] gives it its order, its lanes and its virtual times.
+    /// The run so far. [`RunBuilder::build`] gives it its order, its lanes and its virtual times.
     pub run: RecordedRun,
     /// Processes by name.
-    pub(crate) names: BTreeMap<String, u16>,
+    pub(crate) process_ids: BTreeMap<String, u16>,
 }
 
 impl RunBuilder {
     /// Builder that begins with what a run has.
-    pub(super) fn of(run: RecordedRun) -> RunBuilder {
+    pub(super) fn from_run(run: RecordedRun) -> RunBuilder {
         let names = (0..).zip(&run.processes).map(|(number, process)| (process.name.clone(), number)).collect();
-        RunBuilder { run, names }
+        RunBuilder { run, process_ids: names }
     }
 
     /// Process with this name, made if there is none.
-    pub fn process(&mut self, name: &str) -> ProcessId {
-        if let Some(&known) = self.names.get(name) {
+    pub fn intern_process(&mut self, name: &str) -> ProcessId {
+        if let Some(&known) = self.process_ids.get(name) {
             return ProcessId(known);
         }
         // More than the limit are refused in the end; until then they only need to be told apart.
         let number = u16::try_from(self.run.processes.len()).unwrap_or(u16::MAX);
-        self.names.insert(name.to_owned(), number);
+        self.process_ids.insert(name.to_owned(), number);
         self.run.processes.push(RecordedProcess { name: name.to_owned(), role: String::new() });
         ProcessId(number)
     }
 
-    pub fn known_process(&self, name: &str) -> Option<ProcessId> {
-        self.names.get(name).copied().map(ProcessId)
+    pub fn find_process(&self, name: &str) -> Option<ProcessId> {
+        self.process_ids.get(name).copied().map(ProcessId)
     }
 
     /// Adds an event at the end of its process's lane, and returns its number.
-    pub fn event(&mut self, event: RecordedEvent) -> u32 {
+    pub fn add_event(&mut self, event: RecordedEvent) -> u32 {
         self.run.events.push(event);
         self.run.events.len() as u32 - 1
     }
 
     /// Adds a message from one event to others of one process.
-    pub fn message(&mut self, message: RecordedMessage) -> u32 {
+    pub fn add_message(&mut self, message: RecordedMessage) -> u32 {
         let number = self.run.messages.len() as u32;
         if let Some(event) = message.sent.and_then(|event| self.run.events.get_mut(event as usize)) {
             event.sends.push(number);
@@ -83,12 +83,12 @@ impl RunBuilder {
         number
     }
 
-    pub fn remark(&mut self, line: u32, event: Option<u32>, text: String) {
+    pub fn add_remark(&mut self, line: u32, event: Option<u32>, text: String) {
         self.run.remarks.push(Remark { line, text, event, is_mistake: false });
     }
 
     /// Puts the events in order. `strict`: a receipt before its sending is a mistake of the person who typed it.
-    pub fn arranged(mut self, strict: bool) -> Result<RecordedRun, RecordedError> {
+    pub fn build(mut self, strict: bool) -> Result<RecordedRun, RecordedError> {
         if self.run.events.len() > MAX_EVENTS {
             return Err(RecordedError::ManyEvents { given: self.run.events.len() });
         }
@@ -96,30 +96,30 @@ impl RunBuilder {
             return Err(RecordedError::ManyProcesses { given: self.run.processes.len() });
         }
         let mut lanes = vec![Vec::new(); self.run.processes.len()];
-        for (event, known) in (0..).zip(&self.run.events) {
-            lanes[known.process.index()].push(event);
+        for (event, recorded) in (0..).zip(&self.run.events) {
+            lanes[recorded.process.index()].push(event);
         }
         let timed = self.is_timed();
-        let order = self.sorted(&lanes, timed, strict);
-        self.compare_clocks();
-        Ok(self.renumbered(&order, timed))
+        let order = self.sort_causally(&lanes, timed, strict);
+        self.report_clock_skew();
+        Ok(self.into_run(&order, timed))
     }
 
     /// Whether every event has a time, and all of them fit into one run.
     fn is_timed(&self) -> bool {
         let times = || self.run.events.iter().filter_map(|event| event.time);
         let (Some(first), Some(last)) = (times().min(), times().max()) else { return false };
-        times().count() == self.run.events.len() && last.saturating_sub(first) <= MAX_DURATION
+        times().count() == self.run.events.len() && last.saturating_sub(first) <= MAX_DURATION_MICROS
     }
 
     /// Events in the order of the run. Sets their places.
-    fn sorted(&mut self, lanes: &[Vec<u32>], timed: bool, strict: bool) -> Vec<u32> {
+    fn sort_causally(&mut self, lanes: &[Vec<u32>], timed: bool, strict: bool) -> Vec<u32> {
         let mut order = Vec::with_capacity(self.run.events.len());
         // How many events of each lane are in order.
         let mut done = vec![0usize; lanes.len()];
         let mut is_done = vec![false; self.run.events.len()];
         let mut ready = BinaryHeap::new();
-        let waits = |builder: &RunBuilder, is_done: &[bool], event: u32| {
+        let count_awaited = |builder: &RunBuilder, is_done: &[bool], event: u32| {
             let receives = &builder.run.events[event as usize].receives;
             let sent = receives.iter().filter_map(|message| builder.run.messages[*message as usize].sent);
             sent.filter(|sent| !is_done[*sent as usize]).count()
@@ -128,17 +128,17 @@ impl RunBuilder {
         let enqueue_next =
             |builder: &mut RunBuilder, ready: &mut BinaryHeap<_>, done: &[usize], is_done: &[bool], lane: usize| {
                 let Some(&event) = lanes[lane].get(done[lane]) else { return };
-                if waits(builder, is_done, event) > 0 {
+                if count_awaited(builder, is_done, event) > 0 {
                     return;
                 }
-                let place = |event: u32| builder.run.events[event as usize].place;
-                let before = done[lane].checked_sub(1).map_or(0, |before| place(lanes[lane][before]));
-                let known = &builder.run.events[event as usize];
-                let sent = known.receives.iter().filter_map(|message| builder.run.messages[*message as usize].sent);
-                let sent = sent.map(place).max().unwrap_or(0);
-                let at = (before + 1 + known.gap).max(sent + 1);
-                let key = if timed { known.time.unwrap_or(0) } else { i64::from(at) };
-                builder.run.events[event as usize].place = at;
+                let column_of = |event: u32| builder.run.events[event as usize].place;
+                let before = done[lane].checked_sub(1).map_or(0, |before| column_of(lanes[lane][before]));
+                let recorded = &builder.run.events[event as usize];
+                let sent = recorded.receives.iter().filter_map(|message| builder.run.messages[*message as usize].sent);
+                let sent = sent.map(column_of).max().unwrap_or(0);
+                let column = (before + 1 + recorded.gap).max(sent + 1);
+                let key = if timed { recorded.time.unwrap_or(0) } else { i64::from(column) };
+                builder.run.events[event as usize].place = column;
                 ready.push(Reverse((key, lane, event)));
             };
         for lane in 0..lanes.len() {
@@ -146,7 +146,7 @@ impl RunBuilder {
         }
         while order.len() < self.run.events.len() {
             let Some(Reverse((_, lane, event))) = ready.pop() else {
-                let lane = self.break_circle(lanes, &done, &is_done, strict);
+                let lane = self.break_cycle(lanes, &done, &is_done, strict);
                 enqueue_next(self, &mut ready, &done, &is_done, lane);
                 continue;
             };
@@ -179,44 +179,44 @@ impl RunBuilder {
     }
 
     /// Takes out one receipt of a circle of events that would all have to precede each other, and returns the lane that can go on.
-    fn break_circle(&mut self, lanes: &[Vec<u32>], done: &[usize], is_done: &[bool], strict: bool) -> usize {
-        let first = |lane: usize| lanes[lane].get(done[lane]).copied();
-        let blocking = |event: u32| {
+    fn break_cycle(&mut self, lanes: &[Vec<u32>], done: &[usize], is_done: &[bool], strict: bool) -> usize {
+        let next_event = |lane: usize| lanes[lane].get(done[lane]).copied();
+        let awaited_message = |event: u32| {
             let receives = self.run.events[event as usize].receives.iter();
             let missing =
                 |message: &&u32| self.run.messages[**message as usize].sent.is_some_and(|sent| !is_done[sent as usize]);
             receives.copied().find(|message| missing(&message))
         };
         // Each first event waits for a sending in some lane, whose first event waits too: so the way back ends in a circle.
-        let mut lane = (0..lanes.len()).find(|lane| first(*lane).is_some()).unwrap_or(0);
-        let mut way: Vec<(usize, u32, u32)> = Vec::new();
-        while let Some(event) = first(lane) {
-            if let Some(start) = way.iter().position(|(known, ..)| *known == lane) {
-                way.drain(..start);
+        let mut lane = (0..lanes.len()).find(|lane| next_event(*lane).is_some()).unwrap_or(0);
+        let mut cycle: Vec<(usize, u32, u32)> = Vec::new();
+        while let Some(event) = next_event(lane) {
+            if let Some(start) = cycle.iter().position(|(known, ..)| *known == lane) {
+                cycle.drain(..start);
                 break;
             }
-            let Some(message) = blocking(event) else { break };
-            way.push((lane, event, message));
+            let Some(message) = awaited_message(event) else { break };
+            cycle.push((lane, event, message));
             let Some(sent) = self.run.messages[message as usize].sent else { break };
             lane = self.run.events[sent as usize].process.index();
         }
         // What was written last closes the circle.
         let line = |message: u32| self.run.messages[message as usize].line;
-        let last = (0..way.len()).max_by_key(|place| line(way[*place].2)).unwrap_or(0);
-        way.rotate_left(last);
-        let Some(&(lane, event, message)) = way.first() else { return lane };
+        let last = (0..cycle.len()).max_by_key(|index| line(cycle[*index].2)).unwrap_or(0);
+        cycle.rotate_left(last);
+        let Some(&(lane, event, message)) = cycle.first() else { return lane };
         let sent = self.run.messages[message as usize].sent.unwrap_or(event);
         // From the receipt on, in the order in which things happened.
         let mut path = vec![event];
-        for (_, received, message) in way.iter().skip(1).rev() {
+        for (_, received, message) in cycle.iter().skip(1).rev() {
             path.extend(self.run.messages[*message as usize].sent);
             path.push(*received);
         }
         path.push(sent);
         path.dedup();
         let text = if strict {
-            let names: Vec<String> = path.iter().map(|event| self.label(lanes, *event)).collect();
-            let (from, to) = (self.label(lanes, sent), self.label(lanes, event));
+            let names: Vec<String> = path.iter().map(|event| self.event_label(lanes, *event)).collect();
+            let (from, to) = (self.event_label(lanes, sent), self.event_label(lanes, event));
             format!("{from} cannot send to {to}: {to} happened before it ({}).", names.join(" → "))
         } else {
             let known = &self.run.events[event as usize];
@@ -235,44 +235,44 @@ impl RunBuilder {
         lane
     }
 
-    fn label(&self, lanes: &[Vec<u32>], event: u32) -> String {
-        let known = &self.run.events[event as usize];
-        if !known.name.is_empty() {
-            return known.name.to_string();
+    fn event_label(&self, lanes: &[Vec<u32>], event: u32) -> String {
+        let recorded = &self.run.events[event as usize];
+        if !recorded.name.is_empty() {
+            return recorded.name.to_string();
         }
-        let lane = &lanes[known.process.index()];
-        let place = lane.iter().position(|other| *other == event).unwrap_or(0);
-        format!("{}.{}", self.run.processes[known.process.index()].name, place + 1)
+        let lane = &lanes[recorded.process.index()];
+        let index = lane.iter().position(|other| *other == event).unwrap_or(0);
+        format!("{}.{}", self.run.processes[recorded.process.index()].name, index + 1)
     }
 
     /// Remarks where a receipt is earlier than its sending, by the clocks of the two: once for each pair of processes, with the largest
     /// difference.
-    fn compare_clocks(&mut self) {
+    fn report_clock_skew(&mut self) {
         let mut worst: BTreeMap<(ProcessId, ProcessId), (i64, u32, u32)> = BTreeMap::new();
         for message in &self.run.messages {
             let Some(sent) = message.sent else { continue };
             for &received in &message.received {
                 let (from, to) = (&self.run.events[sent as usize], &self.run.events[received as usize]);
                 let (Some(left), Some(arrived)) = (from.time, to.time) else { continue };
-                let early = left.saturating_sub(arrived);
-                let known = worst.get(&(from.process, to.process)).map_or(0, |known| known.0);
-                if early > known {
-                    worst.insert((from.process, to.process), (early, sent, received));
+                let skew = left.saturating_sub(arrived);
+                let max_skew = worst.get(&(from.process, to.process)).map_or(0, |max_skew| max_skew.0);
+                if skew > max_skew {
+                    worst.insert((from.process, to.process), (skew, sent, received));
                 }
             }
         }
         let origin = self.run.events.iter().filter_map(|event| event.time).min().unwrap_or(0);
-        for &(early, sent, received) in worst.values() {
+        for &(skew, sent, received) in worst.values() {
             let (from, to) = (&self.run.events[sent as usize], &self.run.events[received as usize]);
             let name = |event: &RecordedEvent| self.run.processes[event.process.index()].name.as_str();
-            let time = |event: &RecordedEvent| duration(event.time.unwrap_or(0).saturating_sub(origin));
+            let time = |event: &RecordedEvent| format_duration(event.time.unwrap_or(0).saturating_sub(origin));
             let text = format!(
                 "{} receives at {} what {} sends at {}. Their clocks differ by {} or more.",
                 name(to),
                 time(to),
                 name(from),
                 time(from),
-                duration(early)
+                format_duration(skew)
             );
             let line = to.line;
             self.run.remarks.push(Remark { line, text, event: None, is_mistake: false });
@@ -280,43 +280,43 @@ impl RunBuilder {
     }
 
     /// The run with its events in this order.
-    fn renumbered(mut self, order: &[u32], timed: bool) -> RecordedRun {
-        let mut places = vec![0u32; order.len()];
+    fn into_run(mut self, order: &[u32], timed: bool) -> RecordedRun {
+        let mut new_indices = vec![0u32; order.len()];
         for (new, old) in (0..).zip(order) {
-            places[*old as usize] = new;
+            new_indices[*old as usize] = new;
         }
-        let place = |event: &mut u32| *event = places[*event as usize];
+        let renumber = |event: &mut u32| *event = new_indices[*event as usize];
         let mut old = std::mem::take(&mut self.run.events);
         let events: Vec<RecordedEvent> = order.iter().map(|event| std::mem::take(&mut old[*event as usize])).collect();
         for message in &mut self.run.messages {
-            message.sent.iter_mut().chain(&mut message.received).chain(&mut message.contradiction).for_each(place);
+            message.sent.iter_mut().chain(&mut message.received).chain(&mut message.contradiction).for_each(renumber);
             message.received.sort_unstable();
         }
-        self.run.notes.iter_mut().flat_map(|note| &mut note.events).for_each(place);
-        self.run.remarks.iter_mut().filter_map(|remark| remark.event.as_mut()).for_each(place);
+        self.run.notes.iter_mut().flat_map(|note| &mut note.events).for_each(renumber);
+        self.run.remarks.iter_mut().filter_map(|remark| remark.event.as_mut()).for_each(renumber);
         self.run.remarks.sort_by_key(|remark| remark.line);
         let mut lanes = vec![Vec::new(); self.run.processes.len()];
-        for (event, known) in (0..).zip(&events) {
-            lanes[known.process.index()].push(event);
+        for (event, recorded) in (0..).zip(&events) {
+            lanes[recorded.process.index()].push(event);
         }
         let origin = events.iter().filter_map(|event| event.time).min().unwrap_or(0);
-        let mut at: Vec<Time> = Vec::with_capacity(events.len());
+        let mut virtual_times: Vec<Time> = Vec::with_capacity(events.len());
         for event in &events {
-            at.push(match event.time.filter(|_| timed) {
+            virtual_times.push(match event.time.filter(|_| timed) {
                 Some(time) => {
                     // Two events never happen at once, and never in the moment of the start.
-                    let next = at.last().map_or(1, |last| last.0 + 1);
+                    let next = virtual_times.last().map_or(1, |last| last.0 + 1);
                     Time(time.saturating_sub(origin).unsigned_abs().max(next))
                 }
                 None => Time(u64::from(event.place) * MILLISECOND + u64::from(event.process.0)),
             });
         }
-        RecordedRun { events, timed, lanes, at, ..self.run }
+        RecordedRun { events, timed, lanes, virtual_times, ..self.run }
     }
 }
 
 /// A duration as people write it: 3 ms, 10.002 s.
-pub(super) fn duration(micros: i64) -> String {
+pub(super) fn format_duration(micros: i64) -> String {
     let (sign, micros) = (if micros < 0 { "-" } else { "" }, micros.unsigned_abs());
     let (unit, name) = match micros {
         0..MILLISECOND => (1, "µs"),

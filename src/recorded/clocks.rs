@@ -10,28 +10,30 @@ use super::run::{MAX_PROCESSES, RecordedMessage, StatedClock};
 use crate::model::ProcessId;
 
 /// Entries of a clock, by process.
-type Entries = Vec<(u16, u64)>;
+type ClockEntries = Vec<(u16, u64)>;
 
-fn entry(clock: &Entries, process: u16) -> Option<u64> {
-    clock.binary_search_by_key(&process, |(process, _)| *process).ok().map(|place| clock[place].1)
+fn entry(clock: &ClockEntries, process: u16) -> Option<u64> {
+    clock.binary_search_by_key(&process, |(process, _)| *process).ok().map(|index| clock[index].1)
 }
 
 /// Joins the events by their vector clocks. Remarks on clocks that go back, or count events that the log does not have.
-pub fn join_by_clocks(builder: &mut RunBuilder) {
+pub fn infer_messages(builder: &mut RunBuilder) {
     let count = builder.run.processes.len();
     if count > MAX_PROCESSES {
         return;
     }
     // Events of each process by their own entry, ascending.
-    let mut own: Vec<Vec<(u64, u32)>> = vec![Vec::new(); count];
-    let clocks: Vec<Entries> = builder.run.events.iter().map(|event| entries(event.details.as_deref())).collect();
+    let mut lanes: Vec<Vec<(u64, u32)>> = vec![Vec::new(); count];
+    let clocks: Vec<ClockEntries> =
+        builder.run.events.iter().map(|event| clock_entries(event.details.as_deref())).collect();
     let mut remarks = Vec::new();
     for (number, event) in (0u32..).zip(&builder.run.events) {
         let value = entry(&clocks[number as usize], event.process.0).unwrap_or(0);
-        let lane = &mut own[event.process.index()];
-        if let Some((last, _)) = lane.last().filter(|(last, _)| *last >= value) {
+        let lane = &mut lanes[event.process.index()];
+        if let Some((last_event_up_to, _)) = lane.last().filter(|(last_event_up_to, _)| *last_event_up_to >= value) {
             let name = &builder.run.processes[event.process.index()].name;
-            let text = format!("the clock of {name} does not go on: its own entry is {value} after {last}.");
+            let text =
+                format!("the clock of {name} does not go on: its own entry is {value} after {last_event_up_to}.");
             remarks.push((event.line, number, text));
             continue;
         }
@@ -42,25 +44,25 @@ pub fn join_by_clocks(builder: &mut RunBuilder) {
     let mut missing: BTreeMap<u16, (u32, u32, u64, u64)> = BTreeMap::new();
     for (number, event) in (0u32..).zip(&builder.run.events) {
         let me = event.process.index();
-        let news: Vec<(u16, u64)> = clocks[number as usize]
+        let grown_entries: Vec<(u16, u64)> = clocks[number as usize]
             .iter()
             .copied()
             .filter(|(process, value)| usize::from(*process) != me && *value > known[me][usize::from(*process)])
             .collect();
-        let last = |process: u16, value: u64| {
-            let lane = &own[usize::from(process)];
+        let last_event_up_to = |process: u16, value: u64| {
+            let lane = &lanes[usize::from(process)];
             lane[..lane.partition_point(|(entry, _)| *entry <= value)].last().copied()
         };
-        let follows = |process: u16, value: u64| {
-            news.iter().filter(|(other, _)| *other != process).any(|(other, theirs)| {
-                let cause = last(*other, *theirs);
+        let is_implied = |process: u16, value: u64| {
+            grown_entries.iter().filter(|(other, _)| *other != process).any(|(other, theirs)| {
+                let cause = last_event_up_to(*other, *theirs);
                 cause.is_some_and(|(_, cause)| {
                     entry(&clocks[cause as usize], process).is_some_and(|knows| knows >= value)
                 })
             })
         };
-        for &(process, value) in &news {
-            match last(process, value) {
+        for &(process, value) in &grown_entries {
+            match last_event_up_to(process, value) {
                 Some((entry, _)) if entry < value => {
                     missing.entry(process).or_insert((event.line, number, value, entry));
                 }
@@ -69,7 +71,7 @@ pub fn join_by_clocks(builder: &mut RunBuilder) {
                 }
                 Some(_) => {}
             }
-            if let Some((_, cause)) = last(process, value).filter(|_| !follows(process, value)) {
+            if let Some((_, cause)) = last_event_up_to(process, value).filter(|_| !is_implied(process, value)) {
                 messages.push((cause, number));
             }
         }
@@ -86,24 +88,25 @@ pub fn join_by_clocks(builder: &mut RunBuilder) {
         remarks.push((line, event, text));
     }
     for (line, event, text) in remarks {
-        builder.remark(line, Some(event), text);
+        builder.add_remark(line, Some(event), text);
     }
     for (sent, received) in messages {
         let (from, to) = (builder.run.events[sent as usize].process, builder.run.events[received as usize].process);
         let line = builder.run.events[received as usize].line;
         let ends =
             RecordedMessage { sent: Some(sent), from: Some(from), to: Some(to), line, ..RecordedMessage::default() };
-        builder.message(RecordedMessage { received: vec![received], ..ends });
+        builder.add_message(RecordedMessage { received: vec![received], ..ends });
     }
 }
 
-fn entries(details: Option<&super::run::EventDetails>) -> Entries {
+fn clock_entries(details: Option<&super::run::EventDetails>) -> ClockEntries {
     match details.and_then(|details| details.clock.as_ref()) {
         Some(StatedClock::Vector(entries)) => {
-            let mut entries: Entries = entries.iter().map(|(ProcessId(process), value)| (*process, *value)).collect();
+            let mut entries: ClockEntries =
+                entries.iter().map(|(ProcessId(process), value)| (*process, *value)).collect();
             entries.sort_unstable();
             entries
         }
-        _ => Entries::new(),
+        _ => ClockEntries::new(),
     }
 }

@@ -7,30 +7,30 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::decompress_to_vec_with_limit;
 
-use super::text::MAX_TEXT;
+use super::text::MAX_DRAWING_BYTES;
 use crate::model::digest_of;
 
-const MARK: &str = "orrery ";
+const SOURCE_PREFIX: &str = "orrery ";
 const BEST_COMPRESSION: u8 = 10;
 
 /// Adds the code of `text` as a last line, after this sign of a comment.
-pub fn packed(mut lines: String, comment: &str, text: &str) -> String {
+pub fn embed_source(mut lines: String, comment_prefix: &str, text: &str) -> String {
     let code = URL_SAFE_NO_PAD.encode(compress_to_vec(text.as_bytes(), BEST_COMPRESSION));
-    lines.push_str(&format!("{comment} {MARK}{:08x} {code}\n", checksum(&lines)));
+    lines.push_str(&format!("{comment_prefix} {SOURCE_PREFIX}{:08x} {code}\n", checksum(&lines)));
     lines
 }
 
 /// Text in the code of a diagram that nobody has changed since.
-pub fn unpacked(lines: &str) -> Option<String> {
-    let own = lines.lines().find(|line| line.contains(MARK))?;
-    let (_, code) = own.split_once(MARK)?;
+pub fn extract_source(lines: &str) -> Option<String> {
+    let source_line = lines.lines().find(|line| line.contains(SOURCE_PREFIX))?;
+    let (_, code) = source_line.split_once(SOURCE_PREFIX)?;
     let (sum, code) = code.trim().split_once(' ')?;
-    let others: String = lines.lines().filter(|line| *line != own).flat_map(|line| [line, "\n"]).collect();
+    let others: String = lines.lines().filter(|line| *line != source_line).flat_map(|line| [line, "\n"]).collect();
     if u32::from_str_radix(sum, 16).ok()? != checksum(&others) {
         return None;
     }
     let packed = URL_SAFE_NO_PAD.decode(code.trim()).ok()?;
-    String::from_utf8(decompress_to_vec_with_limit(&packed, MAX_TEXT).ok()?).ok()
+    String::from_utf8(decompress_to_vec_with_limit(&packed, MAX_DRAWING_BYTES).ok()?).ok()
 }
 
 /// Checksum of what is seen: blanks at the ends of lines, and empty lines, do not count.

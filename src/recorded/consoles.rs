@@ -2,101 +2,105 @@
 
 use serde_json::Value;
 
-use super::source::{one_line, words};
+use super::source::{one_line, value_text};
 use super::span_forms::{
-    Fields, RequestSpan, SpanKind, attributes, failure, hexadecimal, items, of_service, pairs, text, whole,
+    Fields, RequestSpan, SpanKind, array_field, attributes, hex_id, integer_field, key_value_pairs, span_for_service,
+    status_error, string_field,
 };
 use crate::model::parse_timestamp;
 
 /// Span of one of the consoles; `None` if the value is none.
-pub fn of_console(span: &Value) -> Option<RequestSpan> {
+pub fn parse_console_span(span: &Value) -> Option<RequestSpan> {
     match () {
-        () if span.get("context").is_some() => Some(of_python(span)),
-        () if span.get("SpanContext").is_some() => Some(of_go(span)),
-        () if span.get("traceId").is_some() && span.get("resource").is_some() => Some(of_javascript(span)),
+        () if span.get("context").is_some() => Some(parse_python_span(span)),
+        () if span.get("SpanContext").is_some() => Some(parse_go_span(span)),
+        () if span.get("traceId").is_some() && span.get("resource").is_some() => Some(parse_javascript_span(span)),
         () => None,
     }
 }
 
-fn date(of: &Value, name: &str) -> i64 {
-    parse_timestamp(&text(of, name)).map_or(0, |nanos| (nanos / 1_000) as i64)
+fn date_micros(object: &Value, name: &str) -> i64 {
+    parse_timestamp(&string_field(object, name)).map_or(0, |nanos| (nanos / 1_000) as i64)
 }
 
-fn of_python(span: &Value) -> RequestSpan {
-    let id = |of: &Value| {
-        let context = of.get("context").unwrap_or(of);
-        (hexadecimal(&text(context, "trace_id")), hexadecimal(&text(context, "span_id")))
+fn parse_python_span(span: &Value) -> RequestSpan {
+    let id = |object: &Value| {
+        let context = object.get("context").unwrap_or(object);
+        (hex_id(&string_field(context, "trace_id")), hex_id(&string_field(context, "span_id")))
     };
-    let event = |event: &Value| (date(event, "timestamp"), one_line(&text(event, "name")), attributes(event));
-    let own = id(span);
-    let parent = hexadecimal(&text(span, "parent_id"));
+    let event =
+        |event: &Value| (date_micros(event, "timestamp"), one_line(&string_field(event, "name")), attributes(event));
+    let span_id = id(span);
+    let parent = hex_id(&string_field(span, "parent_id"));
     RequestSpan {
-        name: one_line(&text(span, "name")),
-        kind: SpanKind::of(&text(span, "kind")),
-        parent: Some((own.0.clone(), parent)).filter(|(_, parent)| !parent.is_empty()),
-        id: own,
-        links: items(span, "links").map(id).collect(),
-        start: date(span, "start_time"),
-        end: date(span, "end_time"),
+        name: one_line(&string_field(span, "name")),
+        kind: SpanKind::parse(&string_field(span, "kind")),
+        parent: Some((span_id.0.clone(), parent)).filter(|(_, parent)| !parent.is_empty()),
+        id: span_id,
+        links: array_field(span, "links").map(id).collect(),
+        start: date_micros(span, "start_time"),
+        end: date_micros(span, "end_time"),
         fields: attributes(span),
-        events: items(span, "events").map(event).collect(),
-        error: failure(span.get("status")),
-        ..of_service(&span.get("resource").map(attributes).unwrap_or_default())
+        events: array_field(span, "events").map(event).collect(),
+        error: status_error(span.get("status")),
+        ..span_for_service(&span.get("resource").map(attributes).unwrap_or_default())
     }
 }
 
-fn of_go(span: &Value) -> RequestSpan {
-    let id = |of: &Value, name: &str| {
-        let context = of.get(name).unwrap_or(of);
-        (hexadecimal(&text(context, "TraceID")), hexadecimal(&text(context, "SpanID")))
+fn parse_go_span(span: &Value) -> RequestSpan {
+    let id = |object: &Value, name: &str| {
+        let context = object.get(name).unwrap_or(object);
+        (hex_id(&string_field(context, "TraceID")), hex_id(&string_field(context, "SpanID")))
     };
-    let event = |event: &Value| (date(event, "Time"), one_line(&text(event, "Name")), pairs(event, "Attributes"));
+    let event = |event: &Value| {
+        (date_micros(event, "Time"), one_line(&string_field(event, "Name")), key_value_pairs(event, "Attributes"))
+    };
     RequestSpan {
-        name: one_line(&text(span, "Name")),
-        kind: SpanKind::of(&span.get("SpanKind").map(words).unwrap_or_default()),
+        name: one_line(&string_field(span, "Name")),
+        kind: SpanKind::parse(&span.get("SpanKind").map(value_text).unwrap_or_default()),
         id: id(span, "SpanContext"),
         parent: Some(id(span, "Parent")).filter(|(_, parent)| !parent.is_empty()),
-        links: items(span, "Links").map(|link| id(link, "SpanContext")).collect(),
-        start: date(span, "StartTime"),
-        end: date(span, "EndTime"),
-        fields: pairs(span, "Attributes"),
-        events: items(span, "Events").map(event).collect(),
-        error: failure(span.get("Status")),
-        ..of_service(&pairs(span, "Resource"))
+        links: array_field(span, "Links").map(|link| id(link, "SpanContext")).collect(),
+        start: date_micros(span, "StartTime"),
+        end: date_micros(span, "EndTime"),
+        fields: key_value_pairs(span, "Attributes"),
+        events: array_field(span, "Events").map(event).collect(),
+        error: status_error(span.get("Status")),
+        ..span_for_service(&key_value_pairs(span, "Resource"))
     }
 }
 
 /// Its times are in microseconds, and its kinds are numbers that begin one lower than those of the protocol.
-fn of_javascript(span: &Value) -> RequestSpan {
-    let trace = hexadecimal(&text(span, "traceId"));
-    let context = |of: &Value| (hexadecimal(&text(of, "traceId")), hexadecimal(&text(of, "spanId")));
+fn parse_javascript_span(span: &Value) -> RequestSpan {
+    let trace = hex_id(&string_field(span, "traceId"));
+    let context = |object: &Value| (hex_id(&string_field(object, "traceId")), hex_id(&string_field(object, "spanId")));
     // Before version 2 it was a field of its own.
     let parent = match span.get("parentSpanContext").filter(|parent| parent.is_object()) {
         Some(parent) => context(parent).1,
-        None => hexadecimal(&text(span, "parentId")),
+        None => hex_id(&string_field(span, "parentId")),
     };
     let event = |event: &Value| {
-        let parts: Vec<i64> = items(event, "time").filter_map(Value::as_i64).collect();
+        let parts: Vec<i64> = array_field(event, "time").filter_map(Value::as_i64).collect();
         let time = if let [seconds, nanos] = parts[..] { seconds * 1_000_000 + nanos / 1_000 } else { 0 };
-        (time, one_line(&text(event, "name")), attributes(event))
+        (time, one_line(&string_field(event, "name")), attributes(event))
     };
-    let start = whole(span, "timestamp");
+    let start = integer_field(span, "timestamp");
     let fields: Fields = attributes(span);
     RequestSpan {
-        name: one_line(&text(span, "name")),
+        name: one_line(&string_field(span, "name")),
         kind: match span.get("kind").and_then(Value::as_i64) {
             Some(1 | 4) => SpanKind::Server,
             Some(2 | 3) => SpanKind::Client,
             _ => SpanKind::Other,
         },
-        id: (trace.clone(), hexadecimal(&text(span, "id"))),
+        id: (trace.clone(), hex_id(&string_field(span, "id"))),
         parent: Some((trace, parent)).filter(|(_, parent)| !parent.is_empty()),
-        links: items(span, "links").filter_map(|link| link.get("context")).map(context).collect(),
+        links: array_field(span, "links").filter_map(|link| link.get("context")).map(context).collect(),
         start,
-        end: start.saturating_add(whole(span, "duration")),
+        end: start.saturating_add(integer_field(span, "duration")),
         fields,
-        events: items(span, "events").map(event).collect(),
-        error: failure(span.get("status")),
-        ..of_service(&span.get("resource").map(attributes).unwrap_or_default())
+        events: array_field(span, "events").map(event).collect(),
+        error: status_error(span.get("status")),
+        ..span_for_service(&span.get("resource").map(attributes).unwrap_or_default())
     }
 }

@@ -2,25 +2,25 @@
 
 use super::arrange::RecordedError;
 use super::run::RecordedRun;
-use super::sequence::{Dialect, count_unread_lines, other_diagram};
-use super::text::{MAX_TEXT, read_text};
+use super::sequence::{Dialect, count_unread_lines, other_diagram_kind};
+use super::text::{MAX_DRAWING_BYTES, read_text};
 use crate::history;
 
 /// Refusal of a text that is none of the forms, which it names.
-pub const READABLE: &str = "no run is found in it; what can be read are files of Orrery, drawings as text, sequence diagrams of Mermaid and \
+pub const UNKNOWN_FORMAT_ERROR: &str = "no run is found in it; what can be read are files of Orrery, drawings as text, sequence diagrams of Mermaid and \
                      PlantUML, traces of OpenTelemetry, Jaeger and Zipkin, JSON lines, logs with vector clocks and Maelstrom's journal";
 
 /// Reads a text as a drawing, if it is one.
 pub fn read_drawing(text: &str) -> Result<RecordedRun, RecordedError> {
-    if let Some(what) = other_diagram(text) {
+    if let Some(what) = other_diagram_kind(text) {
         let refused = format!("this is {what}; of diagrams only sequence diagrams can be read");
         return Err(RecordedError::Form(refused));
     }
-    let begin = beginning(text);
-    let run = read_text(begin)?;
-    if is_drawing(&run, begin) {
+    let prefix = prefix_within_limit(text);
+    let run = read_text(prefix)?;
+    if is_drawing(&run, prefix) {
         // A text that is too long says so.
-        return if begin.len() < text.len() { read_text(text) } else { Ok(run) };
+        return if prefix.len() < text.len() { read_text(text) } else { Ok(run) };
     }
     if history::read(text, None).is_ok() {
         let refused = "it holds what clients asked and were answered, which “orrery history” judges";
@@ -28,36 +28,36 @@ pub fn read_drawing(text: &str) -> Result<RecordedRun, RecordedError> {
     }
     // A single line may be a link that is damaged.
     let is_line = text.trim().lines().count() <= 1;
-    Err(if is_line { RecordedError::Empty } else { RecordedError::Form(READABLE.to_owned()) })
+    Err(if is_line { RecordedError::Empty } else { RecordedError::Form(UNKNOWN_FORMAT_ERROR.to_owned()) })
 }
 
 /// Whether a text is a sequence diagram without a line that says so: more of it is understood as one than as a drawing.
 pub fn is_web_sequence(text: &str) -> bool {
-    if text.len() > MAX_TEXT {
+    if text.len() > MAX_DRAWING_BYTES {
         return false;
     }
     let Ok(run) = read_text(text) else { return false };
     // In a drawing these signs would begin the name of a lane.
-    let is_called = run.processes.iter().any(|process| process.name.starts_with(['+', '-', '*']));
-    let mistakes = mistakes(&run);
-    if mistakes == 0 && !is_called {
+    let has_activation = run.processes.iter().any(|process| process.name.starts_with(['+', '-', '*']));
+    let mistakes = count_bad_lines(&run);
+    if mistakes == 0 && !has_activation {
         return false;
     }
     count_unread_lines(text, Dialect::Web)
-        .is_some_and(|unread_lines| unread_lines < mistakes || (unread_lines == 0 && is_called))
+        .is_some_and(|unread_lines| unread_lines < mistakes || (unread_lines == 0 && has_activation))
 }
 
 /// As much of a text as can be a drawing, in whole lines.
-fn beginning(text: &str) -> &str {
-    if text.len() <= MAX_TEXT {
+fn prefix_within_limit(text: &str) -> &str {
+    if text.len() <= MAX_DRAWING_BYTES {
         return text;
     }
-    let end = text.as_bytes()[..MAX_TEXT].iter().rposition(|byte| *byte == b'\n').unwrap_or(0);
+    let end = text.as_bytes()[..MAX_DRAWING_BYTES].iter().rposition(|byte| *byte == b'\n').unwrap_or(0);
     &text[..end]
 }
 
 /// Number of lines that could not be read.
-fn mistakes(run: &RecordedRun) -> usize {
+fn count_bad_lines(run: &RecordedRun) -> usize {
     let mut lines: Vec<u32> = run.remarks.iter().filter(|remark| remark.is_mistake).map(|remark| remark.line).collect();
     lines.dedup();
     lines.len()
@@ -66,12 +66,13 @@ fn mistakes(run: &RecordedRun) -> usize {
 /// Whether somebody meant this text as a drawing: at least half of it is one, and it says more than names with values beside them.
 fn is_drawing(run: &RecordedRun, text: &str) -> bool {
     let lines = text.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with('#')).count();
-    if run.events.is_empty() || 2 * mistakes(run) > lines {
+    if run.events.is_empty() || 2 * count_bad_lines(run) > lines {
         return false;
     }
     let is_numbered =
         |name: &str| name.starts_with(char::is_alphabetic) && name.ends_with(|letter: char| letter.is_ascii_digit());
-    let marked = run.events.iter().filter(|event| !event.words.is_empty() || is_numbered(&event.name)).count();
-    let has_signs = !run.messages.is_empty() || !run.cuts.is_empty() || !run.notes.is_empty() || !run.spans.is_empty();
-    has_signs || !run.title.is_empty() || 2 * marked >= run.events.len()
+    let labelled_count = run.events.iter().filter(|event| !event.words.is_empty() || is_numbered(&event.name)).count();
+    let has_structure =
+        !run.messages.is_empty() || !run.cuts.is_empty() || !run.notes.is_empty() || !run.spans.is_empty();
+    has_structure || !run.title.is_empty() || 2 * labelled_count >= run.events.len()
 }

@@ -67,15 +67,15 @@ pub enum Edit {
 }
 
 /// Text of the drawing after a change. A change that makes no sense is refused with a sentence.
-pub fn edited(run: &RecordedRun, edit: &Edit) -> Result<String, String> {
+pub fn apply_edit(run: &RecordedRun, edit: &Edit) -> Result<String, String> {
     let mut builder =
-        RunBuilder::of(RecordedRun { remarks: Vec::new(), text: None, others: Vec::new(), ..run.clone() });
+        RunBuilder::from_run(RecordedRun { remarks: Vec::new(), text: None, others: Vec::new(), ..run.clone() });
     name_events(&mut builder, run);
     let title = builder.run.title.clone();
     apply(&mut builder, run, edit)?;
     let comments: Vec<&str> =
         run.text.iter().flat_map(|text| text.lines()).filter(|line| line.trim_start().starts_with('#')).collect();
-    let arranged = builder.arranged(true).map_err(|error| format!("{error}."))?;
+    let arranged = builder.build(true).map_err(|error| format!("{error}."))?;
     if let Some(mistake) = arranged.mistake() {
         return Err(mistake.text.clone());
     }
@@ -98,7 +98,7 @@ fn name_events(builder: &mut RunBuilder, run: &RecordedRun) {
     for process in ProcessId::all(run.processes.len() as u16) {
         for event in run.lane(process) {
             if builder.run.events[*event as usize].name.is_empty() {
-                let name = free_name(&mut taken);
+                let name = take_free_name(&mut taken);
                 builder.run.events[*event as usize].name = name.into();
             }
         }
@@ -106,7 +106,7 @@ fn name_events(builder: &mut RunBuilder, run: &RecordedRun) {
 }
 
 /// First free letter, then letters with numbers.
-fn free_name(taken: &mut BTreeSet<String>) -> String {
+fn take_free_name(taken: &mut BTreeSet<String>) -> String {
     let names = (0u32..).flat_map(|round| {
         ('a'..='z').map(move |letter| if round == 0 { letter.to_string() } else { format!("{letter}{round}") })
     });
@@ -120,16 +120,16 @@ fn apply(builder: &mut RunBuilder, run: &RecordedRun, edit: &Edit) -> Result<(),
     match edit {
         Edit::AddProcess => {
             let letters = (0..).map(|number| ProcessId(number).letter());
-            let name = letters.into_iter().find(|name| !builder.names.contains_key(name)).unwrap_or_default();
-            builder.process(&name);
+            let name = letters.into_iter().find(|name| !builder.process_ids.contains_key(name)).unwrap_or_default();
+            builder.intern_process(&name);
         }
         Edit::AddEvent { process, after } => {
-            insert(builder, run, *process, *after)?;
+            insert_event(builder, run, *process, *after)?;
         }
         Edit::Connect { from, to } => {
-            let known =
+            let process_of =
                 |event: u32| builder.run.events.get(event as usize).map(|event| event.process).ok_or_else(missing);
-            let (sender, receiver) = (known(*from)?, known(*to)?);
+            let (sender, receiver) = (process_of(*from)?, process_of(*to)?);
             connect(builder, (*from, sender), (Some(*to), receiver))?;
         }
         Edit::Send { from, to, after } => {
@@ -137,7 +137,7 @@ fn apply(builder: &mut RunBuilder, run: &RecordedRun, edit: &Edit) -> Result<(),
             if sender == *to {
                 return Err("A message goes to another process.".to_owned());
             }
-            let new = insert(builder, run, *to, *after)?;
+            let new = insert_event(builder, run, *to, *after)?;
             // The new event may stand before the sender in the list.
             let from = if *from >= new { from + 1 } else { *from };
             connect(builder, (from, sender), (Some(new), *to))?;
@@ -154,13 +154,13 @@ fn apply(builder: &mut RunBuilder, run: &RecordedRun, edit: &Edit) -> Result<(),
         }
         Edit::Rename { process, name } => {
             let name = name.trim();
-            if name.is_empty() || builder.names.get(name).is_some_and(|known| *known != process.0) {
+            if name.is_empty() || builder.process_ids.get(name).is_some_and(|process_of| *process_of != process.0) {
                 return Err(format!("“{name}” cannot be its name: it is empty, or another process has it."));
             }
             builder.run.processes.get_mut(process.index()).ok_or_else(missing)?.name = name.to_owned();
         }
-        Edit::RemoveEvent(event) => remove(builder, run, *event)?,
-        Edit::RemoveMessage(message) => disconnect(builder, *message),
+        Edit::RemoveEvent(event) => remove_event(builder, run, *event)?,
+        Edit::RemoveMessage(message) => remove_message(builder, *message),
         Edit::Shift { event, right } => {
             let gap = &mut builder.run.events.get_mut(*event as usize).ok_or_else(missing)?.gap;
             *gap = if *right { *gap + 1 } else { gap.checked_sub(1).ok_or("There is no free place before it.")? };
@@ -183,21 +183,21 @@ fn apply(builder: &mut RunBuilder, run: &RecordedRun, edit: &Edit) -> Result<(),
 }
 
 /// Inserts an event into a lane, and returns its number. Numbers from there on grow by 1.
-fn insert(builder: &mut RunBuilder, run: &RecordedRun, process: ProcessId, after: u32) -> Result<u32, String> {
+fn insert_event(builder: &mut RunBuilder, run: &RecordedRun, process: ProcessId, after: u32) -> Result<u32, String> {
     if process.index() >= builder.run.processes.len() {
         return Err("There is no such process.".to_owned());
     }
     let lane = run.lane(process);
-    let place = match lane.get(after as usize) {
+    let index = match lane.get(after as usize) {
         Some(next) => *next,
         None => builder.run.events.len() as u32,
     };
     let mut taken: BTreeSet<String> = builder.run.events.iter().map(|event| event.name.to_string()).collect();
     taken.extend(builder.run.processes.iter().map(|process| process.name.clone()));
-    let event = RecordedEvent { process, name: free_name(&mut taken).into(), ..RecordedEvent::default() };
+    let event = RecordedEvent { process, name: take_free_name(&mut taken).into(), ..RecordedEvent::default() };
     let time = event_time(builder, lane, after);
-    renumber(builder, |event| if event >= place { Some(event + 1) } else { Some(event) });
-    builder.run.events.insert(place as usize, RecordedEvent { time, ..event });
+    renumber(builder, |event| if event >= index { Some(event + 1) } else { Some(event) });
+    builder.run.events.insert(index as usize, RecordedEvent { time, ..event });
     for span in builder.run.spans.iter_mut().filter(|span| span.process == process) {
         span.from += u32::from(span.from > after);
         span.to = span.to.map(|to| to + u32::from(to > after));
@@ -207,12 +207,12 @@ fn insert(builder: &mut RunBuilder, run: &RecordedRun, process: ProcessId, after
             *inside += 1;
         }
     }
-    Ok(place)
+    Ok(index)
 }
 
 /// Time between the neighbours of a new event, where events have times.
 fn event_time(builder: &RunBuilder, lane: &[u32], after: u32) -> Option<i64> {
-    let time = |place: Option<u32>| builder.run.events.get(*lane.get(place? as usize)? as usize)?.time;
+    let time = |index: Option<u32>| builder.run.events.get(*lane.get(index? as usize)? as usize)?.time;
     match (time(after.checked_sub(1)), time(Some(after))) {
         (Some(before), Some(next)) => Some(i64::midpoint(before, next)),
         (Some(before), None) => Some(before + 1_000),
@@ -230,7 +230,7 @@ fn connect(
         return Err("A message goes to another process.".to_owned());
     }
     let (lost, received) = (received.is_none(), received.into_iter().collect());
-    builder.message(RecordedMessage {
+    builder.add_message(RecordedMessage {
         sent: Some(sent),
         from: Some(from),
         to: Some(to),
@@ -244,7 +244,7 @@ fn connect(
 }
 
 /// Takes a message out of its events. Its number stays, so that others keep theirs.
-fn disconnect(builder: &mut RunBuilder, message: u32) {
+fn remove_message(builder: &mut RunBuilder, message: u32) {
     for event in &mut builder.run.events {
         event.sends.retain(|other| *other != message);
         event.receives.retain(|other| *other != message);
@@ -262,25 +262,25 @@ fn disconnect(builder: &mut RunBuilder, message: u32) {
     }
 }
 
-fn remove(builder: &mut RunBuilder, run: &RecordedRun, event: u32) -> Result<(), String> {
-    let known = run.event(event).ok_or("It is gone from the drawing.")?;
-    let mut messages: Vec<u32> = known.sends.iter().chain(&known.receives).copied().collect();
+fn remove_event(builder: &mut RunBuilder, run: &RecordedRun, event: u32) -> Result<(), String> {
+    let removed = run.event(event).ok_or("It is gone from the drawing.")?;
+    let mut messages: Vec<u32> = removed.sends.iter().chain(&removed.receives).copied().collect();
     messages.sort_unstable_by(|a, b| b.cmp(a));
     messages.dedup();
-    messages.into_iter().for_each(|message| disconnect(builder, message));
-    let place = run.lane(known.process).partition_point(|other| *other < event) as u32;
+    messages.into_iter().for_each(|message| remove_message(builder, message));
+    let index_in_lane = run.lane(removed.process).partition_point(|other| *other < event) as u32;
     builder.run.events.remove(event as usize);
     renumber(builder, |other| match other.cmp(&event) {
         std::cmp::Ordering::Less => Some(other),
         std::cmp::Ordering::Equal => None,
         std::cmp::Ordering::Greater => Some(other - 1),
     });
-    for span in builder.run.spans.iter_mut().filter(|span| span.process == known.process) {
-        span.from -= u32::from(span.from > place);
-        span.to = span.to.map(|to| to - u32::from(to > place));
+    for span in builder.run.spans.iter_mut().filter(|span| span.process == removed.process) {
+        span.from -= u32::from(span.from > index_in_lane);
+        span.to = span.to.map(|to| to - u32::from(to > index_in_lane));
     }
     for cut in &mut builder.run.cuts {
-        if let Some(inside) = cut.inside.get_mut(known.process.index()).filter(|inside| **inside > place) {
+        if let Some(inside) = cut.inside.get_mut(removed.process.index()).filter(|inside| **inside > index_in_lane) {
             *inside -= 1;
         }
     }
@@ -288,12 +288,12 @@ fn remove(builder: &mut RunBuilder, run: &RecordedRun, event: u32) -> Result<(),
 }
 
 /// Gives events other numbers in all that names them; `None` takes them out.
-fn renumber(builder: &mut RunBuilder, new: impl Fn(u32) -> Option<u32>) {
+fn renumber(builder: &mut RunBuilder, new_number: impl Fn(u32) -> Option<u32>) {
     for message in &mut builder.run.messages {
-        message.sent = message.sent.and_then(&new);
-        message.received = message.received.iter().filter_map(|event| new(*event)).collect();
+        message.sent = message.sent.and_then(&new_number);
+        message.received = message.received.iter().filter_map(|event| new_number(*event)).collect();
     }
     for note in &mut builder.run.notes {
-        note.events = note.events.iter().filter_map(|event| new(*event)).collect();
+        note.events = note.events.iter().filter_map(|event| new_number(*event)).collect();
     }
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::objects::Objects;
+use super::objects::JsonObjects;
 
 /// By which name each field goes in a file.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -11,7 +11,7 @@ pub struct FieldNames {
 }
 
 /// Other names of the fields, in the order of [`FieldNames::ALL`].
-const OTHERS: [&[&str]; FieldNames::ALL.len()] = [
+const SYNONYMS: [&[&str]; FieldNames::ALL.len()] = [
     &["host", "node", "service", "actor", "pid", "server", "instance", "thread"],
     &["msg", "message", "action", "name", "what", "text", "MESSAGE", "@m", "@mt", "log"],
     &["timestamp", "ts", "@timestamp", "at", "datetime", "date", "timeMillis", "@t", "__REALTIME_TIMESTAMP"],
@@ -31,36 +31,37 @@ impl FieldNames {
     pub const ALL: [&'static str; 6] = ["process", "event", "time", "sends", "receives", "clock"];
 
     /// Name of a field in the file.
-    pub(super) fn of<'a>(&'a self, field: &'a str) -> &'a str {
-        FieldNames::ALL.iter().position(|known| *known == field).map_or(field, |place| &self.names[place])
+    pub(super) fn name_in_file<'a>(&'a self, field: &'a str) -> &'a str {
+        FieldNames::ALL.iter().position(|known| *known == field).map_or(field, |index| &self.names[index])
     }
 
     /// Name of the field at this place of [`FieldNames::ALL`].
-    pub fn get(&self, place: usize) -> &str {
-        self.names.get(place).map_or("", String::as_str)
+    pub fn get(&self, index: usize) -> &str {
+        self.names.get(index).map_or("", String::as_str)
     }
 
-    pub fn set(&mut self, place: usize, name: String) {
-        if let Some(known) = self.names.get_mut(place) {
+    pub fn set(&mut self, index: usize, name: String) {
+        if let Some(known) = self.names.get_mut(index) {
             *known = name;
         }
     }
 }
 
 /// Whether a field of this name says what happened.
-pub(super) fn names_event(name: &str) -> bool {
-    name == FieldNames::ALL[1] || OTHERS[1].contains(&name)
+pub(super) fn is_event_field(name: &str) -> bool {
+    name == FieldNames::ALL[1] || SYNONYMS[1].contains(&name)
 }
 
-/// Names by which the fields of a text probably go, and all names that its first objects have, up to `most`. There are none where it
+/// Names by which the fields of a text probably go, and all names that its first objects have, up to `max_names`. There are none where it
 /// has no objects in JSON.
-pub fn field_names(text: &str, most: usize) -> (FieldNames, Vec<String>) {
+pub fn field_names(text: &str, max_names: usize) -> (FieldNames, Vec<String>) {
     let mut known: Vec<String> = Vec::new();
     let mut seen = BTreeSet::new();
-    let objects =
-        Objects::new(beginning(text)).take(SAMPLED_OBJECTS).filter(|(_, object)| object.get("orrery").is_none());
+    let objects = JsonObjects::new(sampled_prefix(text))
+        .take(SAMPLED_OBJECTS)
+        .filter(|(_, object)| object.get("orrery").is_none());
     for (name, _) in objects.flat_map(|(_, object)| object.0) {
-        if known.len() < most && seen.insert(name.to_string()) {
+        if known.len() < max_names && seen.insert(name.to_string()) {
             known.push(name.into_owned());
         }
     }
@@ -68,12 +69,12 @@ pub fn field_names(text: &str, most: usize) -> (FieldNames, Vec<String>) {
     if known.is_empty() {
         return (names, known);
     }
-    for (place, others) in OTHERS.iter().enumerate() {
-        if !seen.contains(FieldNames::ALL[place]) {
+    for (index, synonyms) in SYNONYMS.iter().enumerate() {
+        if !seen.contains(FieldNames::ALL[index]) {
             let taken = |name: &str| names.names.iter().any(|known| known == name);
-            let found = others.iter().find(|other| seen.contains(**other) && !taken(other));
+            let found = synonyms.iter().find(|other| seen.contains(**other) && !taken(other));
             if let Some(found) = found {
-                names.set(place, (*found).to_owned());
+                names.set(index, (*found).to_owned());
             }
         }
     }
@@ -85,7 +86,7 @@ const SAMPLED_OBJECTS: usize = 20;
 const SAMPLED_BYTES: usize = 1 << 20;
 
 /// Beginning of a text, in whole lines. What has no object there has none.
-pub(super) fn beginning(text: &str) -> &str {
+pub(super) fn sampled_prefix(text: &str) -> &str {
     if text.len() <= SAMPLED_BYTES {
         return text;
     }

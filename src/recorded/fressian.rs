@@ -7,30 +7,36 @@ use std::ops::Range;
 
 use serde_json::{Map as Object, Value, json};
 
-use super::source::MAX_FILES;
+use super::source::MAX_RECORD_BYTES;
 
 /// Beginning of a journal: the structure of an event, which has four parts, or three without its id.
-const JOURNAL: [&[u8]; 2] = [b"\xef\xdcev\x04", b"\xef\xdcev\x03"];
+const JOURNAL_MAGIC: [&[u8]; 2] = [b"\xef\xdcev\x04", b"\xef\xdcev\x03"];
 /// First byte after the last value.
 const FOOTER: u8 = 0xcf;
 /// Type of the entry that stands for what could not be read.
-pub const BROKEN: &str = "broken";
+pub const TRUNCATED_ENTRY: &str = "broken";
 /// Greatest depth of nested values.
-const DEPTH: u32 = 24;
+const MAX_DEPTH: u32 = 24;
 
 /// Journal as JSON, one entry a line; `None` if these bytes are none. A test that was killed leaves half an entry at the end, of which the
 /// last line tells.
 pub fn journal_text(bytes: &[u8]) -> Option<String> {
-    if !JOURNAL.iter().any(|begin| bytes.starts_with(begin)) {
+    if !JOURNAL_MAGIC.iter().any(|begin| bytes.starts_with(begin)) {
         return None;
     }
-    let mut reader =
-        FressianReader { bytes, at: 0, cache: Vec::new(), structures: Vec::new(), written: 0, is_cut: false };
+    let mut reader = FressianReader {
+        bytes,
+        offset: 0,
+        cache: Vec::new(),
+        structures: Vec::new(),
+        decoded_size: 0,
+        is_truncated: false,
+    };
     let mut text = String::new();
     // A footer may follow the last entry.
-    while reader.bytes.get(reader.at).is_some_and(|code| *code != FOOTER) {
-        let Some(entry) = reader.value(0) else {
-            reader.is_cut = true;
+    while reader.bytes.get(reader.offset).is_some_and(|code| *code != FOOTER) {
+        let Some(entry) = reader.read_value(0) else {
+            reader.is_truncated = true;
             break;
         };
         text.push_str(&entry.to_string());
@@ -39,145 +45,145 @@ pub fn journal_text(bytes: &[u8]) -> Option<String> {
     if text.is_empty() {
         return None;
     }
-    if reader.is_cut {
-        text.push_str(&json!({ "type": BROKEN, "message": {} }).to_string());
+    if reader.is_truncated {
+        text.push_str(&json!({ "type": TRUNCATED_ENTRY, "message": {} }).to_string());
     }
     Some(text)
 }
 
 struct FressianReader<'a> {
     bytes: &'a [u8],
-    at: usize,
+    offset: usize,
     /// Values that come again, each with its length as text.
     cache: Vec<(Value, usize)>,
     /// Structures by their numbers: name, and number of parts.
     structures: Vec<(String, usize)>,
     /// Length of everything so far: a cached value may hold others many times.
-    written: usize,
+    decoded_size: usize,
     /// Whether a value was begun and not ended.
-    is_cut: bool,
+    is_truncated: bool,
 }
 
 impl FressianReader<'_> {
-    fn byte(&mut self) -> Option<u8> {
-        let byte = self.bytes.get(self.at).copied()?;
-        self.at += 1;
+    fn read_byte(&mut self) -> Option<u8> {
+        let byte = self.bytes.get(self.offset).copied()?;
+        self.offset += 1;
         Some(byte)
     }
 
-    fn taken(&mut self, count: usize) -> Option<Range<usize>> {
-        let range = self.at..self.at.checked_add(count).filter(|end| *end <= self.bytes.len())?;
-        self.at = range.end;
+    fn take_bytes(&mut self, count: usize) -> Option<Range<usize>> {
+        let range = self.offset..self.offset.checked_add(count).filter(|end| *end <= self.bytes.len())?;
+        self.offset = range.end;
         Some(range)
     }
 
     /// Number in the next `count` bytes, the highest first.
-    fn raw(&mut self, count: usize) -> Option<u64> {
-        let range = self.taken(count)?;
+    fn read_big_endian(&mut self, count: usize) -> Option<u64> {
+        let range = self.take_bytes(count)?;
         Some(self.bytes[range].iter().fold(0, |number, byte| (number << 8) | u64::from(*byte)))
     }
 
     /// Next value; `None` at the end, and where the bytes make no sense.
-    fn value(&mut self, depth: u32) -> Option<Value> {
-        let code = self.byte()?;
-        self.coded(code, depth)
+    fn read_value(&mut self, depth: u32) -> Option<Value> {
+        let code = self.read_byte()?;
+        self.decode_value(code, depth)
     }
 
-    fn coded(&mut self, code: u8, depth: u32) -> Option<Value> {
-        if depth > DEPTH || self.written > MAX_FILES {
+    fn decode_value(&mut self, code: u8, depth: u32) -> Option<Value> {
+        if depth > MAX_DEPTH || self.decoded_size > MAX_RECORD_BYTES {
             return None;
         }
-        self.written += 1;
+        self.decoded_size += 1;
         // Numbers whose first bits stand in their first byte.
-        let mut packed = |zero: u8, count: usize| {
+        let mut packed_int = |zero: u8, count: usize| {
             let high = (i64::from(code) - i64::from(zero)) << (8 * count);
-            Some(Value::from(high | self.raw(count)? as i64))
+            Some(Value::from(high | self.read_big_endian(count)? as i64))
         };
         Some(match code {
             0x00..=0x3f => code.into(),
-            0x40..=0x5f => packed(0x50, 1)?,
-            0x60..=0x6f => packed(0x68, 2)?,
-            0x70..=0x73 => packed(0x72, 3)?,
-            0x74..=0x77 => packed(0x76, 4)?,
-            0x78..=0x7b => packed(0x7a, 5)?,
-            0x7c..=0x7f => packed(0x7e, 6)?,
-            0x80..=0x9f => self.cached(usize::from(code) - 0x80)?,
-            0xa0..=0xaf => self.structure(usize::from(code) - 0xa0, depth)?,
-            0xc0 => object(self.value(depth + 1)?),
+            0x40..=0x5f => packed_int(0x50, 1)?,
+            0x60..=0x6f => packed_int(0x68, 2)?,
+            0x70..=0x73 => packed_int(0x72, 3)?,
+            0x74..=0x77 => packed_int(0x76, 4)?,
+            0x78..=0x7b => packed_int(0x7a, 5)?,
+            0x7c..=0x7f => packed_int(0x7e, 6)?,
+            0x80..=0x9f => self.cached_value(usize::from(code) - 0x80)?,
+            0xa0..=0xaf => self.read_structure(usize::from(code) - 0xa0, depth)?,
+            0xc0 => list_to_object(self.read_value(depth + 1)?),
             // A set is the list of its members; a big number or an identifier the list of its bytes.
-            0xc1 | 0xc3..=0xc6 | 0xc8 => self.value(depth + 1)?,
-            0xc7 => self.list(2, depth)?,
+            0xc1 | 0xc3..=0xc6 | 0xc8 => self.read_value(depth + 1)?,
+            0xc7 => self.read_list(2, depth)?,
             // Symbol or keyword: its namespace and its name.
-            0xc9 | 0xca => match (self.value(depth + 1)?, self.value(depth + 1)?) {
+            0xc9 | 0xca => match (self.read_value(depth + 1)?, self.read_value(depth + 1)?) {
                 (Value::String(space), Value::String(name)) => format!("{space}/{name}").into(),
                 (_, name) => name,
             },
             0xcc => {
-                let place = self.count()?;
-                self.cached(place)?
+                let index = self.read_count()?;
+                self.cached_value(index)?
             }
-            0xcd => self.keep(depth)?,
+            0xcd => self.read_and_cache(depth)?,
             0xce => {
-                self.keep(depth)?;
-                self.value(depth + 1)?
+                self.read_and_cache(depth)?;
+                self.read_value(depth + 1)?
             }
-            0xd0..=0xd7 => self.numbers(usize::from(code) - 0xd0)?,
+            0xd0..=0xd7 => self.read_byte_array(usize::from(code) - 0xd0)?,
             0xd9 => {
-                let count = self.count()?;
-                self.numbers(count)?
+                let count = self.read_count()?;
+                self.read_byte_array(count)?
             }
-            0xda..=0xe1 => self.text(usize::from(code) - 0xda)?.into(),
+            0xda..=0xe1 => self.read_string(usize::from(code) - 0xda)?.into(),
             // A long text comes in pieces.
             0xe2 => {
-                let count = self.count()?;
-                let first = self.text(count)?;
-                match self.value(depth + 1)? {
+                let count = self.read_count()?;
+                let first = self.read_string(count)?;
+                match self.read_value(depth + 1)? {
                     Value::String(rest) => (first + &rest).into(),
                     _ => return None,
                 }
             }
             0xe3 => {
-                let count = self.count()?;
-                self.text(count)?.into()
+                let count = self.read_count()?;
+                self.read_string(count)?.into()
             }
-            0xe4..=0xeb => self.list(usize::from(code) - 0xe4, depth)?,
+            0xe4..=0xeb => self.read_list(usize::from(code) - 0xe4, depth)?,
             // Lists, and arrays of one type.
             0xec | 0xb0..=0xb5 => {
-                let count = self.count()?;
-                self.list(count, depth)?
+                let count = self.read_count()?;
+                self.read_list(count, depth)?
             }
             0xed | 0xee => {
                 let mut values = Vec::new();
                 loop {
-                    match self.byte()? {
+                    match self.read_byte()? {
                         0xfd => break,
-                        code => values.push(self.coded(code, depth + 1)?),
+                        code => values.push(self.decode_value(code, depth + 1)?),
                     }
                 }
                 values.into()
             }
             0xef => {
-                let Value::String(name) = self.value(depth + 1)? else { return None };
-                let parts = self.count()?;
+                let Value::String(name) = self.read_value(depth + 1)? else { return None };
+                let parts = self.read_count()?;
                 self.structures.push((name, parts));
-                self.structure(self.structures.len() - 1, depth)?
+                self.read_structure(self.structures.len() - 1, depth)?
             }
             0xf0 => {
-                let number = self.count()?;
-                self.structure(number, depth)?
+                let number = self.read_count()?;
+                self.read_structure(number, depth)?
             }
             0xf5 => true.into(),
             0xf6 => false.into(),
             0xf7 => Value::Null,
-            0xf8 => (self.raw(8)? as i64).into(),
-            0xf9 => f32::from_bits(self.raw(4)? as u32).into(),
-            0xfa => f64::from_bits(self.raw(8)?).into(),
+            0xf8 => (self.read_big_endian(8)? as i64).into(),
+            0xf9 => f32::from_bits(self.read_big_endian(4)? as u32).into(),
+            0xfa => f64::from_bits(self.read_big_endian(8)?).into(),
             0xfb => 0.0.into(),
             0xfc => 1.0.into(),
             0xfe => {
                 self.cache.clear();
                 self.structures.clear();
-                self.value(depth + 1)?
+                self.read_value(depth + 1)?
             }
             0xff => (-1).into(),
             _ => return None,
@@ -185,25 +191,25 @@ impl FressianReader<'_> {
     }
 
     /// Number of things that follow, which take a byte each at least.
-    fn count(&mut self) -> Option<usize> {
-        let count = usize::try_from(self.value(0)?.as_u64()?).ok()?;
+    fn read_count(&mut self) -> Option<usize> {
+        let count = usize::try_from(self.read_value(0)?.as_u64()?).ok()?;
         (count <= self.bytes.len()).then_some(count)
     }
 
-    fn list(&mut self, count: usize, depth: u32) -> Option<Value> {
-        (0..count).map(|_| self.value(depth + 1)).collect::<Option<Vec<_>>>().map(Value::from)
+    fn read_list(&mut self, count: usize, depth: u32) -> Option<Value> {
+        (0..count).map(|_| self.read_value(depth + 1)).collect::<Option<Vec<_>>>().map(Value::from)
     }
 
-    fn numbers(&mut self, count: usize) -> Option<Value> {
-        let range = self.taken(count)?;
-        self.written += count;
+    fn read_byte_array(&mut self, count: usize) -> Option<Value> {
+        let range = self.take_bytes(count)?;
+        self.decoded_size += count;
         Some(self.bytes[range].to_vec().into())
     }
 
     /// Text in `count` bytes. Letters beyond the first 65,536 are two halves of three bytes each, as in Java.
-    fn text(&mut self, count: usize) -> Option<String> {
-        let range = self.taken(count)?;
-        self.written += count;
+    fn read_string(&mut self, count: usize) -> Option<String> {
+        let range = self.take_bytes(count)?;
+        self.decoded_size += count;
         let bytes = &self.bytes[range];
         if let Ok(text) = std::str::from_utf8(bytes) {
             return Some(text.to_owned());
@@ -222,24 +228,24 @@ impl FressianReader<'_> {
     }
 
     /// Reads a value and keeps it. What it holds itself comes after it in the cache.
-    fn keep(&mut self, depth: u32) -> Option<Value> {
-        let (place, before) = (self.cache.len(), self.written);
+    fn read_and_cache(&mut self, depth: u32) -> Option<Value> {
+        let (index, before) = (self.cache.len(), self.decoded_size);
         self.cache.push((Value::Null, 0));
-        let value = self.value(depth + 1)?;
-        *self.cache.get_mut(place)? = (value.clone(), self.written - before);
+        let value = self.read_value(depth + 1)?;
+        *self.cache.get_mut(index)? = (value.clone(), self.decoded_size - before);
         Some(value)
     }
 
-    fn cached(&mut self, place: usize) -> Option<Value> {
-        let (value, length) = self.cache.get(place)?;
-        self.written += length;
-        (self.written <= MAX_FILES).then(|| value.clone())
+    fn cached_value(&mut self, index: usize) -> Option<Value> {
+        let (value, length) = self.cache.get(index)?;
+        self.decoded_size += length;
+        (self.decoded_size <= MAX_RECORD_BYTES).then(|| value.clone())
     }
 
     /// Parts of a structure. Those of a journal are an event and its message.
-    fn structure(&mut self, number: usize, depth: u32) -> Option<Value> {
+    fn read_structure(&mut self, number: usize, depth: u32) -> Option<Value> {
         let (name, parts) = self.structures.get(number)?.clone();
-        let Value::Array(parts) = self.list(parts, depth)? else { return None };
+        let Value::Array(parts) = self.read_list(parts, depth)? else { return None };
         Some(match (name.as_str(), parts.as_slice()) {
             ("ev", [id, time, kind, message]) => json!({ "id": id, "time": time, "type": kind, "message": message }),
             ("ev", [kind, time, message]) => json!({ "type": kind, "time": time, "message": message }),
@@ -250,7 +256,7 @@ impl FressianReader<'_> {
 }
 
 /// Object from the list of its names and values.
-fn object(list: Value) -> Value {
+fn list_to_object(list: Value) -> Value {
     let Value::Array(list) = list else { return Value::Null };
     let mut object = Object::new();
     let mut list = list.into_iter();

@@ -3,13 +3,13 @@
 use serde_json::{Value, json};
 
 use super::arrange::RunBuilder;
-use super::members::Members;
+use super::members::JsonObject;
 use super::run::{Note, RecordedCut, RecordedRun, Span};
-use super::source::words;
+use super::source::value_text;
 use crate::model::ProcessId;
 
 /// Whether the lines of two events can say where a span begins and ends.
-pub fn has_lines(run: &RecordedRun, span: &Span) -> bool {
+pub fn fits_event_lines(run: &RecordedRun, span: &Span) -> bool {
     let count = run.lane(span.process).len() as u32;
     span.from < count && span.to.is_none_or(|to| span.from < to && to < count)
 }
@@ -20,7 +20,7 @@ pub fn header(run: &RecordedRun) -> Value {
     let mut header = json!({"orrery": "events", "version": 1, "title": run.title, "processes": names});
     let cuts = run.cuts.iter().map(|cut| json!({ "name": cut.name, "inside": cut.inside }));
     let notes = run.notes.iter().filter(|note| note.events.is_empty()).map(|note| note.text.as_str().into());
-    let spans = run.spans.iter().filter(|span| !has_lines(run, span)).map(|span| {
+    let spans = run.spans.iter().filter(|span| !fits_event_lines(run, span)).map(|span| {
         let (begin, end) = span.times;
         json!({ "process": span.process.0, "words": span.words, "from": span.from, "to": span.to, "times": [begin, end] })
     });
@@ -34,32 +34,32 @@ pub fn header(run: &RecordedRun) -> Value {
 
 /// What the first line says beside the names of the processes, until all events are there.
 #[derive(Default)]
-pub struct Heading {
+pub struct HeaderAnnotations {
     cuts: Vec<Value>,
     notes: Vec<Value>,
     spans: Vec<Value>,
 }
 
-impl Heading {
-    pub fn take(fields: &mut Members<'_, Value>) -> Heading {
+impl HeaderAnnotations {
+    pub fn take_from(fields: &mut JsonObject<'_, Value>) -> HeaderAnnotations {
         let mut list = |name| match fields.take(name) {
             Some(Value::Array(list)) => list,
             _ => Vec::new(),
         };
-        Heading { cuts: list("cuts"), notes: list("notes"), spans: list("spans") }
+        HeaderAnnotations { cuts: list("cuts"), notes: list("notes"), spans: list("spans") }
     }
 
     /// Adds it to the events. No place is beyond the end of its lane.
-    pub fn add(self, builder: &mut RunBuilder) {
+    pub fn add_to(self, builder: &mut RunBuilder) {
         let mut counts = vec![0u32; builder.run.processes.len()];
         for event in &builder.run.events {
             if let Some(count) = counts.get_mut(event.process.index()) {
                 *count += 1;
             }
         }
-        let text = |of: &Value, name: &str| of.get(name).map(words).unwrap_or_default();
+        let text = |value: &Value, name: &str| value.get(name).map(value_text).unwrap_or_default();
         let number =
-            |of: Option<&Value>| of.and_then(Value::as_u64).map(|number| number.min(u64::from(u32::MAX)) as u32);
+            |value: Option<&Value>| value.and_then(Value::as_u64).map(|number| number.min(u64::from(u32::MAX)) as u32);
         for cut in self.cuts {
             let inside = cut.get("inside").and_then(Value::as_array);
             let place = |(process, count): (usize, &u32)| {
@@ -68,7 +68,7 @@ impl Heading {
             let inside = counts.iter().enumerate().map(place).collect();
             builder.run.cuts.push(RecordedCut { name: text(&cut, "name"), inside });
         }
-        builder.run.notes.extend(self.notes.iter().map(|note| Note { events: Vec::new(), text: words(note) }));
+        builder.run.notes.extend(self.notes.iter().map(|note| Note { events: Vec::new(), text: value_text(note) }));
         for span in self.spans {
             let process = number(span.get("process")).unwrap_or(u32::MAX);
             let Some(&count) = counts.get(process as usize) else { continue };

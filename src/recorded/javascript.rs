@@ -24,59 +24,59 @@ pub fn printed_objects(text: &str) -> Vec<(u32, String)> {
 
 fn as_json(object: &str) -> String {
     let mut out = String::with_capacity(object.len() + object.len() / 4);
-    let mut letters = object.chars().peekable();
-    while let Some(letter) = letters.next() {
-        match letter {
-            '\'' | '"' | '`' => out.push_str(&quoted(&string(&mut letters, letter))),
+    let mut chars = object.chars().peekable();
+    while let Some(character) = chars.next() {
+        match character {
+            '\'' | '"' | '`' => out.push_str(&quoted(&read_string(&mut chars, character))),
             // What is too deep to be printed stands as `[Object]`, and a kind of object before its brace.
-            '[' if letters.peek().is_some_and(char::is_ascii_uppercase) => {
-                letters.by_ref().find(|letter| *letter == ']');
-                if !is_next(&letters, "{[") {
+            '[' if chars.peek().is_some_and(char::is_ascii_uppercase) => {
+                chars.by_ref().find(|character| *character == ']');
+                if !is_next(&chars, "{[") {
                     out.push_str("null");
                 }
             }
             // `... 3 more items`
-            '.' if letters.peek() == Some(&'.') => {
-                letters.by_ref().find(|letter| *letter == '\n');
+            '.' if chars.peek() == Some(&'.') => {
+                chars.by_ref().find(|character| *character == '\n');
             }
-            _ if letter.is_alphabetic() || letter == '_' || letter == '$' => {
-                let mut word = letter.to_string();
-                while let Some(next) = letters.next_if(|next| next.is_alphanumeric() || "_$".contains(*next)) {
+            _ if character.is_alphabetic() || character == '_' || character == '$' => {
+                let mut word = character.to_string();
+                while let Some(next) = chars.next_if(|next| next.is_alphanumeric() || "_$".contains(*next)) {
                     word.push(next);
                 }
                 match word.as_str() {
-                    _ if is_next(&letters, ":") => out.push_str(&quoted(&word)),
+                    _ if is_next(&chars, ":") => out.push_str(&quoted(&word)),
                     "true" | "false" | "null" => out.push_str(&word),
-                    _ if is_next(&letters, "{[") => {}
+                    _ if is_next(&chars, "{[") => {}
                     _ => out.push_str("null"),
                 }
             }
-            _ => out.push(letter),
+            _ => out.push(character),
         }
     }
     out
 }
 
 /// Whether one of these signs comes next, after blanks.
-fn is_next(letters: &Peekable<Chars<'_>>, signs: &str) -> bool {
-    letters.clone().find(|letter| !letter.is_whitespace()).is_some_and(|letter| signs.contains(letter))
+fn is_next(chars: &Peekable<Chars<'_>>, signs: &str) -> bool {
+    chars.clone().find(|character| !character.is_whitespace()).is_some_and(|character| signs.contains(character))
 }
 
 /// The rest of a string that began with this quote.
-fn string(letters: &mut Peekable<Chars<'_>>, quote: char) -> String {
-    let mut said = String::new();
-    while let Some(letter) = letters.next().filter(|letter| *letter != quote) {
-        match letter {
-            '\\' => said.extend(letters.next().map(|letter| match letter {
+fn read_string(chars: &mut Peekable<Chars<'_>>, quote: char) -> String {
+    let mut text = String::new();
+    while let Some(character) = chars.next().filter(|character| *character != quote) {
+        match character {
+            '\\' => text.extend(chars.next().map(|character| match character {
                 'n' => '\n',
                 't' => '\t',
                 'r' => '\r',
-                letter => letter,
+                character => character,
             })),
-            letter => said.push(letter),
+            character => text.push(character),
         }
     }
-    said
+    text
 }
 
 fn quoted(text: &str) -> String {

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::arrange::{RecordedError, RunBuilder};
-use super::fressian::BROKEN;
+use super::fressian::TRUNCATED_ENTRY;
 use super::run::{EventDetails, RecordedEvent, RecordedMessage, RecordedRun};
 use super::source::{Source, one_line};
 use crate::history::{Form, FormKind, FormReader};
@@ -37,23 +37,23 @@ pub fn read_journal(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError
     all.sort_by_key(id);
     // n2 before n10, and not in the order in which they come to speak.
     let messages = all.iter().filter_map(|entry| entry.get("message"));
-    let names = messages.flat_map(|message| [message.get("src"), message.get("dest")]).flatten().map(shown);
-    let numbered = |name: String| {
+    let names = messages.flat_map(|message| [message.get("src"), message.get("dest")]).flatten().map(scalar_text);
+    let sort_key = |name: String| {
         let prefix = name.trim_end_matches(|letter: char| letter.is_ascii_digit()).to_owned();
         let number = name[prefix.len()..].parse::<u64>().unwrap_or(0);
         (prefix, number, name)
     };
-    for (.., name) in names.map(numbered).collect::<BTreeSet<_>>() {
-        builder.process(&name);
+    for (.., name) in names.map(sort_key).collect::<BTreeSet<_>>() {
+        builder.intern_process(&name);
     }
     for entry in all {
         let Some((kind, message)) = entry.get("type").zip(entry.get("message")) else { continue };
-        if kind.is_word(BROKEN) {
+        if kind.is_word(TRUNCATED_ENTRY) {
             let text = "this entry breaks off, so it and what follows were left out.";
-            builder.remark(entry.line, None, text.to_owned());
+            builder.add_remark(entry.line, None, text.to_owned());
         }
-        let field = |name: &str| message.get(name).map(shown).unwrap_or_default();
-        let body = message.get("body").and_then(|body| body.get("type")).map(shown).unwrap_or_default();
+        let field = |name: &str| message.get(name).map(scalar_text).unwrap_or_default();
+        let body = message.get("body").and_then(|body| body.get("type")).map(scalar_text).unwrap_or_default();
         let (source, target, id) = (field("src"), field("dest"), field("id"));
         let nanos = entry.get("time").and_then(|time| match time.kind {
             FormKind::Number(nanos) => Some(nanos),
@@ -63,16 +63,16 @@ pub fn read_journal(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError
         if !is_sending && !kind.is_word("recv") {
             continue;
         }
-        let process = builder.process(if is_sending { &source } else { &target });
+        let process = builder.intern_process(if is_sending { &source } else { &target });
         let (line, time) = (entry.line, nanos.map(|nanos| nanos / 1_000));
-        let fields = message.get("body").map(fields).unwrap_or_default();
+        let fields = message.get("body").map(body_fields).unwrap_or_default();
         let details = (!fields.is_empty()).then(|| Box::new(EventDetails { fields, ..EventDetails::default() }));
-        let event = builder.event(RecordedEvent { process, line, time, details, ..RecordedEvent::default() });
+        let event = builder.add_event(RecordedEvent { process, line, time, details, ..RecordedEvent::default() });
         if is_sending {
-            let (from, to) = (Some(process), Some(builder.process(&target)));
+            let (from, to) = (Some(process), Some(builder.intern_process(&target)));
             let text = one_line(&body).into();
             let message = RecordedMessage { text, sent: Some(event), from, to, line, ..RecordedMessage::default() };
-            sent.insert(id, builder.message(message));
+            sent.insert(id, builder.add_message(message));
         } else {
             received.push((id, event, line));
         }
@@ -86,12 +86,12 @@ pub fn read_journal(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError
             }
             None => {
                 let name = builder.run.processes[process.index()].name.clone();
-                builder.remark(
+                builder.add_remark(
                     line,
                     Some(event),
                     format!("{name} receives message {id}, which nobody sends here. Is a file of the journal missing?"),
                 );
-                builder.message(RecordedMessage {
+                builder.add_message(RecordedMessage {
                     to: Some(process),
                     received: vec![event],
                     line,
@@ -100,21 +100,21 @@ pub fn read_journal(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError
             }
         }
     }
-    builder.arranged(false)
+    builder.build(false)
 }
 
 /// What a message holds beside its type.
-fn fields(body: &Form) -> Vec<(String, String)> {
+fn body_fields(body: &Form) -> Vec<(String, String)> {
     let FormKind::Map(fields) = &body.kind else { return Vec::new() };
     let value = |value: &Form| match &value.kind {
-        FormKind::Text(_) | FormKind::Number(_) => shown(value),
+        FormKind::Text(_) | FormKind::Number(_) => scalar_text(value),
         _ => value.to_datum().to_string(),
     };
     let others = fields.iter().filter(|(name, _)| !name.is_word("type"));
-    others.map(|(name, of)| (one_line(&shown(name)), one_line(&value(of)))).collect()
+    others.map(|(name, form)| (one_line(&scalar_text(name)), one_line(&value(form)))).collect()
 }
 
-fn shown(form: &Form) -> String {
+fn scalar_text(form: &Form) -> String {
     match &form.kind {
         FormKind::Text(text) => text.trim_start_matches(':').to_owned(),
         FormKind::Number(number) => number.to_string(),

@@ -10,8 +10,8 @@ use std::ops::Range;
 use regex_lite::Regex;
 
 use super::arrange::{RecordedError, RunBuilder};
-use super::clocks::join_by_clocks;
-use super::members::Members;
+use super::clocks::infer_messages;
+use super::members::JsonObject;
 use super::run::{EventDetails, RecordedEvent, RecordedRun, StatedClock};
 use super::source::{Source, one_line};
 use crate::model::ProcessId;
@@ -19,20 +19,20 @@ use crate::model::ProcessId;
 /// Where a log has what happened, seen from the line with the clock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Layout {
-    Before,
-    After,
-    Same,
+    TextBefore,
+    TextAfter,
+    SameLine,
 }
 
 /// Names of processes, with a number for each. A log has them many times in every line.
 #[derive(Default)]
-struct Names {
+struct NameInterner {
     numbers: BTreeMap<String, u32>,
     names: Vec<String>,
 }
 
-impl Names {
-    fn number(&mut self, name: &str) -> u32 {
+impl NameInterner {
+    fn intern(&mut self, name: &str) -> u32 {
         if let Some(number) = self.numbers.get(name) {
             return *number;
         }
@@ -43,19 +43,19 @@ impl Names {
     }
 
     /// Entries of a clock. Most have the same names in the same order as the one before.
-    fn clock(&mut self, clock: &LoggedClock<'_>, before: Option<&Logged>) -> Vec<(u32, u64)> {
+    fn intern_clock(&mut self, clock: &LoggedClock<'_>, before: Option<&LoggedEvent>) -> Vec<(u32, u64)> {
         let known = before.map_or(&[][..], |before| &before.clock);
-        let entries = clock.0.iter().enumerate().map(|(place, (name, value))| {
-            let known = known.get(place).map(|(number, _)| *number);
+        let entries = clock.0.iter().enumerate().map(|(index, (name, value))| {
+            let known = known.get(index).map(|(number, _)| *number);
             let number = known.filter(|number| self.names[*number as usize] == **name);
-            (number.unwrap_or_else(|| self.number(name)), *value)
+            (number.unwrap_or_else(|| self.intern(name)), *value)
         });
         entries.collect()
     }
 }
 
 /// Event as a log has it.
-struct Logged {
+struct LoggedEvent {
     line: u32,
     /// Number of its process.
     host: u32,
@@ -69,7 +69,7 @@ struct Logged {
 #[derive(Default)]
 struct Execution {
     name: String,
-    events: Vec<Logged>,
+    events: Vec<LoggedEvent>,
     /// Lines that belong to no event: how many, and the first.
     unread_lines: (u32, u32),
 }
@@ -78,10 +78,10 @@ struct Execution {
 const SAMPLED_LINES: usize = 1_000;
 
 /// Whether a text has lines with vector clocks, each beside a process that it counts.
-pub fn is_log(text: &str) -> bool {
+pub fn is_vector_clock_log(text: &str) -> bool {
     text.lines().take(SAMPLED_LINES).any(|line| {
         is_pattern(line)
-            || clock_in(line).is_some_and(|(clock, entries)| {
+            || find_clock(line).is_some_and(|(clock, entries)| {
                 let head = &line[..clock.start];
                 entries.0.iter().any(|(name, _)| !name.is_empty() && head.contains(&**name))
             })
@@ -90,72 +90,74 @@ pub fn is_log(text: &str) -> bool {
 
 /// Reads the files of one log. The k-th executions of all files belong together.
 pub fn read_log(sources: &[Source<'_>]) -> Result<Vec<RecordedRun>, RecordedError> {
-    let mut names = Names::default();
-    let files = sources.iter().map(|source| executions(source.text, &mut names)).collect::<Result<Vec<_>, _>>()?;
+    let mut names = NameInterner::default();
+    let files =
+        sources.iter().map(|source| parse_executions(source.text, &mut names)).collect::<Result<Vec<_>, _>>()?;
     // Every execution has all processes, in the order in which the log comes to them, so that two can be compared.
-    let mut all = RunBuilder::default();
+    let mut template = RunBuilder::default();
     let events = || files.iter().flatten().flat_map(|execution| &execution.events);
     let mut is_known = vec![false; names.names.len()];
     let clocks = events().flat_map(|event| event.clock.iter().map(|(name, _)| *name));
     for name in events().map(|event| event.host).chain(clocks) {
         if !std::mem::replace(&mut is_known[name as usize], true) {
-            all.process(&names.names[name as usize]);
+            template.intern_process(&names.names[name as usize]);
         }
     }
-    let processes: Vec<ProcessId> = names.names.iter().map(|name| all.process(name)).collect();
+    let processes: Vec<ProcessId> = names.names.iter().map(|name| template.intern_process(name)).collect();
     let mut runs: Vec<RunBuilder> = Vec::new();
-    for (place, execution) in files.into_iter().flat_map(|executions| executions.into_iter().enumerate()) {
-        if runs.len() <= place {
-            runs.push(all.clone());
-            runs[place].run.title.clone_from(&execution.name);
+    for (index, execution) in files.into_iter().flat_map(|executions| executions.into_iter().enumerate()) {
+        if runs.len() <= index {
+            runs.push(template.clone());
+            runs[index].run.title.clone_from(&execution.name);
         }
-        add(&mut runs[place], execution, &processes);
+        add_execution(&mut runs[index], execution, &processes);
     }
     let arranged = runs.into_iter().map(|mut builder| {
-        join_by_clocks(&mut builder);
-        builder.arranged(false)
+        infer_messages(&mut builder);
+        builder.build(false)
     });
     arranged.collect()
 }
 
 /// Adds an execution. `processes`: by the numbers of their names.
-fn add(builder: &mut RunBuilder, mut execution: Execution, processes: &[ProcessId]) {
+fn add_execution(builder: &mut RunBuilder, mut execution: Execution, processes: &[ProcessId]) {
     sort_by_clocks(builder, &mut execution.events, processes);
-    for Logged { line, host, clock, event, fields } in execution.events {
+    for LoggedEvent { line, host, clock, event, fields } in execution.events {
         let process = processes[host as usize];
         let clock = clock.iter().map(|(name, value)| (processes[*name as usize], *value)).collect();
         let clock = Some(StatedClock::Vector(clock));
         let details = Some(Box::new(EventDetails { clock, state: None, fields }));
-        builder.event(RecordedEvent { process, words: event.into(), line, details, ..RecordedEvent::default() });
+        builder.add_event(RecordedEvent { process, words: event.into(), line, details, ..RecordedEvent::default() });
     }
     if let (count @ 1.., first) = execution.unread_lines {
         let lines = if count == 1 { "line belongs" } else { "lines belong" };
-        builder.remark(first, None, format!("{count} {lines} to no event, from this one on; they were left out."));
+        builder.add_remark(first, None, format!("{count} {lines} to no event, from this one on; they were left out."));
     }
 }
 
 /// Puts the events of each host in the order of its own entries: several threads may write one log.
-fn sort_by_clocks(builder: &mut RunBuilder, events: &mut Vec<Logged>, processes: &[ProcessId]) {
-    let own = |event: &Logged| event.clock.iter().find(|(name, _)| *name == event.host).map_or(0, |(_, value)| *value);
+fn sort_by_clocks(builder: &mut RunBuilder, events: &mut Vec<LoggedEvent>, processes: &[ProcessId]) {
+    let own_entry =
+        |event: &LoggedEvent| event.clock.iter().find(|(name, _)| *name == event.host).map_or(0, |(_, value)| *value);
     let mut hosts: BTreeMap<u32, Vec<usize>> = BTreeMap::new();
-    for (place, event) in events.iter().enumerate() {
-        hosts.entry(event.host).or_default().push(place);
+    for (index, event) in events.iter().enumerate() {
+        hosts.entry(event.host).or_default().push(index);
     }
     let mut order: Vec<usize> = (0..events.len()).collect();
-    for (host, places) in hosts {
-        let late = places.windows(2).find(|pair| own(&events[pair[0]]) > own(&events[pair[1]]));
-        let Some(late) = late else { continue };
+    for (host, indices) in hosts {
+        let inversion = indices.windows(2).find(|pair| own_entry(&events[pair[0]]) > own_entry(&events[pair[1]]));
+        let Some(inversion) = inversion else { continue };
         let host = &builder.run.processes[processes[host as usize].index()].name;
         let text = format!(
             "the lines of {host} stand in another order than their clocks say; the order of the clocks is taken."
         );
-        builder.remark(events[late[1]].line, None, text);
-        let mut sorted = places.clone();
-        sorted.sort_by_key(|place| own(&events[*place]));
-        places.into_iter().zip(sorted).for_each(|(place, event)| order[place] = event);
+        builder.add_remark(events[inversion[1]].line, None, text);
+        let mut sorted = indices.clone();
+        sorted.sort_by_key(|index| own_entry(&events[*index]));
+        indices.into_iter().zip(sorted).for_each(|(index, event)| order[index] = event);
     }
-    let mut old: Vec<Option<Logged>> = std::mem::take(events).into_iter().map(Some).collect();
-    events.extend(order.into_iter().filter_map(|place| old[place].take()));
+    let mut old: Vec<Option<LoggedEvent>> = std::mem::take(events).into_iter().map(Some).collect();
+    events.extend(order.into_iter().filter_map(|index| old[index].take()));
 }
 
 fn is_pattern(line: &str) -> bool {
@@ -163,29 +165,30 @@ fn is_pattern(line: &str) -> bool {
 }
 
 /// The executions in a text, in their order.
-fn executions(text: &str, names: &mut Names) -> Result<Vec<Execution>, RecordedError> {
+fn parse_executions(text: &str, names: &mut NameInterner) -> Result<Vec<Execution>, RecordedError> {
     // A blank at the end of a line is not seen, and no pattern expects it.
     let lines: Vec<&str> = text.lines().map(str::trim_end).collect();
     let patterns: Vec<&str> = lines.iter().take(2).copied().take_while(|line| is_pattern(line)).collect();
     let parser = patterns.iter().find(|pattern| pattern.contains("(?<clock>"));
     let delimiter = patterns.iter().find(|pattern| pattern.contains("(?<trace>"));
-    let delimiter = delimiter.map(|pattern| regex(pattern)).transpose()?;
+    let delimiter = delimiter.map(|pattern| compile_js_regex(pattern)).transpose()?;
     // Parts between the delimiters, each with its first line.
     let mut parts: Vec<(String, usize, usize)> = vec![(String::new(), patterns.len(), lines.len())];
-    for (place, line) in lines.iter().enumerate().skip(patterns.len()) {
-        if let Some(name) = delimiting(line, delimiter.as_ref()) {
+    for (index, line) in lines.iter().enumerate().skip(patterns.len()) {
+        if let Some(name) = parse_delimiter(line, delimiter.as_ref()) {
             if let Some(last) = parts.last_mut() {
-                last.2 = place;
+                last.2 = index;
             }
-            parts.push((name, place + 1, lines.len()));
+            parts.push((name, index + 1, lines.len()));
         }
     }
-    let layout = parser.map(|pattern| layout_of(pattern)).unwrap_or_else(|| Some(guessed(&lines[patterns.len()..])));
+    let layout =
+        parser.map(|pattern| layout_of(pattern)).unwrap_or_else(|| Some(guess_layout(&lines[patterns.len()..])));
     let mut executions = Vec::new();
     for (name, from, to) in parts {
         let execution = match (layout, parser) {
-            (None, Some(pattern)) => by_pattern(&regex(pattern)?, &lines[from..to], from, names)?,
-            _ => by_layout(layout.unwrap_or(Layout::After), &lines[from..to], from, names),
+            (None, Some(pattern)) => parse_with_pattern(&compile_js_regex(pattern)?, &lines[from..to], from, names)?,
+            _ => parse_with_layout(layout.unwrap_or(Layout::TextAfter), &lines[from..to], from, names),
         };
         if !execution.events.is_empty() {
             executions.push(Execution { name, ..execution });
@@ -198,7 +201,7 @@ fn executions(text: &str, names: &mut Names) -> Result<Vec<Execution>, RecordedE
 }
 
 /// Name of the execution that begins after this line.
-fn delimiting(line: &str, delimiter: Option<&Regex>) -> Option<String> {
+fn parse_delimiter(line: &str, delimiter: Option<&Regex>) -> Option<String> {
     if let Some(delimiter) = delimiter {
         let found = delimiter.captures(line)?;
         return Some(found.name("trace").map_or(String::new(), |name| one_line(name.as_str())));
@@ -208,17 +211,17 @@ fn delimiting(line: &str, delimiter: Option<&Regex>) -> Option<String> {
     Some(one_line(inside.trim_matches('=')))
 }
 
-fn regex(pattern: &str) -> Result<Regex, RecordedError> {
+fn compile_js_regex(pattern: &str) -> Result<Regex, RecordedError> {
     // In JavaScript a brace that begins no number of repetitions stands for itself.
     let mut escaped = String::with_capacity(pattern.len() + 8);
-    let (mut before, mut counts) = (' ', false);
-    for (place, letter) in pattern.char_indices() {
-        let rest = &pattern[place + letter.len_utf8()..];
+    let (mut before, mut in_repetition) = (' ', false);
+    for (offset, letter) in pattern.char_indices() {
+        let rest = &pattern[offset + letter.len_utf8()..];
         let repeats = letter == '{' && rest.starts_with(|next: char| next.is_ascii_digit());
-        if before != '\\' && ((letter == '{' && !repeats) || (letter == '}' && !counts)) {
+        if before != '\\' && ((letter == '{' && !repeats) || (letter == '}' && !in_repetition)) {
             escaped.push('\\');
         }
-        counts = if letter == '}' { false } else { counts || repeats };
+        in_repetition = if letter == '}' { false } else { in_repetition || repeats };
         escaped.push(letter);
         before = if before == '\\' { ' ' } else { letter };
     }
@@ -229,85 +232,90 @@ fn regex(pattern: &str) -> Result<Regex, RecordedError> {
 /// Layout that one of the two usual regular expressions describes.
 fn layout_of(pattern: &str) -> Option<Layout> {
     match pattern.trim() {
-        r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)" => Some(Layout::After),
-        r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})" => Some(Layout::Before),
+        r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)" => Some(Layout::TextAfter),
+        r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})" => Some(Layout::TextBefore),
         _ => None,
     }
 }
 
-fn by_pattern(pattern: &Regex, lines: &[&str], first: usize, names: &mut Names) -> Result<Execution, RecordedError> {
+fn parse_with_pattern(
+    pattern: &Regex,
+    lines: &[&str],
+    first_line: usize,
+    names: &mut NameInterner,
+) -> Result<Execution, RecordedError> {
     let text = lines.join("\n");
     let mut execution = Execution::default();
-    let (mut line, mut counted) = (first as u32 + 1, 0);
+    let (mut line, mut counted) = (first_line as u32 + 1, 0);
     for found in pattern.captures_iter(&text) {
         let group = |name: &str| found.name(name).map_or("", |group| group.as_str());
         let at = found.get(0).map_or(0, |whole| whole.start());
         line += text[counted..at].matches('\n').count() as u32;
         counted = at;
-        let Some((_, clock)) = clock_in(group("clock")) else { continue };
+        let Some((_, clock)) = find_clock(group("clock")) else { continue };
         let named = pattern.capture_names().flatten().filter(|name| !["host", "clock", "event"].contains(name));
         let fields = named.map(|name| (name.to_owned(), one_line(group(name)))).collect();
-        let (host, event) = (names.number(&one_line(group("host"))), one_line(group("event")));
-        let clock = names.clock(&clock, execution.events.last());
-        execution.events.push(Logged { line, host, clock, event, fields });
+        let (host, event) = (names.intern(&one_line(group("host"))), one_line(group("event")));
+        let clock = names.intern_clock(&clock, execution.events.last());
+        execution.events.push(LoggedEvent { line, host, clock, event, fields });
     }
     Ok(execution)
 }
 
 /// The layout that fits more of the first lines.
-fn guessed(lines: &[&str]) -> Layout {
+fn guess_layout(lines: &[&str]) -> Layout {
     let lines = lines.iter().copied().filter(|line| !line.trim().is_empty()).take(SAMPLED_LINES);
-    let lines: Vec<_> = lines.map(|line| (line, clock_in(line).map(|(clock, _)| clock))).collect();
+    let lines: Vec<_> = lines.map(|line| (line, find_clock(line).map(|(clock, _)| clock))).collect();
     let (mut same, mut before, mut after, mut all) = (0, 0, 0, 0);
     let is_text = |line: Option<&(&str, Option<Range<usize>>)>| line.is_some_and(|(_, clock)| clock.is_none());
-    for (place, (line, clock)) in lines.iter().enumerate() {
+    for (index, (line, clock)) in lines.iter().enumerate() {
         let Some(clock) = clock else { continue };
         all += 1;
         let alone = line[clock.end..].trim().is_empty() && line[..clock.start].split_whitespace().count() <= 2;
         same += u32::from(!alone);
-        before += u32::from(is_text(place.checked_sub(1).and_then(|place| lines.get(place))));
-        after += u32::from(is_text(lines.get(place + 1)));
+        before += u32::from(is_text(index.checked_sub(1).and_then(|index| lines.get(index))));
+        after += u32::from(is_text(lines.get(index + 1)));
     }
     match () {
-        () if 2 * same > all => Layout::Same,
-        () if before > after => Layout::Before,
-        () => Layout::After,
+        () if 2 * same > all => Layout::SameLine,
+        () if before > after => Layout::TextBefore,
+        () => Layout::TextAfter,
     }
 }
 
-fn by_layout(layout: Layout, lines: &[&str], first: usize, names: &mut Names) -> Execution {
+fn parse_with_layout(layout: Layout, lines: &[&str], first_line: usize, names: &mut NameInterner) -> Execution {
     let mut execution = Execution::default();
     // Empty lines say nothing, wherever they stand.
-    let lines = (first as u32 + 1..).zip(lines.iter().copied()).filter(|(_, line)| !line.trim().is_empty());
-    let (lines, clocks): (Vec<_>, Vec<_>) = lines.map(|(number, line)| ((number, line), clock_in(line))).unzip();
+    let lines = (first_line as u32 + 1..).zip(lines.iter().copied()).filter(|(_, line)| !line.trim().is_empty());
+    let (lines, clocks): (Vec<_>, Vec<_>) = lines.map(|(number, line)| ((number, line), find_clock(line))).unzip();
     let is_text: Vec<bool> = clocks.iter().map(Option::is_none).collect();
     let mut used = vec![false; lines.len()];
-    for (place, ((number, line), clock)) in lines.iter().zip(clocks).enumerate() {
-        let Some((at, clock)) = clock else { continue };
-        used[place] = true;
-        let (head, tail) = (line[..at.start].trim(), line[at.end..].trim());
-        let beside = match layout {
-            Layout::Before => place.checked_sub(1),
-            Layout::After => Some(place + 1),
-            Layout::Same => None,
+    for (index, ((number, line), clock)) in lines.iter().zip(clocks).enumerate() {
+        let Some((clock_range, clock)) = clock else { continue };
+        used[index] = true;
+        let (head, tail) = (line[..clock_range.start].trim(), line[clock_range.end..].trim());
+        let text_index = match layout {
+            Layout::TextBefore => index.checked_sub(1),
+            Layout::TextAfter => Some(index + 1),
+            Layout::SameLine => None,
         };
-        let beside = beside.filter(|beside| is_text.get(*beside) == Some(&true) && !used[*beside]);
-        let event = match beside {
-            Some(beside) => {
-                used[beside] = true;
-                lines[beside].1
+        let text_index = text_index.filter(|text_index| is_text.get(*text_index) == Some(&true) && !used[*text_index]);
+        let event = match text_index {
+            Some(text_index) => {
+                used[text_index] = true;
+                lines[text_index].1
             }
-            None if layout == Layout::Same && tail.is_empty() => head,
+            None if layout == Layout::SameLine && tail.is_empty() => head,
             None => tail,
         };
-        let host = host(head, &clock);
-        let fields = if layout == Layout::Same && !tail.is_empty() && head != host {
+        let host = find_host(head, &clock);
+        let fields = if layout == Layout::SameLine && !tail.is_empty() && head != host {
             vec![("before the clock".to_owned(), one_line(head))]
         } else {
             Vec::new()
         };
-        let (host, clock) = (names.number(&host), names.clock(&clock, execution.events.last()));
-        execution.events.push(Logged { line: *number, host, clock, event: one_line(event), fields });
+        let (host, clock) = (names.intern(&host), names.intern_clock(&clock, execution.events.last()));
+        execution.events.push(LoggedEvent { line: *number, host, clock, event: one_line(event), fields });
     }
     let unread_lines: Vec<u32> =
         lines.iter().zip(&used).filter(|(_, used)| !**used).map(|((number, _), _)| *number).collect();
@@ -316,33 +324,34 @@ fn by_layout(layout: Layout, lines: &[&str], first: usize, names: &mut Names) ->
 }
 
 /// Process of an event: the text before its clock, or the process of the clock that is named last there.
-fn host(head: &str, clock: &LoggedClock<'_>) -> String {
+fn find_host(head: &str, clock: &LoggedClock<'_>) -> String {
     let names = || clock.0.iter().map(|(name, _)| &**name);
     if let Some(whole) = names().find(|name| *name == head) {
         return whole.to_owned();
     }
-    let is_whole = |place: usize, name: &str| {
-        let part = |letter: Option<char>| letter.is_some_and(|letter| letter.is_alphanumeric() || letter == '_');
-        !part(head[..place].chars().next_back()) && !part(head[place + name.len()..].chars().next())
+    let is_whole = |offset: usize, name: &str| {
+        let is_word_char =
+            |letter: Option<char>| letter.is_some_and(|letter| letter.is_alphanumeric() || letter == '_');
+        !is_word_char(head[..offset].chars().next_back()) && !is_word_char(head[offset + name.len()..].chars().next())
     };
-    let last = |name: &str| head.rmatch_indices(name).map(|(place, _)| place).find(|place| is_whole(*place, name));
+    let last = |name: &str| head.rmatch_indices(name).map(|(offset, _)| offset).find(|offset| is_whole(*offset, name));
     let named = names().filter(|name| !name.is_empty()).filter_map(|name| Some((last(name)?, name))).max();
     let word = || head.split_whitespace().next_back().or_else(|| names().next());
     named.map(|(_, name)| name).or_else(word).unwrap_or("?").to_owned()
 }
 
 /// Vector clock in a line.
-type LoggedClock<'a> = Members<'a, u64>;
+type LoggedClock<'a> = JsonObject<'a, u64>;
 
 /// Vector clock in a line, `{"a": 1, "b": 2}`: where it stands, and its entries.
-fn clock_in(line: &str) -> Option<(Range<usize>, LoggedClock<'_>)> {
+fn find_clock(line: &str) -> Option<(Range<usize>, LoggedClock<'_>)> {
     let mut from = 0;
     // Nothing is nested in a clock, so that only the last brace before a closing one can begin it.
-    while let Some(end) = line[from..].find('}').map(|place| from + place + 1) {
-        if let Some(start) = line[from..end].rfind('{').map(|place| from + place)
+    while let Some(end) = line[from..].find('}').map(|offset| from + offset + 1) {
+        if let Some(start) = line[from..end].rfind('{').map(|offset| from + offset)
             // A field of an object in JSON is no clock beside a line's words.
             && !line[..start].trim_end().strip_suffix(':').is_some_and(|name| name.trim_end().ends_with('"'))
-            && let Some(entries) = entries(&line[start..end])
+            && let Some(entries) = parse_clock(&line[start..end])
             && !entries.0.is_empty()
         {
             return Some((start..end, entries));
@@ -353,11 +362,11 @@ fn clock_in(line: &str) -> Option<(Range<usize>, LoggedClock<'_>)> {
 }
 
 /// Entries of a clock. TLA⁺ has a backslash before each of its quotes.
-fn entries(clock: &str) -> Option<LoggedClock<'_>> {
+fn parse_clock(clock: &str) -> Option<LoggedClock<'_>> {
     if !clock.contains("\\\"") {
         return serde_json::from_str(clock).ok();
     }
     let plain = clock.replace("\\\"", "\"");
     let entries: LoggedClock<'_> = serde_json::from_str(&plain).ok()?;
-    Some(Members(entries.0.into_iter().map(|(name, value)| (Cow::Owned(name.into_owned()), value)).collect()))
+    Some(JsonObject(entries.0.into_iter().map(|(name, value)| (Cow::Owned(name.into_owned()), value)).collect()))
 }

@@ -8,42 +8,42 @@ use serde::de::{Deserialize, Deserializer, MapAccess, Visitor};
 
 /// Names and values, by their names in alphabetical order.
 #[derive(Debug)]
-pub struct Members<'a, T>(pub Vec<(Cow<'a, str>, T)>);
+pub struct JsonObject<'a, T>(pub Vec<(Cow<'a, str>, T)>);
 
-impl<T> Default for Members<'_, T> {
+impl<T> Default for JsonObject<'_, T> {
     fn default() -> Self {
-        Members(Vec::new())
+        JsonObject(Vec::new())
     }
 }
 
-impl<T> Members<'_, T> {
+impl<T> JsonObject<'_, T> {
     pub fn get(&self, name: &str) -> Option<&T> {
         self.0.iter().find(|(known, _)| known == name).map(|(_, value)| value)
     }
 
     /// Takes a member out.
     pub fn take(&mut self, name: &str) -> Option<T> {
-        let place = self.0.iter().position(|(known, _)| known == name)?;
-        Some(self.0.remove(place).1)
+        let index = self.0.iter().position(|(known, _)| known == name)?;
+        Some(self.0.remove(index).1)
     }
 }
 
-impl<'de, T: Deserialize<'de>> Deserialize<'de> for Members<'de, T> {
+impl<'de, T: Deserialize<'de>> Deserialize<'de> for JsonObject<'de, T> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer.deserialize_map(MembersVisitor(PhantomData))
+        deserializer.deserialize_map(JsonObjectVisitor(PhantomData))
     }
 }
 
-struct MembersVisitor<T>(PhantomData<T>);
+struct JsonObjectVisitor<T>(PhantomData<T>);
 
-impl<'de, T: Deserialize<'de>> Visitor<'de> for MembersVisitor<T> {
-    type Value = Members<'de, T>;
+impl<'de, T: Deserialize<'de>> Visitor<'de> for JsonObjectVisitor<T> {
+    type Value = JsonObject<'de, T>;
 
     fn expecting(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter.write_str("an object")
     }
 
-    fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<Members<'de, T>, A::Error> {
+    fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<JsonObject<'de, T>, A::Error> {
         /// Borrowed from the text, unless a letter in it is escaped.
         #[derive(serde::Deserialize)]
         struct Name<'a>(#[serde(borrow)] Cow<'a, str>);
@@ -56,6 +56,6 @@ impl<'de, T: Deserialize<'de>> Visitor<'de> for MembersVisitor<T> {
         members.reverse();
         members.sort_by(|(a, _), (b, _)| a.cmp(b));
         members.dedup_by(|(later, _), (first, _)| later == first);
-        Ok(Members(members))
+        Ok(JsonObject(members))
     }
 }

@@ -45,8 +45,8 @@ use crate::model::{NotText, decode_text, strip_bom};
 #[doc(hidden)]
 pub use crate::former::recorded::*;
 pub use arrange::{RecordedError, RunBuilder};
-pub use drawing::READABLE;
-pub use edit::{Edit, edited};
+pub use drawing::UNKNOWN_FORMAT_ERROR;
+pub use edit::{Edit, apply_edit};
 pub use fields::{FieldNames, field_names};
 pub use lines::read_lines;
 pub use run::{
@@ -55,10 +55,10 @@ pub use run::{
 };
 use sequence::Dialect;
 pub use sequence::Language;
-pub use source::{MAX_FILES, Source};
-pub use stamps::{ClockRule, CountingRule, LogicalClock, Mark, Numbers, numbers};
+pub use source::{MAX_RECORD_BYTES, Source};
+pub use stamps::{ClockRule, CountingRule, LogicalClock, StampEntries, StampGrade, parse_stamp};
 pub use stored::Recorded;
-pub use text::{MAX_TEXT, read_text};
+pub use text::{MAX_DRAWING_BYTES, read_text};
 pub use write_lines::write_lines;
 pub use write_sequence::write_sequence;
 pub use write_text::{write_short_text, write_text};
@@ -98,7 +98,7 @@ impl RecordedForm {
     /// Form of a text, by its content.
     pub fn of(text: &str) -> RecordedForm {
         let is_json = text.trim_start().starts_with(['{', '[']);
-        if let Some(first) = sequence::diagrams(text).first() {
+        if let Some(first) = sequence::find_diagrams(text).first() {
             let is_plantuml = first.dialect == Dialect::PlantUml;
             return match first.dialect {
                 Dialect::Web => RecordedForm::WebSequence,
@@ -106,11 +106,11 @@ impl RecordedForm {
             };
         }
         match () {
-            () if span_forms::is_spans(text) => RecordedForm::Spans,
+            () if span_forms::contains_spans(text) => RecordedForm::Spans,
             () if journal::is_journal(text) => RecordedForm::Journal,
             () if text.contains("\\begin{tikzpicture}") => RecordedForm::Tikz,
-            () if lines::is_lines(text) => RecordedForm::Lines,
-            () if logs::is_log(text) => RecordedForm::Log,
+            () if lines::is_json_lines(text) => RecordedForm::Lines,
+            () if logs::is_vector_clock_log(text) => RecordedForm::Log,
             () if !is_json && drawing::is_web_sequence(text) => RecordedForm::WebSequence,
             () => RecordedForm::Text,
         }
@@ -118,13 +118,13 @@ impl RecordedForm {
 
     /// Form of a text whose fields somebody has named.
     pub fn named(text: &str, names: &FieldNames) -> RecordedForm {
-        RecordedForm::of(text).with_names(text, names)
+        RecordedForm::of(text).refine_by_fields(text, names)
     }
 
     /// This form of a text, or JSON lines where it is none and has fields of these names.
-    pub(crate) fn with_names(self, text: &str, names: &FieldNames) -> RecordedForm {
+    pub(crate) fn refine_by_fields(self, text: &str, names: &FieldNames) -> RecordedForm {
         match self {
-            RecordedForm::Text if lines::has_fields(text, names) => RecordedForm::Lines,
+            RecordedForm::Text if lines::has_event_fields(text, names) => RecordedForm::Lines,
             form => form,
         }
     }
@@ -188,19 +188,19 @@ pub(crate) fn read_inputs(
     names: Option<&FieldNames>,
 ) -> Result<Vec<RecordedRun>, RecordedError> {
     let size: usize = inputs.iter().map(|input| input.source.text.len()).sum();
-    if size > MAX_FILES {
-        let text = format!("{} MB are more than the limit of {} MB: choose a part", size >> 20, MAX_FILES >> 20);
+    if size > MAX_RECORD_BYTES {
+        let text = format!("{} MB are more than the limit of {} MB: choose a part", size >> 20, MAX_RECORD_BYTES >> 20);
         return Err(RecordedError::Form(text));
     }
     let first = inputs.first().ok_or(RecordedError::Empty)?;
     let names = &names.cloned().unwrap_or_else(|| field_names(first.source.text, usize::MAX).0);
     let forms: Vec<RecordedForm> =
-        inputs.iter().map(|input| input.form().with_names(input.source.text, names)).collect();
+        inputs.iter().map(|input| input.form().refine_by_fields(input.source.text, names)).collect();
     // Other files may lie beside those of a run.
     let form = forms.iter().copied().find(|form| *form != RecordedForm::Text).unwrap_or(RecordedForm::Text);
     let (mut kept, mut others) = (Vec::new(), Vec::new());
-    for (RecordInput { source, .. }, other) in inputs.iter().zip(&forms) {
-        let is_part = *other == form && (form.may_be_in_several_files() || kept.is_empty());
+    for (RecordInput { source, .. }, input_form) in inputs.iter().zip(&forms) {
+        let is_part = *input_form == form && (form.may_be_in_several_files() || kept.is_empty());
         if is_part { kept.push(*source) } else { others.push(source.name) }
     }
     let mut runs = read_form(&kept, form, names, forms[0] != form)?;
@@ -211,25 +211,25 @@ pub(crate) fn read_inputs(
     Ok(runs)
 }
 
-/// Reads files of one form. `is_unnamed`: the names of the fields are those of another file.
+/// Reads files of one form. `guess_names`: the names of the fields are those of another file.
 fn read_form(
     sources: &[Source<'_>],
     form: RecordedForm,
     names: &FieldNames,
-    is_unnamed: bool,
+    guess_names: bool,
 ) -> Result<Vec<RecordedRun>, RecordedError> {
     let Some(first) = sources.first() else { return Err(RecordedError::Empty) };
-    let own = is_unnamed.then(|| field_names(first.text, usize::MAX).0);
-    let names = own.as_ref().unwrap_or(names);
-    let one = match form {
+    let guessed_names = guess_names.then(|| field_names(first.text, usize::MAX).0);
+    let names = guessed_names.as_ref().unwrap_or(names);
+    let run = match form {
         RecordedForm::Spans => spans::read_spans(sources),
         RecordedForm::Journal => journal::read_journal(sources),
-        RecordedForm::Sequence(_) => sequence::read_diagrams(first.text),
-        RecordedForm::WebSequence if sequence::diagrams(first.text).is_empty() => {
+        RecordedForm::Sequence(_) => sequence::read_first_diagram(first.text),
+        RecordedForm::WebSequence if sequence::find_diagrams(first.text).is_empty() => {
             sequence::read_sequence(first.text, 1, Dialect::Web)
         }
-        RecordedForm::WebSequence => sequence::read_diagrams(first.text),
-        RecordedForm::Tikz => match code::unpacked(first.text) {
+        RecordedForm::WebSequence => sequence::read_first_diagram(first.text),
+        RecordedForm::Tikz => match code::extract_source(first.text) {
             Some(text) => read_text(&text),
             None => {
                 Err(RecordedError::Form("only TikZ that Orrery wrote, and nobody has changed, can be read".to_owned()))
@@ -239,5 +239,5 @@ fn read_form(
         RecordedForm::Lines => read_lines(sources, names),
         RecordedForm::Text => drawing::read_drawing(first.text),
     }?;
-    if one.events.is_empty() { Err(RecordedError::Empty) } else { Ok(vec![one]) }
+    if run.events.is_empty() { Err(RecordedError::Empty) } else { Ok(vec![run]) }
 }

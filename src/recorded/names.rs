@@ -3,48 +3,48 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::fields::FieldNames;
-use super::lines::Line;
+use super::lines::EventLine;
 use super::source::Source;
 
 /// Fields by which one process of a machine is told from another, but not from one of another machine.
-const LOCAL: [&str; 2] = ["pid", "thread"];
+const HOST_LOCAL_FIELDS: [&str; 2] = ["pid", "thread"];
 /// Field in which Rust's `tracing` has the module that says something.
-const MODULE: &str = "target";
+const MODULE_FIELD: &str = "target";
 
 /// Names the processes of lines that name none.
-pub fn name_processes(lines: &mut [Line<'_>], sources: &[Source<'_>], names: &FieldNames) {
+pub fn name_processes(lines: &mut [EventLine<'_>], sources: &[Source<'_>], names: &FieldNames) {
     let mut files: BTreeMap<String, BTreeSet<usize>> = BTreeMap::new();
     for line in lines.iter() {
-        files.entry(line.process.clone()).or_default().insert(line.file);
+        files.entry(line.process.clone()).or_default().insert(line.file_index);
     }
     // Two machines may have the same number for different processes.
-    if LOCAL.contains(&names.of("process")) && files.values().any(|files| files.len() > 1) {
+    if HOST_LOCAL_FIELDS.contains(&names.name_in_file("process")) && files.values().any(|files| files.len() > 1) {
         lines.iter_mut().for_each(|line| line.process.clear());
     }
     if lines.iter().all(|line| !line.process.is_empty()) {
         return;
     }
-    let of_files = modules(lines, sources.len()).unwrap_or_else(|| file_names(sources));
+    let names_by_file = crate_names(lines, sources.len()).unwrap_or_else(|| short_file_names(sources));
     for line in lines.iter_mut().filter(|line| line.process.is_empty()) {
-        line.process.clone_from(&of_files[line.file]);
+        line.process.clone_from(&names_by_file[line.file_index]);
     }
 }
 
 /// The program of each file, if its lines come from one alone and no other file has the same.
-fn modules(lines: &[Line<'_>], count: usize) -> Option<Vec<String>> {
-    let mut programs: Vec<Option<&str>> = vec![None; count];
+fn crate_names(lines: &[EventLine<'_>], file_count: usize) -> Option<Vec<String>> {
+    let mut programs: Vec<Option<&str>> = vec![None; file_count];
     for line in lines {
-        let program = line.fields.get(MODULE)?.as_str()?.split("::").next().filter(|name| !name.is_empty())?;
-        if *programs[line.file].get_or_insert(program) != program {
+        let program = line.fields.get(MODULE_FIELD)?.as_str()?.split("::").next().filter(|name| !name.is_empty())?;
+        if *programs[line.file_index].get_or_insert(program) != program {
             return None;
         }
     }
     let known: BTreeSet<&str> = programs.iter().copied().flatten().collect();
-    (known.len() == count).then(|| programs.into_iter().flatten().map(str::to_owned).collect())
+    (known.len() == file_count).then(|| programs.into_iter().flatten().map(str::to_owned).collect())
 }
 
 /// Names of files without what they have in common: their endings, or the folders in which they lie.
-pub fn file_names(sources: &[Source<'_>]) -> Vec<String> {
+pub fn short_file_names(sources: &[Source<'_>]) -> Vec<String> {
     let short = |name: &str| name.split('.').next().unwrap_or_default().to_owned();
     let longer = |name: &str| name.rsplit_once('.').map_or(name, |(stem, _)| stem).to_owned();
     let parts = |source: &Source<'_>| -> Vec<String> {
@@ -52,11 +52,11 @@ pub fn file_names(sources: &[Source<'_>]) -> Vec<String> {
     };
     let last = |source: &Source<'_>| parts(source).pop().unwrap_or_default();
     let folder = |source: &Source<'_>| parts(source).into_iter().rev().nth(1).unwrap_or_default();
-    let ways: [&dyn Fn(&Source<'_>) -> String; 4] =
+    let shorteners: [&dyn Fn(&Source<'_>) -> String; 4] =
         [&|source| short(&last(source)), &|source| longer(&last(source)), &|source| last(source), &folder];
-    let named = ways.iter().map(|way| sources.iter().map(way).collect::<Vec<_>>());
+    let candidates = shorteners.iter().map(|shorten| sources.iter().map(shorten).collect::<Vec<_>>());
     let is_unique = |names: &Vec<String>| names.iter().collect::<BTreeSet<_>>().len() == names.len();
-    let mut names = named
+    let mut names = candidates
         .into_iter()
         .find(is_unique)
         .unwrap_or_else(|| sources.iter().map(|source| source.name.to_owned()).collect());

@@ -4,25 +4,25 @@ use std::borrow::Cow;
 
 use serde_json::Value;
 
-use super::fields::names_event;
-use super::members::Members;
+use super::fields::is_event_field;
+use super::members::JsonObject;
 
 /// Objects of a text with the numbers of their first lines, and what stands between them.
-pub struct Objects<'a> {
+pub struct JsonObjects<'a> {
     rest: &'a str,
     line: u32,
     /// Lines that are no objects: how many, and the first.
     pub unread_lines: (u32, u32),
     /// Lines that break off.
-    pub broken: Vec<u32>,
+    pub malformed_lines: Vec<u32>,
 }
 
 /// Objects in which some programs keep what they log.
-const INNER: [&str; 2] = ["fields", "jsonPayload"];
+const PAYLOAD_FIELDS: [&str; 2] = ["fields", "jsonPayload"];
 
-impl<'a> Objects<'a> {
-    pub fn new(text: &'a str) -> Objects<'a> {
-        Objects { rest: text, line: 1, unread_lines: (0, 0), broken: Vec::new() }
+impl<'a> JsonObjects<'a> {
+    pub fn new(text: &'a str) -> JsonObjects<'a> {
+        JsonObjects { rest: text, line: 1, unread_lines: (0, 0), malformed_lines: Vec::new() }
     }
 
     fn advance(&mut self, length: usize) {
@@ -37,8 +37,8 @@ impl<'a> Objects<'a> {
     }
 }
 
-impl<'a> Iterator for Objects<'a> {
-    type Item = (u32, Members<'a, Value>);
+impl<'a> Iterator for JsonObjects<'a> {
+    type Item = (u32, JsonObject<'a, Value>);
 
     fn next(&mut self) -> Option<Self::Item> {
         loop {
@@ -57,15 +57,15 @@ impl<'a> Iterator for Objects<'a> {
                 continue;
             }
             let line = self.line;
-            let mut stream = serde_json::Deserializer::from_str(self.rest).into_iter::<Members<'a, Value>>();
+            let mut stream = serde_json::Deserializer::from_str(self.rest).into_iter::<JsonObject<'a, Value>>();
             match stream.next() {
                 Some(Ok(object)) => {
                     let length = stream.byte_offset();
                     self.advance(length);
-                    return Some((line, flat(object)));
+                    return Some((line, flatten_payload(object)));
                 }
                 _ => {
-                    self.broken.push(line);
+                    self.malformed_lines.push(line);
                     self.advance(self.line_length());
                 }
             }
@@ -74,11 +74,11 @@ impl<'a> Iterator for Objects<'a> {
 }
 
 /// An object with what it logs beside its other members, and not one level deeper.
-fn flat<'a>(mut object: Members<'a, Value>) -> Members<'a, Value> {
-    if object.0.iter().any(|(name, _)| names_event(name)) {
+fn flatten_payload<'a>(mut object: JsonObject<'a, Value>) -> JsonObject<'a, Value> {
+    if object.0.iter().any(|(name, _)| is_event_field(name)) {
         return object;
     }
-    for name in INNER {
+    for name in PAYLOAD_FIELDS {
         match object.take(name) {
             Some(Value::Object(inner)) => {
                 object.0.extend(inner.into_iter().map(|(name, value)| (Cow::Owned(name), value)));

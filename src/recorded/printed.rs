@@ -8,82 +8,83 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::Value;
 
 use super::arrange::{RecordedError, RunBuilder};
-use super::fields::beginning;
-use super::members::Members;
-use super::objects::Objects;
+use super::fields::sampled_prefix;
+use super::members::JsonObject;
+use super::objects::JsonObjects;
 use super::run::{MAX_PROCESSES, Note, RecordedEvent, RecordedMessage, RecordedRun, Span};
-use super::source::{Source, words};
+use super::source::{Source, value_text};
 use crate::history::counted;
 use crate::model::ProcessId;
 
 /// Whether a text begins with such an event.
-pub fn is_printed(text: &str) -> bool {
-    let first = Objects::new(beginning(text)).next();
+pub fn is_run_output(text: &str) -> bool {
+    let first = JsonObjects::new(sampled_prefix(text)).next();
     first.is_some_and(|(_, event)| ["n", "at_us", "kind", "lamport"].iter().all(|name| event.get(name).is_some()))
 }
 
 /// Event of a process as it was printed.
-struct Printed<'a> {
+struct PrintedEvent<'a> {
     line: u32,
     kind: String,
     process: String,
     vector: Vec<u32>,
-    fields: Members<'a, Value>,
+    fields: JsonObject<'a, Value>,
 }
 
-impl Printed<'_> {
+impl PrintedEvent<'_> {
     fn text(&self, name: &str) -> String {
-        self.fields.get(name).filter(|value| !value.is_null()).map(words).unwrap_or_default()
+        self.fields.get(name).filter(|value| !value.is_null()).map(value_text).unwrap_or_default()
     }
 
     /// Whether it counts in the vectors.
-    fn counts(&self) -> bool {
+    fn ticks_clock(&self) -> bool {
         !self.vector.is_empty() && !["crash", "recover"].contains(&self.kind.as_str())
     }
 }
 
-pub fn read_printed(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError> {
-    let objects = sources.iter().flat_map(|source| Objects::new(source.text));
-    let events: Vec<Printed<'_>> = objects.filter(|(_, fields)| fields.get("summary").is_none()).map(printed).collect();
+pub fn read_run_output(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError> {
+    let objects = sources.iter().flat_map(|source| JsonObjects::new(source.text));
+    let events: Vec<PrintedEvent<'_>> =
+        objects.filter(|(_, fields)| fields.get("summary").is_none()).map(parse_event).collect();
     let mut builder = RunBuilder::default();
-    let places = places(&events);
+    let indices = vector_indices(&events);
     let count = events.iter().map(|event| event.vector.len()).max().unwrap_or(0);
-    for place in 0..count {
-        let name = places.iter().find(|(_, known)| **known == place).map(|(name, _)| (*name).to_owned());
-        builder.process(&name.unwrap_or_else(|| ProcessId(place as u16).letter()));
+    for index in 0..count {
+        let name = indices.iter().find(|(_, known)| **known == index).map(|(name, _)| (*name).to_owned());
+        builder.intern_process(&name.unwrap_or_else(|| ProcessId(index as u16).letter()));
     }
     // Events of each process that count, and what each has heard of the others.
     let mut lanes: BTreeMap<ProcessId, Vec<u32>> = BTreeMap::new();
-    let mut heard: BTreeMap<ProcessId, Vec<u32>> = BTreeMap::new();
-    let mut down: BTreeMap<ProcessId, usize> = BTreeMap::new();
+    let mut last_vectors: BTreeMap<ProcessId, Vec<u32>> = BTreeMap::new();
+    let mut crash_spans: BTreeMap<ProcessId, usize> = BTreeMap::new();
     for event in &events {
         let time = event.fields.get("at_us").and_then(Value::as_i64);
         let line = event.line;
-        if event.process.is_empty() || !event.counts() {
+        if event.process.is_empty() || !event.ticks_clock() {
             if event.process.is_empty() || !["crash", "recover"].contains(&event.kind.as_str()) {
                 let last = (builder.run.events.len() as u32).checked_sub(1);
                 let text = event.text("detail");
                 builder.run.notes.extend(last.map(|last| Note { events: vec![last], text }));
                 continue;
             }
-            let process = builder.process(&event.process);
-            let place = lanes.get(&process).map_or(0, Vec::len) as u32;
+            let process = builder.intern_process(&event.process);
+            let index = lanes.get(&process).map_or(0, Vec::len) as u32;
             if event.kind == "crash" {
-                down.insert(process, builder.run.spans.len());
+                crash_spans.insert(process, builder.run.spans.len());
                 builder.run.spans.push(Span {
                     process,
                     words: "crashed".to_owned(),
-                    from: place,
+                    from: index,
                     to: None,
                     times: (time, None),
                 });
-            } else if let Some(span) = down.remove(&process).and_then(|span| builder.run.spans.get_mut(span)) {
-                (span.to, span.times.1) = (Some(place), time);
+            } else if let Some(span) = crash_spans.remove(&process).and_then(|span| builder.run.spans.get_mut(span)) {
+                (span.to, span.times.1) = (Some(index), time);
             }
             continue;
         }
-        let process = builder.process(&event.process);
-        let number = builder.event(RecordedEvent {
+        let process = builder.intern_process(&event.process);
+        let number = builder.add_event(RecordedEvent {
             process,
             words: event.text("detail").into(),
             time,
@@ -91,18 +92,18 @@ pub fn read_printed(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError
             ..RecordedEvent::default()
         });
         lanes.entry(process).or_default().push(number);
-        let before = heard.insert(process, event.vector.clone()).unwrap_or_default();
+        let before = last_vectors.insert(process, event.vector.clone()).unwrap_or_default();
         let sender = event.text("from");
         if event.kind != "deliver" || sender.is_empty() || sender == event.process {
             continue;
         }
-        let from = builder.process(&sender);
+        let from = builder.intern_process(&sender);
         let known = before.get(from.index()).copied().unwrap_or(0);
         let counted = event.vector.get(from.index()).copied().filter(|counted| *counted > known);
         let sent = counted.and_then(|counted| lanes.get(&from)?.get(counted as usize - 1)).copied();
         let (text, received) = (event.text("message").into(), vec![number]);
         let (from, to) = (Some(from), Some(process));
-        builder.message(RecordedMessage { text, sent, from, to, received, line, ..RecordedMessage::default() });
+        builder.add_message(RecordedMessage { text, sent, from, to, received, line, ..RecordedMessage::default() });
     }
     let unknown = builder.run.messages.iter().filter(|message| message.sent.is_none()).count();
     if unknown > 0 {
@@ -111,12 +112,12 @@ pub fn read_printed(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError
             "it is not told which event sent {messages}, because the receiver had heard of later ones; the file of a run, which the \
              page saves, has all of them."
         );
-        builder.remark(0, None, text);
+        builder.add_remark(0, None, text);
     }
-    builder.arranged(false)
+    builder.build(false)
 }
 
-fn printed<'a>((line, fields): (u32, Members<'a, Value>)) -> Printed<'a> {
+fn parse_event<'a>((line, fields): (u32, JsonObject<'a, Value>)) -> PrintedEvent<'a> {
     let text = |name: &str| fields.get(name).and_then(Value::as_str).unwrap_or_default().to_owned();
     let vector = fields.get("vector").and_then(Value::as_array).into_iter().flatten();
     // More processes than these are refused in the end.
@@ -124,26 +125,26 @@ fn printed<'a>((line, fields): (u32, Members<'a, Value>)) -> Printed<'a> {
         .take(MAX_PROCESSES + 1)
         .map(|entry| entry.as_u64().and_then(|entry| u32::try_from(entry).ok()).unwrap_or(0))
         .collect();
-    Printed { line, kind: text("kind"), process: text("process"), vector, fields }
+    PrintedEvent { line, kind: text("kind"), process: text("process"), vector, fields }
 }
 
 /// The place of each process in the vectors: the one whose entry counts its events.
-fn places<'a>(events: &'a [Printed<'_>]) -> BTreeMap<&'a str, usize> {
+fn vector_indices<'a>(events: &'a [PrintedEvent<'_>]) -> BTreeMap<&'a str, usize> {
     let mut counts: BTreeMap<&str, (u32, BTreeSet<usize>)> = BTreeMap::new();
-    for event in events.iter().filter(|event| event.counts() && !event.process.is_empty()) {
+    for event in events.iter().filter(|event| event.ticks_clock() && !event.process.is_empty()) {
         let all = || (0, (0..event.vector.len()).collect());
         let (count, possible) = counts.entry(&event.process).or_insert_with(all);
         *count += 1;
-        possible.retain(|place| event.vector.get(*place) == Some(count));
+        possible.retain(|index| event.vector.get(*index) == Some(count));
     }
-    let mut places: BTreeMap<&str, usize> = BTreeMap::new();
+    let mut indices: BTreeMap<&str, usize> = BTreeMap::new();
     // Who has only one place left takes it from the others.
-    while let Some((name, place)) =
+    while let Some((name, index)) =
         counts.iter().find_map(|(name, (_, left))| (left.len() == 1).then(|| Some((*name, *left.first()?)))?)
     {
-        places.insert(name, place);
+        indices.insert(name, index);
         counts.remove(name);
-        counts.values_mut().for_each(|(_, left)| _ = left.remove(&place));
+        counts.values_mut().for_each(|(_, left)| _ = left.remove(&index));
     }
-    places
+    indices
 }

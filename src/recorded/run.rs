@@ -10,7 +10,7 @@ pub const MAX_EVENTS: usize = 1_000_000;
 /// Greatest number of processes.
 pub const MAX_PROCESSES: usize = 500;
 /// Greatest length of a text that is shown, in characters: a name, the words of an event.
-pub const MAX_WORDS: usize = 2_000;
+pub const MAX_LABEL_CHARS: usize = 2_000;
 
 /// Recorded run. Events stand in the order in which the run steps through them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -33,7 +33,7 @@ pub struct RecordedRun {
     /// Events of each process, in order.
     pub(super) lanes: Vec<Vec<u32>>,
     /// Virtual time of each event.
-    pub(super) at: Vec<Time>,
+    pub(super) virtual_times: Vec<Time>,
 }
 
 /// Process by its name, with words for what it is.
@@ -123,8 +123,8 @@ impl Span {
 
     /// Whether both concern one process at some time.
     pub fn overlaps(&self, other: &Span) -> bool {
-        let begins_within = |one: &Span, other: &Span| one.to.is_none_or(|to| to >= other.from);
-        self.process == other.process && begins_within(self, other) && begins_within(other, self)
+        let reaches_start_of = |one: &Span, other: &Span| one.to.is_none_or(|to| to >= other.from);
+        self.process == other.process && reaches_start_of(self, other) && reaches_start_of(other, self)
     }
 }
 
@@ -176,8 +176,8 @@ impl RecordedRun {
     }
 
     /// Virtual time of an event.
-    pub fn at(&self, event: u32) -> Time {
-        self.at.get(event as usize).copied().unwrap_or_default()
+    pub fn event_time(&self, event: u32) -> Time {
+        self.virtual_times.get(event as usize).copied().unwrap_or_default()
     }
 
     /// Virtual time of a moment on the clocks of the processes; `None` where not all events have times.
@@ -192,12 +192,12 @@ impl RecordedRun {
 
     /// Name of an event: its own, or its place in the lane, such as `A.3`.
     pub fn label(&self, event: u32) -> String {
-        let Some(known) = self.event(event) else { return String::new() };
-        if !known.name.is_empty() {
-            return known.name.to_string();
+        let Some(recorded) = self.event(event) else { return String::new() };
+        if !recorded.name.is_empty() {
+            return recorded.name.to_string();
         }
-        let lane = self.lane(known.process);
-        format!("{}.{}", self.name_of(known.process), lane.partition_point(|other| *other <= event))
+        let lane = self.lane(recorded.process);
+        format!("{}.{}", self.name_of(recorded.process), lane.partition_point(|other| *other <= event))
     }
 
     /// Number of steps in which the run happens: an event takes one for each message that it receives, and a crash and a recovery
@@ -207,7 +207,7 @@ impl RecordedRun {
             let sent = event
                 .receives
                 .iter()
-                .filter(|message| self.message(**message).is_some_and(|known| known.sent.is_some()));
+                .filter(|message| self.message(**message).is_some_and(|recorded| recorded.sent.is_some()));
             sent.count().max(1) as u32
         };
         let ends = self.spans.iter().filter(|span| span.is_down()).map(|span| 1 + u32::from(span.to.is_some()));
@@ -215,7 +215,7 @@ impl RecordedRun {
     }
 
     /// What a program has logged beside an event: its own timestamp, and fields without a meaning here.
-    pub fn logged(&self, event: u32) -> Vec<(String, String)> {
+    pub fn logged_fields(&self, event: u32) -> Vec<(String, String)> {
         let details = self.event(event).and_then(|event| event.details.as_deref());
         let Some(EventDetails { clock, fields, .. }) = details else { return Vec::new() };
         let clock = clock.as_ref().map(|clock| match clock {

@@ -42,7 +42,7 @@ impl<'a> Scanner<'a> {
     }
 
     /// Takes an arrow. Blanks stand on both sides of one to a message that is lost, because names may end in it.
-    pub fn arrow(&mut self) -> Option<Arrow> {
+    pub fn take_arrow(&mut self) -> Option<Arrow> {
         let blank = self.rest.starts_with(char::is_whitespace);
         self.skip_blanks();
         if let Some(rest) = ARROWS.iter().find_map(|arrow| self.rest.strip_prefix(arrow)) {
@@ -56,16 +56,16 @@ impl<'a> Scanner<'a> {
     }
 
     /// Takes a name: letters, digits and most signs, or anything in double quotes.
-    pub fn name(&mut self) -> Option<String> {
+    pub fn take_name(&mut self) -> Option<String> {
         if let Some(quoted) = self.rest.strip_prefix('"') {
             let end = quoted.find('"')?;
             self.rest = &quoted[end + 1..];
             return Some(quoted[..end].to_owned()).filter(|name| !name.trim().is_empty());
         }
         let mut end = self.rest.len();
-        for (place, letter) in self.rest.char_indices() {
-            if ends_name(letter) || ARROWS.iter().any(|arrow| self.rest[place..].starts_with(arrow)) {
-                end = place;
+        for (offset, letter) in self.rest.char_indices() {
+            if ends_name(letter) || ARROWS.iter().any(|arrow| self.rest[offset..].starts_with(arrow)) {
+                end = offset;
                 break;
             }
         }
@@ -78,17 +78,17 @@ impl<'a> Scanner<'a> {
     }
 
     /// Takes a text in parentheses. Others inside it come in pairs, or have a backslash before them.
-    pub fn words(&mut self) -> Option<String> {
+    pub fn take_parenthesised(&mut self) -> Option<String> {
         let inside = self.rest.strip_prefix('(')?;
         let (mut text, mut depth, mut escaped) = (String::new(), 0u32, false);
-        for (place, letter) in inside.char_indices() {
+        for (offset, letter) in inside.char_indices() {
             match letter {
                 '\\' if !escaped => {
                     escaped = true;
                     continue;
                 }
                 ')' if !escaped && depth == 0 => {
-                    self.rest = &inside[place + 1..];
+                    self.rest = &inside[offset + 1..];
                     return Some(text.trim().to_owned());
                 }
                 '(' if !escaped => depth += 1,
@@ -104,7 +104,7 @@ impl<'a> Scanner<'a> {
     }
 
     /// Takes a time in microseconds: `@20ms`, `@1.5s`. Without a unit it is in milliseconds.
-    pub fn time(&mut self) -> Option<Result<i64, String>> {
+    pub fn take_time(&mut self) -> Option<Result<i64, String>> {
         let after = self.rest.strip_prefix('@')?;
         let end = after.find(|letter: char| letter.is_whitespace() || "()[],:".contains(letter)).unwrap_or(after.len());
         // An arrow may follow without a blank.
@@ -119,8 +119,8 @@ impl<'a> Scanner<'a> {
             _ => None,
         };
         let micros = unit.zip(digits.parse::<f64>().ok()).map(|(unit, count)| (unit * count).round());
-        let known = micros.filter(|micros| micros.abs() < 1e15);
-        Some(known.map(|micros| micros as i64).ok_or_else(|| given.to_owned()))
+        let in_range = micros.filter(|micros| micros.abs() < 1e15);
+        Some(in_range.map(|micros| micros as i64).ok_or_else(|| given.to_owned()))
     }
 }
 
@@ -132,12 +132,12 @@ pub fn unescaped(text: &str) -> String {
 /// Line without its comment, which begins with `#` at its start or after a blank, outside quotes and parentheses.
 pub fn without_comment(line: &str) -> &str {
     let (mut quoted, mut depth, mut before) = (false, 0u32, ' ');
-    for (place, letter) in line.char_indices() {
+    for (offset, letter) in line.char_indices() {
         match letter {
             '"' if depth == 0 => quoted = !quoted,
             '(' if before != '\\' && !quoted => depth += 1,
             ')' if before != '\\' && !quoted => depth = depth.saturating_sub(1),
-            '#' if !quoted && depth == 0 && before.is_whitespace() => return &line[..place],
+            '#' if !quoted && depth == 0 && before.is_whitespace() => return &line[..offset],
             _ => {}
         }
         before = letter;

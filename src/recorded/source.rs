@@ -2,11 +2,11 @@
 
 use serde_json::Value;
 
-use super::run::MAX_WORDS;
+use super::run::MAX_LABEL_CHARS;
 use crate::model::is_control_or_bidi;
 
 /// Greatest size of all files of a run together, in bytes, checked before anything is read.
-pub const MAX_FILES: usize = 64 << 20;
+pub const MAX_RECORD_BYTES: usize = 64 << 20;
 
 /// Text of a file, with its name.
 #[derive(Clone, Copy, Debug)]
@@ -16,7 +16,7 @@ pub struct Source<'a> {
 }
 
 /// Value as a text on one line, not longer than anybody reads.
-pub(super) fn words(value: &Value) -> String {
+pub(super) fn value_text(value: &Value) -> String {
     match value {
         Value::String(text) => one_line(text),
         other => one_line(&other.to_string()),
@@ -26,9 +26,9 @@ pub(super) fn words(value: &Value) -> String {
 /// Text on one line, not longer than anybody reads.
 pub(super) fn one_line(text: &str) -> String {
     let text = text.trim();
-    if text.len() <= MAX_WORDS && text.bytes().all(|byte| matches!(byte, b' '..=b'~')) {
+    if text.len() <= MAX_LABEL_CHARS && text.bytes().all(|byte| matches!(byte, b' '..=b'~')) {
         return text.to_owned();
     }
     let shown = text.chars().map(|letter| if is_control_or_bidi(letter) { ' ' } else { letter });
-    shown.take(MAX_WORDS).collect()
+    shown.take(MAX_LABEL_CHARS).collect()
 }

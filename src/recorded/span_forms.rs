@@ -7,10 +7,10 @@ use base64::engine::general_purpose::STANDARD;
 use serde_json::Value;
 
 use super::arrange::RecordedError;
-use super::consoles::of_console;
+use super::consoles::parse_console_span;
 use super::javascript::printed_objects;
-use super::source::{Source, one_line, words};
-use super::zipkin::{is_zipkin, of_zipkin, split_shared_ids};
+use super::source::{Source, one_line, value_text};
+use super::zipkin::{add_zipkin_spans, is_zipkin, split_shared_ids};
 
 /// Part of a request that one service works on.
 #[derive(Default)]
@@ -50,7 +50,7 @@ pub enum SpanKind {
 
 impl SpanKind {
     /// By its name, or by its number in OpenTelemetry.
-    pub fn of(kind: &str) -> SpanKind {
+    pub fn parse(kind: &str) -> SpanKind {
         let kind = kind.to_ascii_uppercase();
         match kind.rsplit(['.', '_']).next().unwrap_or_default() {
             "3" | "CLIENT" | "4" | "PRODUCER" => SpanKind::Client,
@@ -61,7 +61,7 @@ impl SpanKind {
 }
 
 /// Whether a text has spans in one of these forms.
-pub fn is_spans(text: &str) -> bool {
+pub fn contains_spans(text: &str) -> bool {
     let has_all = |names: &[&str]| names.iter().all(|name| text.contains(name));
     let has_spans = has_all(&["\"scopeSpans\""])
         || has_all(&["\"resourceSpans\""])
@@ -71,26 +71,26 @@ pub fn is_spans(text: &str) -> bool {
         || has_all(&["\"SpanContext\"", "\"SpanID\"", "\"StartTime\""])
         || has_all(&["\"traceId\"", "\"id\"", "\"localEndpoint\""])
         || has_all(&["\"traceId\"", "\"id\"", "\"annotations\"", "\"endpoint\""])
-        || is_of_javascript(text);
+        || is_node_console(text);
     has_spans && text.lines().any(|line| line.trim_start().starts_with(['{', '[']))
 }
 
 /// Whether these are spans on the console of Node.js.
-fn is_of_javascript(text: &str) -> bool {
+fn is_node_console(text: &str) -> bool {
     ["traceId: '", "timestamp: ", "resource: {"].iter().all(|name| text.contains(name))
 }
 
 /// Reads the spans of all files. Each may hold one value, or one after the other.
-pub fn request_spans(sources: &[Source<'_>]) -> Result<Vec<RequestSpan>, RecordedError> {
+pub fn parse_spans(sources: &[Source<'_>]) -> Result<Vec<RequestSpan>, RecordedError> {
     let mut spans = Vec::new();
     for source in sources {
-        if is_of_javascript(source.text) {
-            for (first, object) in printed_objects(source.text) {
-                let value = serde_json::from_str(&object).map_err(|error| no_spans(first, &error))?;
-                read(&value, &mut spans);
+        if is_node_console(source.text) {
+            for (first_line, object) in printed_objects(source.text) {
+                let value = serde_json::from_str(&object).map_err(|error| json_error(first_line, &error))?;
+                collect_spans(&value, &mut spans);
             }
         } else {
-            values(source.text, |value| read(&value, &mut spans))?;
+            for_each_value(source.text, |value| collect_spans(&value, &mut spans))?;
         }
     }
     split_shared_ids(&mut spans);
@@ -100,13 +100,13 @@ pub fn request_spans(sources: &[Source<'_>]) -> Result<Vec<RequestSpan>, Recorde
     Ok(spans)
 }
 
-fn no_spans(first: u32, error: &serde_json::Error) -> RecordedError {
-    let line = first as usize + error.line().max(1) - 1;
+fn json_error(first_line: u32, error: &serde_json::Error) -> RecordedError {
+    let line = first_line as usize + error.line().max(1) - 1;
     RecordedError::Form(format!("line {line} is no JSON with spans: {error}"))
 }
 
 /// The values in a text, one after the other. A console may have other lines between them.
-fn values(text: &str, mut take: impl FnMut(Value)) -> Result<(), RecordedError> {
+fn for_each_value(text: &str, mut take: impl FnMut(Value)) -> Result<(), RecordedError> {
     let mut at = 0;
     while let Some(begin) =
         text[at..].find(|letter: char| !letter.is_whitespace() && letter != ',').map(|begin| at + begin)
@@ -122,8 +122,8 @@ fn values(text: &str, mut take: impl FnMut(Value)) -> Result<(), RecordedError> 
         match stream.next() {
             Some(Ok(value)) => take(value),
             Some(Err(error)) => {
-                let first = 1 + text[..begin].matches('\n').count() as u32;
-                return Err(no_spans(first, &error));
+                let first_line = 1 + text[..begin].matches('\n').count() as u32;
+                return Err(json_error(first_line, &error));
             }
             None => return Ok(()),
         }
@@ -132,30 +132,35 @@ fn values(text: &str, mut take: impl FnMut(Value)) -> Result<(), RecordedError> 
     Ok(())
 }
 
-fn read(value: &Value, spans: &mut Vec<RequestSpan>) {
+fn collect_spans(value: &Value, spans: &mut Vec<RequestSpan>) {
     if let Value::Array(values) = value {
-        return values.iter().for_each(|value| read(value, spans));
+        return values.iter().for_each(|value| collect_spans(value, spans));
     }
     // Answers of servers have it one level deeper.
-    let value =
-        ["result", "trace"].iter().find_map(|name| value.get(name)).filter(|of| of.is_object()).unwrap_or(value);
-    for resource in items(value, "resourceSpans").chain(items(value, "batches")) {
+    let value = ["result", "trace"]
+        .iter()
+        .find_map(|name| value.get(name))
+        .filter(|object| object.is_object())
+        .unwrap_or(value);
+    for resource in array_field(value, "resourceSpans").chain(array_field(value, "batches")) {
         let attributes = resource.get("resource").map(attributes).unwrap_or_default();
-        let scopes = items(resource, "scopeSpans").chain(items(resource, "instrumentationLibrarySpans"));
-        spans.extend(scopes.flat_map(|scope| items(scope, "spans")).map(|span| of_protocol(span, &attributes)));
+        let scopes = array_field(resource, "scopeSpans").chain(array_field(resource, "instrumentationLibrarySpans"));
+        spans.extend(
+            scopes.flat_map(|scope| array_field(scope, "spans")).map(|span| parse_otlp_span(span, &attributes)),
+        );
     }
-    for trace in items(value, "data").chain(value.get("processes").map(|_| value)) {
-        spans.extend(items(trace, "spans").map(|span| of_jaeger(span, trace)));
+    for trace in array_field(value, "data").chain(value.get("processes").map(|_| value)) {
+        spans.extend(array_field(trace, "spans").map(|span| parse_jaeger_span(span, trace)));
     }
-    match of_console(value) {
+    match parse_console_span(value) {
         Some(span) => spans.push(span),
-        None if is_zipkin(value) => of_zipkin(value, spans),
+        None if is_zipkin(value) => add_zipkin_spans(value, spans),
         None => {}
     }
 }
 
 /// Id as small hexadecimal digits, whichever way it is written; empty if it stands for none.
-pub fn hexadecimal(id: &str) -> String {
+pub fn hex_id(id: &str) -> String {
     let id = id.strip_prefix("0x").unwrap_or(id);
     if !id.is_empty() && id.bytes().all(|digit| digit.is_ascii_hexdigit()) {
         return if id.bytes().all(|digit| digit == b'0') { String::new() } else { id.to_ascii_lowercase() };
@@ -166,110 +171,114 @@ pub fn hexadecimal(id: &str) -> String {
 }
 
 /// Why a span failed, by its status; `None` if it did not.
-pub fn failure(status: Option<&Value>) -> Option<String> {
+pub fn status_error(status: Option<&Value>) -> Option<String> {
     let status = status?;
-    let find = |names: [&str; 3]| names.iter().find_map(|name| status.get(name)).map(words).unwrap_or_default();
+    let find = |names: [&str; 3]| names.iter().find_map(|name| status.get(name)).map(value_text).unwrap_or_default();
     let code = find(["code", "status_code", "Code"]).to_uppercase();
     let has_failed = code == "2" || code.ends_with("ERROR");
     has_failed.then(|| find(["message", "description", "Description"]))
 }
 
 /// Span of OpenTelemetry's protocol.
-fn of_protocol(span: &Value, resource: &Fields) -> RequestSpan {
-    let id = |of: &Value, name: &str| (hexadecimal(&text(of, "traceId")), hexadecimal(&text(of, name)));
-    let time = |of: &Value, name: &str| whole(of, name) / 1_000;
-    let event = |event: &Value| (time(event, "timeUnixNano"), one_line(&text(event, "name")), attributes(event));
+fn parse_otlp_span(span: &Value, resource: &Fields) -> RequestSpan {
+    let id =
+        |object: &Value, name: &str| (hex_id(&string_field(object, "traceId")), hex_id(&string_field(object, name)));
+    let time = |object: &Value, name: &str| integer_field(object, name) / 1_000;
+    let event =
+        |event: &Value| (time(event, "timeUnixNano"), one_line(&string_field(event, "name")), attributes(event));
     RequestSpan {
-        name: one_line(&text(span, "name")),
-        kind: SpanKind::of(&span.get("kind").map(words).unwrap_or_default()),
+        name: one_line(&string_field(span, "name")),
+        kind: SpanKind::parse(&span.get("kind").map(value_text).unwrap_or_default()),
         id: id(span, "spanId"),
         parent: Some(id(span, "parentSpanId")).filter(|(_, parent)| !parent.is_empty()),
-        links: items(span, "links").map(|link| id(link, "spanId")).collect(),
+        links: array_field(span, "links").map(|link| id(link, "spanId")).collect(),
         start: time(span, "startTimeUnixNano"),
         end: time(span, "endTimeUnixNano"),
         fields: attributes(span),
-        events: items(span, "events").map(event).collect(),
-        error: failure(span.get("status")),
-        ..of_service(resource)
+        events: array_field(span, "events").map(event).collect(),
+        error: status_error(span.get("status")),
+        ..span_for_service(resource)
     }
 }
 
 /// Span as Jaeger's page saves it. Its times are in microseconds.
-fn of_jaeger(span: &Value, trace: &Value) -> RequestSpan {
-    let id = |of: &Value| (hexadecimal(&text(of, "traceID")), hexadecimal(&text(of, "spanID")));
-    let time = whole;
-    let tags = pairs(span, "tags");
+fn parse_jaeger_span(span: &Value, trace: &Value) -> RequestSpan {
+    let id = |object: &Value| (hex_id(&string_field(object, "traceID")), hex_id(&string_field(object, "spanID")));
+    let time = integer_field;
+    let tags = key_value_pairs(span, "tags");
     let event = |log: &Value| {
-        let mut fields = pairs(log, "fields");
+        let mut fields = key_value_pairs(log, "fields");
         let named = fields.iter().position(|(name, _)| ["event", "message"].contains(&name.as_str()));
-        let name = named.map_or("log".to_owned(), |place| fields.remove(place).1);
+        let name = named.map_or("log".to_owned(), |index| fields.remove(index).1);
         (time(log, "timestamp"), name, fields)
     };
-    let is_parent = |reference: &&Value| text(reference, "refType") == "CHILD_OF";
-    let process = trace.get("processes").and_then(|processes| processes.get(text(span, "processID")));
-    let instance = process.map(|process| pairs(process, "tags")).unwrap_or_default();
+    let is_parent = |reference: &&Value| string_field(reference, "refType") == "CHILD_OF";
+    let process = trace.get("processes").and_then(|processes| processes.get(string_field(span, "processID")));
+    let instance = process.map(|process| key_value_pairs(process, "tags")).unwrap_or_default();
     let start = time(span, "startTime");
     RequestSpan {
-        service: process.map(|process| one_line(&text(process, "serviceName"))).unwrap_or_default(),
-        name: one_line(&text(span, "operationName")),
-        kind: SpanKind::of(&find(&tags, "span.kind")),
+        service: process.map(|process| one_line(&string_field(process, "serviceName"))).unwrap_or_default(),
+        name: one_line(&string_field(span, "operationName")),
+        kind: SpanKind::parse(&attribute(&tags, "span.kind")),
         id: id(span),
-        parent: items(span, "references").find(is_parent).map(id),
-        links: items(span, "references").filter(|reference| !is_parent(reference)).map(id).collect(),
+        parent: array_field(span, "references").find(is_parent).map(id),
+        links: array_field(span, "references").filter(|reference| !is_parent(reference)).map(id).collect(),
         start,
         end: start.saturating_add(time(span, "duration")),
-        error: (find(&tags, "error") == "true" || find(&tags, "otel.status_code") == "ERROR")
-            .then(|| find(&tags, "otel.status_description")),
+        error: (attribute(&tags, "error") == "true" || attribute(&tags, "otel.status_code") == "ERROR")
+            .then(|| attribute(&tags, "otel.status_description")),
         fields: tags,
-        events: items(span, "logs").map(event).collect(),
-        ..of_service(&instance)
+        events: array_field(span, "logs").map(event).collect(),
+        ..span_for_service(&instance)
     }
 }
 
 /// Span of the service with these attributes.
-pub fn of_service(resource: &Fields) -> RequestSpan {
-    let (service, instance) = (find(resource, "service.name"), find(resource, "service.instance.id"));
+pub fn span_for_service(resource: &Fields) -> RequestSpan {
+    let (service, instance) = (attribute(resource, "service.name"), attribute(resource, "service.instance.id"));
     RequestSpan { service, instance, ..RequestSpan::default() }
 }
 
-fn find(fields: &Fields, wanted: &str) -> String {
+fn attribute(fields: &Fields, wanted: &str) -> String {
     fields.iter().find(|(name, _)| name == wanted).map(|(_, value)| value.clone()).unwrap_or_default()
 }
 
 /// Attributes, as a list of keys with typed values or as an object.
-pub fn attributes(of: &Value) -> Fields {
-    match of.get("attributes") {
-        Some(Value::Object(fields)) => fields.iter().map(|(name, value)| (name.clone(), words(value))).collect(),
-        _ => pairs(of, "attributes"),
+pub fn attributes(object: &Value) -> Fields {
+    match object.get("attributes") {
+        Some(Value::Object(fields)) => fields.iter().map(|(name, value)| (name.clone(), value_text(value))).collect(),
+        _ => key_value_pairs(object, "attributes"),
     }
 }
 
-pub fn pairs(of: &Value, list: &str) -> Fields {
+pub fn key_value_pairs(object: &Value, list: &str) -> Fields {
     let either = |pair: &'_ Value, names: [&str; 2]| names.iter().find_map(|name| pair.get(name)).cloned();
-    let pair = |pair: &Value| Some((words(&either(pair, ["key", "Key"])?), value(&either(pair, ["value", "Value"])?)));
-    items(of, list).filter_map(pair).collect()
+    let pair = |pair: &Value| {
+        Some((value_text(&either(pair, ["key", "Key"])?), attribute_text(&either(pair, ["value", "Value"])?)))
+    };
+    array_field(object, list).filter_map(pair).collect()
 }
 
 /// Value of an attribute, which may stand under the name of its type.
-fn value(value: &Value) -> String {
+fn attribute_text(value: &Value) -> String {
     match value {
-        Value::Object(typed) if typed.len() == 1 => typed.values().next().map(words).unwrap_or_default(),
-        Value::Object(typed) if typed.contains_key("Type") => typed.get("Value").map(words).unwrap_or_default(),
-        other => words(other),
+        Value::Object(typed) if typed.len() == 1 => typed.values().next().map(value_text).unwrap_or_default(),
+        Value::Object(typed) if typed.contains_key("Type") => typed.get("Value").map(value_text).unwrap_or_default(),
+        other => value_text(other),
     }
 }
 
-pub fn items<'a>(of: &'a Value, name: &str) -> impl Iterator<Item = &'a Value> + use<'a> {
-    of.get(name).and_then(Value::as_array).into_iter().flatten()
+pub fn array_field<'a>(object: &'a Value, name: &str) -> impl Iterator<Item = &'a Value> + use<'a> {
+    object.get(name).and_then(Value::as_array).into_iter().flatten()
 }
 
-pub fn text(of: &Value, name: &str) -> String {
-    of.get(name).and_then(Value::as_str).unwrap_or_default().to_owned()
+pub fn string_field(object: &Value, name: &str) -> String {
+    object.get(name).and_then(Value::as_str).unwrap_or_default().to_owned()
 }
 
 /// Whole number, which exporters write as a text, and others with a point; 0 if there is none.
-pub fn whole(of: &Value, name: &str) -> i64 {
-    match of.get(name) {
+pub fn integer_field(object: &Value, name: &str) -> i64 {
+    match object.get(name) {
         Some(Value::String(text)) => text.trim().parse().unwrap_or(0),
         Some(Value::Number(number)) => number.as_i64().or(number.as_f64().map(|number| number as i64)).unwrap_or(0),
         _ => 0,

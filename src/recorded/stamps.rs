@@ -63,28 +63,28 @@ pub struct ClockRule {
 }
 
 /// Timestamp as a list of numbers.
-pub type Numbers = Vec<u64>;
+pub type StampEntries = Vec<u64>;
 
 /// What an event knows before it happens: the timestamp of the event before it, and those of the messages that it receives, each with
 /// its sender.
-struct Before {
-    own: Numbers,
-    received: Vec<(ProcessId, Numbers)>,
+struct StampInputs {
+    previous: StampEntries,
+    received: Vec<(ProcessId, StampEntries)>,
 }
 
 impl ClockRule {
     /// Timestamps of all events.
-    pub fn stamps(self, run: &RecordedRun) -> Vec<Numbers> {
-        let mut stamps: Vec<Numbers> = Vec::with_capacity(run.events.len());
+    pub fn stamps(self, run: &RecordedRun) -> Vec<StampEntries> {
+        let mut stamps: Vec<StampEntries> = Vec::with_capacity(run.events.len());
         for event in 0..run.events.len() as u32 {
-            let before = self.before(run, event, |other| stamps[other as usize].clone());
-            stamps.push(self.next(run, event, &before));
+            let inputs = self.stamp_inputs(run, event, |other| stamps[other as usize].clone());
+            stamps.push(self.next_stamp(run, event, &inputs));
         }
         stamps
     }
 
     /// Number of numbers in a timestamp.
-    fn length(self, processes: usize) -> usize {
+    fn stamp_length(self, processes: usize) -> usize {
         match self.clock {
             LogicalClock::Lamport => 1,
             LogicalClock::Vector => processes,
@@ -93,37 +93,37 @@ impl ClockRule {
         }
     }
 
-    fn before(self, run: &RecordedRun, event: u32, stamp: impl Fn(u32) -> Numbers) -> Before {
-        let known = &run.events[event as usize];
-        let lane = run.lane(known.process);
-        let place = lane.partition_point(|other| *other < event);
-        let own = place.checked_sub(1).map(|before| stamp(lane[before]));
-        let received = known.receives.iter().filter_map(|message| {
+    fn stamp_inputs(self, run: &RecordedRun, event: u32, stamp: impl Fn(u32) -> StampEntries) -> StampInputs {
+        let recorded = &run.events[event as usize];
+        let lane = run.lane(recorded.process);
+        let index = lane.partition_point(|other| *other < event);
+        let own = index.checked_sub(1).map(|before| stamp(lane[before]));
+        let received = recorded.receives.iter().filter_map(|message| {
             let sent = run.message(*message)?.sent?;
             Some((run.events[sent as usize].process, stamp(sent)))
         });
-        let zero = || vec![0; self.length(run.processes.len())];
-        Before { own: own.unwrap_or_else(zero), received: received.collect() }
+        let zero = || vec![0; self.stamp_length(run.processes.len())];
+        StampInputs { previous: own.unwrap_or_else(zero), received: received.collect() }
     }
 
-    fn next(self, run: &RecordedRun, event: u32, before: &Before) -> Numbers {
+    fn next_stamp(self, run: &RecordedRun, event: u32, inputs: &StampInputs) -> StampEntries {
         let me = run.events[event as usize].process;
-        let tick = u64::from(self.counts(run, event));
-        let (count, mut own) = (run.processes.len(), before.own.clone());
+        let tick = u64::from(self.ticks_at(run, event));
+        let (count, mut own) = (run.processes.len(), inputs.previous.clone());
         match self.clock {
             LogicalClock::Lamport => {
-                let latest = before.received.iter().map(|(_, stamp)| stamp[0]).fold(own[0], u64::max);
+                let latest = inputs.received.iter().map(|(_, stamp)| stamp[0]).fold(own[0], u64::max);
                 vec![latest + tick]
             }
             LogicalClock::Hybrid => {
-                let physical = run.at(event).0 / crate::model::MILLISECOND;
-                let all = || before.received.iter().map(|(_, stamp)| stamp).chain([&before.own]);
+                let physical = run.event_time(event).0 / crate::model::MILLISECOND;
+                let all = || inputs.received.iter().map(|(_, stamp)| stamp).chain([&inputs.previous]);
                 let latest = all().map(|stamp| stamp[0]).fold(physical, u64::max);
                 let counts = all().filter(|stamp| stamp[0] == latest && stamp.iter().any(|number| *number > 0));
                 vec![latest, counts.map(|stamp| stamp[1] + 1).max().unwrap_or(0)]
             }
             LogicalClock::Vector => {
-                for (sender, stamp) in &before.received {
+                for (sender, stamp) in &inputs.received {
                     let known = own[sender.index()];
                     merge(&mut own, stamp);
                     if self.counting == CountingRule::Fidge && known <= stamp[sender.index()] {
@@ -134,7 +134,7 @@ impl ClockRule {
                 own
             }
             LogicalClock::Matrix => {
-                for (sender, stamp) in &before.received {
+                for (sender, stamp) in &inputs.received {
                     merge(&mut own, stamp);
                     // The own row also takes in what the sender knew.
                     let row = stamp[sender.index() * count..(sender.index() + 1) * count].to_vec();
@@ -146,17 +146,17 @@ impl ClockRule {
         }
     }
 
-    fn counts(self, run: &RecordedRun, event: u32) -> bool {
-        let known = &run.events[event as usize];
+    fn ticks_at(self, run: &RecordedRun, event: u32) -> bool {
+        let recorded = &run.events[event as usize];
         match self.counting {
             CountingRule::Every | CountingRule::Fidge => true,
-            CountingRule::NoReceipts => known.receives.is_empty(),
-            CountingRule::Sendings => !known.sends.is_empty(),
+            CountingRule::NoReceipts => recorded.receives.is_empty(),
+            CountingRule::Sendings => !recorded.sends.is_empty(),
         }
     }
 
     /// Timestamp as it is written in a diagram.
-    pub fn written(self, stamp: &[u64], processes: usize) -> String {
+    pub fn format_stamp(self, stamp: &[u64], processes: usize) -> String {
         let row = |row: &[u64]| row.iter().map(u64::to_string).collect::<Vec<_>>().join(",");
         match self.clock {
             LogicalClock::Lamport => row(stamp),
@@ -175,7 +175,7 @@ fn merge(own: &mut [u64], other: &[u64]) {
 
 /// Verdict on a timestamp that a person has written.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Mark {
+pub enum StampGrade {
     Right,
     /// Right after what the person has written at this event, which was wrong.
     Follows(u32),
@@ -186,55 +186,68 @@ pub enum Mark {
 }
 
 /// Numbers in an answer: `2,1,0`, `(2 1 0)`, or single digits in a row.
-pub fn numbers(answer: &str, wanted: usize) -> Option<Numbers> {
+pub fn parse_stamp(answer: &str, length: usize) -> Option<StampEntries> {
     let words = answer.split(|letter: char| !letter.is_ascii_digit()).filter(|word| !word.is_empty());
-    let read: Numbers = words.map(str::parse).collect::<Result<_, _>>().ok()?;
-    if read.len() == wanted {
+    let read: StampEntries = words.map(str::parse).collect::<Result<_, _>>().ok()?;
+    if read.len() == length {
         return Some(read);
     }
     let digits: Vec<char> = answer.chars().filter(|letter| !letter.is_whitespace()).collect();
-    let together = read.len() == 1 && digits.len() == wanted;
+    let together = read.len() == 1 && digits.len() == length;
     together.then(|| digits.iter().filter_map(|digit| digit.to_digit(10)).map(u64::from).collect())
 }
 
 impl ClockRule {
     /// Marks the answer at an event. `answers` gives the other answers of the person, by event.
-    pub fn mark(self, run: &RecordedRun, event: u32, answer: &str, answers: impl Fn(u32) -> Option<String>) -> Mark {
-        let length = self.length(run.processes.len());
-        let Some(given) = numbers(answer, length) else { return Mark::Unread(length) };
+    pub fn grade(
+        self,
+        run: &RecordedRun,
+        event: u32,
+        answer: &str,
+        answers: impl Fn(u32) -> Option<String>,
+    ) -> StampGrade {
+        let length = self.stamp_length(run.processes.len());
+        let Some(given) = parse_stamp(answer, length) else { return StampGrade::Unread(length) };
         let stamps = self.stamps(run);
-        let Some(right) = stamps.get(event as usize) else { return Mark::Unread(length) };
+        let Some(right) = stamps.get(event as usize) else { return StampGrade::Unread(length) };
         if *right == given {
-            return Mark::Right;
+            return StampGrade::Right;
         }
-        let own = |other: u32| {
-            let written = answers(other).and_then(|answer| numbers(&answer, length));
+        let answered_stamp = |other: u32| {
+            let written = answers(other).and_then(|answer| parse_stamp(&answer, length));
             written.unwrap_or_else(|| stamps[other as usize].clone())
         };
-        let before = self.before(run, event, own);
-        if self.next(run, event, &before) == given {
-            let known = &run.events[event as usize];
-            let lane = run.lane(known.process);
-            let place = lane.partition_point(|other| *other < event);
-            let sent = known.receives.iter().filter_map(|message| run.message(*message)?.sent);
-            let causes = place.checked_sub(1).map(|before| lane[before]).into_iter().chain(sent);
-            let wrong = causes.into_iter().find(|cause| own(*cause) != stamps[*cause as usize]);
+        let before = self.stamp_inputs(run, event, answered_stamp);
+        if self.next_stamp(run, event, &before) == given {
+            let recorded = &run.events[event as usize];
+            let lane = run.lane(recorded.process);
+            let index = lane.partition_point(|other| *other < event);
+            let sent = recorded.receives.iter().filter_map(|message| run.message(*message)?.sent);
+            let causes = index.checked_sub(1).map(|before| lane[before]).into_iter().chain(sent);
+            let wrong = causes.into_iter().find(|cause| answered_stamp(*cause) != stamps[*cause as usize]);
             if let Some(wrong) = wrong {
-                return Mark::Follows(wrong);
+                return StampGrade::Follows(wrong);
             }
         }
-        Mark::Wrong(self.explain(run, event, &given, &before, &stamps))
+        StampGrade::Wrong(self.explain(run, event, &given, &before, &stamps))
     }
 
     /// The rule that was broken, as far as it can be told.
-    fn explain(self, run: &RecordedRun, event: u32, given: &[u64], before: &Before, stamps: &[Numbers]) -> String {
-        let right = self.next(run, event, before);
-        let known = &run.events[event as usize];
-        let (me, name) = (known.process, run.name_of(known.process));
-        let received = before.received.first();
+    fn explain(
+        self,
+        run: &RecordedRun,
+        event: u32,
+        given: &[u64],
+        inputs: &StampInputs,
+        stamps: &[StampEntries],
+    ) -> String {
+        let right = self.next_stamp(run, event, inputs);
+        let recorded = &run.events[event as usize];
+        let (me, name) = (recorded.process, run.name_of(recorded.process));
+        let received = inputs.received.first();
         let found = match self.clock {
-            LogicalClock::Lamport => lamport(name, given[0], before, right[0], u64::from(known.place)),
-            LogicalClock::Vector => vector(run, me, given, before, received),
+            LogicalClock::Lamport => explain_lamport(name, given[0], inputs, right[0], u64::from(recorded.place)),
+            LogicalClock::Vector => explain_vector(run, me, given, inputs, received),
             _ => None,
         };
         if let Some(found) = found {
@@ -254,7 +267,7 @@ impl ClockRule {
                 match received {
                     Some((_, message)) if wrong != me.index() => format!(
                         "Wrong entry for {process}: the larger of {} and {} is {}.",
-                        before.own[wrong], message[wrong], right[wrong]
+                        inputs.previous[wrong], message[wrong], right[wrong]
                     ),
                     _ => format!("Wrong entry for {process}: it is {} here.", right[wrong]),
                 }
@@ -275,9 +288,9 @@ impl ClockRule {
     }
 }
 
-fn lamport(name: &str, given: u64, before: &Before, right: u64, place: u64) -> Option<String> {
-    let own = before.own[0];
-    let Some(message) = before.received.iter().map(|(_, stamp)| stamp[0]).max() else {
+fn explain_lamport(name: &str, given: u64, inputs: &StampInputs, right: u64, column: u64) -> Option<String> {
+    let own = inputs.previous[0];
+    let Some(message) = inputs.received.iter().map(|(_, stamp)| stamp[0]).max() else {
         return (given == own).then(|| format!("Every event adds 1: {own} was the timestamp of the event before it."));
     };
     let larger = own.max(message);
@@ -293,17 +306,17 @@ fn lamport(name: &str, given: u64, before: &Before, right: u64, place: u64) -> O
             "It is the larger of both, not their sum.".to_owned()
         }
         _ if given == right + 1 => "One event adds 1, not 2.".to_owned(),
-        _ if given == place => "Timestamps follow arrows, not the places in the drawing.".to_owned(),
+        _ if given == column => "Timestamps follow arrows, not the places in the drawing.".to_owned(),
         _ => return None,
     })
 }
 
-fn vector(
+fn explain_vector(
     run: &RecordedRun,
     me: ProcessId,
     given: &[u64],
-    before: &Before,
-    received: Option<&(ProcessId, Numbers)>,
+    before: &StampInputs,
+    received: Option<&(ProcessId, StampEntries)>,
 ) -> Option<String> {
     let (name, own) = (run.name_of(me), me.index());
     let ticked = |stamp: &[u64], at: &[usize]| {
@@ -311,39 +324,41 @@ fn vector(
         at.iter().for_each(|at| stamp[*at] += 1);
         stamp
     };
-    let is = |stamp: Numbers| stamp == given;
+    let is_given = |stamp: StampEntries| stamp == given;
     let Some((sender, message)) = received else {
         let others =
-            given.iter().zip(&before.own).enumerate().any(|(at, (given, before))| at != own && given != before);
+            given.iter().zip(&before.previous).enumerate().any(|(at, (given, before))| at != own && given != before);
         return match () {
             () if others => Some("Nothing arrived here: only the own entry changes.".to_owned()),
-            () if given[own] == before.own[own] => Some(format!("Every event adds 1 to {name}'s own entry.")),
+            () if given[own] == before.previous[own] => Some(format!("Every event adds 1 to {name}'s own entry.")),
             () => Some(format!(
                 "One event adds 1 to {name}'s own entry: {} comes after {}.",
-                before.own[own] + 1,
-                before.own[own]
+                before.previous[own] + 1,
+                before.previous[own]
             )),
         };
     };
-    let mut larger = before.own.clone();
+    let mut larger = before.previous.clone();
     merge(&mut larger, message);
-    let sum: Numbers = before.own.iter().zip(message).map(|(own, message)| own + message).collect();
+    let sum: StampEntries = before.previous.iter().zip(message).map(|(own, message)| own + message).collect();
     let sender = sender.index();
     Some(match () {
-        () if is(larger.clone()) => format!("The receipt is an event too: add 1 to {name}'s own entry."),
-        () if is(ticked(&before.own, &[own])) || is(before.own.clone()) => {
-            let news = (0..message.len()).find(|at| message[*at] > before.own[*at]).unwrap_or(sender);
+        () if is_given(larger.clone()) => format!("The receipt is an event too: add 1 to {name}'s own entry."),
+        () if is_given(ticked(&before.previous, &[own])) || is_given(before.previous.clone()) => {
+            let news = (0..message.len()).find(|at| message[*at] > before.previous[*at]).unwrap_or(sender);
             let (events, of) = (message[news], run.name_of(ProcessId(news as u16)));
             format!("Take the larger of both timestamps, entry by entry: the message knows {events} events of {of}.")
         }
-        () if is(message.clone()) || is(ticked(message, &[own])) => {
+        () if is_given(message.clone()) || is_given(ticked(message, &[own])) => {
             format!("Take the larger of both: {name}'s own past counts too.")
         }
-        () if is(ticked(&larger, &[own, sender])) || is(ticked(&larger, &[sender])) => {
+        () if is_given(ticked(&larger, &[own, sender])) || is_given(ticked(&larger, &[sender])) => {
             "Only the receiver's own entry grows by 1, not the sender's.".to_owned()
         }
-        () if is(sum.clone()) || is(ticked(&sum, &[own])) => "It is the larger of both, not their sum.".to_owned(),
-        () if is(ticked(&larger, &[own, own])) => "One event adds 1, not 2.".to_owned(),
+        () if is_given(sum.clone()) || is_given(ticked(&sum, &[own])) => {
+            "It is the larger of both, not their sum.".to_owned()
+        }
+        () if is_given(ticked(&larger, &[own, own])) => "One event adds 1, not 2.".to_owned(),
         () => return None,
     })
 }

@@ -6,41 +6,41 @@
 use std::collections::BTreeMap;
 
 use super::arrange::{RecordedError, RunBuilder};
-use super::run::{MAX_WORDS, Note, RecordedCut, RecordedEvent, RecordedMessage, RecordedRun, Remark, Span};
+use super::run::{MAX_LABEL_CHARS, Note, RecordedCut, RecordedEvent, RecordedMessage, RecordedRun, Remark, Span};
 use super::scan::{Arrow, Scanner, unescaped, without_comment};
 use crate::model::{Map, ProcessId, is_control_or_bidi};
 
 /// Longest text, in bytes.
-pub const MAX_TEXT: usize = 256 << 10;
+pub const MAX_DRAWING_BYTES: usize = 256 << 10;
 
 /// Reads a typed text. Mistakes are remarks of the run.
 pub fn read_text(text: &str) -> Result<RecordedRun, RecordedError> {
-    if text.len() > MAX_TEXT {
+    if text.len() > MAX_DRAWING_BYTES {
         let given = text.len() >> 10;
-        let limit = MAX_TEXT >> 10;
+        let limit = MAX_DRAWING_BYTES >> 10;
         return Err(RecordedError::Form(format!("a typed text of {given} kB is longer than the limit of {limit} kB")));
     }
-    let builder = RunBuilder::of(RecordedRun { text: Some(text.to_owned()), ..RecordedRun::default() });
+    let builder = RunBuilder::from_run(RecordedRun { text: Some(text.to_owned()), ..RecordedRun::default() });
     let mut reader = Reader { builder, ..Reader::default() };
     let lines = || (1u32..).zip(text.lines()).map(|(number, line)| (number, without_comment(line).trim()));
     // Whatever stands in a lane can be named before it.
     for (_, line) in lines() {
-        reader.note_names(line);
+        reader.collect_names(line);
     }
     for (number, line) in lines().filter(|(_, line)| !line.is_empty()) {
         reader.line = number;
-        if let Err(text) = reader.read(line) {
+        if let Err(text) = reader.read_line(line) {
             reader.builder.run.remarks.push(Remark { line: number, text, event: None, is_mistake: true });
         }
     }
-    reader.join();
-    reader.cut();
-    reader.builder.arranged(true)
+    reader.add_messages();
+    reader.add_notes_and_cuts();
+    reader.builder.build(true)
 }
 
 /// End of an arrow.
 #[derive(Clone, Debug)]
-enum End {
+enum ArrowEnd {
     Event(u32),
     /// Event that a later line has.
     Later(String),
@@ -51,8 +51,8 @@ enum End {
 /// Arrow that is read, before its ends are found.
 struct PendingArrow {
     line: u32,
-    from: End,
-    to: Vec<End>,
+    from: ArrowEnd,
+    to: Vec<ArrowEnd>,
     text: String,
     arrow: Arrow,
 }
@@ -64,44 +64,44 @@ struct Reader {
     /// Events by their names.
     events: BTreeMap<String, u32>,
     /// Names that lanes have, of processes and of events.
-    lanes: BTreeMap<String, ()>,
-    named: BTreeMap<String, ()>,
+    process_names: BTreeMap<String, ()>,
+    event_names: BTreeMap<String, ()>,
     /// How many events a process has, and which spans of it are open.
-    counts: Map<ProcessId, u32>,
-    open: Map<ProcessId, Vec<usize>>,
+    lane_lengths: Map<ProcessId, u32>,
+    open_spans: Map<ProcessId, Vec<usize>>,
     arrows: Vec<PendingArrow>,
     /// Cuts with their lines, until all events are known.
     cuts: Vec<(u32, String, Vec<String>)>,
     notes: Vec<(u32, String, Vec<String>)>,
 }
 
-const NEITHER: &str = "This is neither a lane (A: a b) nor an arrow (A -> B).";
+const NOT_LANE_OR_ARROW: &str = "This is neither a lane (A: a b) nor an arrow (A -> B).";
 
 impl Reader {
     /// Notes the names in a lane.
-    fn note_names(&mut self, line: &str) {
-        let Some((name, _, mut rest)) = lane(line) else { return };
-        self.lanes.insert(name, ());
+    fn collect_names(&mut self, line: &str) {
+        let Some((name, _, mut rest)) = parse_lane_header(line) else { return };
+        self.process_names.insert(name, ());
         while !rest.is_at_end() {
             rest.skip_blanks();
             if rest.take("[") {
                 // The name of a span is no event's.
-                let _ = rest.name();
-            } else if let Some(event) = rest.name() {
-                self.named.insert(event, ());
-            } else if rest.words().is_none() {
+                let _ = rest.take_name();
+            } else if let Some(event) = rest.take_name() {
+                self.event_names.insert(event, ());
+            } else if rest.take_parenthesised().is_none() {
                 let next = rest.rest.chars().next().map_or(0, char::len_utf8);
                 rest.rest = &rest.rest[next..];
             }
         }
     }
 
-    fn read(&mut self, line: &str) -> Result<(), String> {
+    fn read_line(&mut self, line: &str) -> Result<(), String> {
         if line.chars().any(|letter| is_control_or_bidi(letter) && letter != '\t') {
             return Err("There is a character in it that cannot be seen; write the line again.".to_owned());
         }
-        if line.chars().count() > MAX_WORDS {
-            return Err(format!("A line has at most {MAX_WORDS} characters; a lane can go on in the next one."));
+        if line.chars().count() > MAX_LABEL_CHARS {
+            return Err(format!("A line has at most {MAX_LABEL_CHARS} characters; a lane can go on in the next one."));
         }
         if let Some(title) = line.strip_prefix("title:") {
             self.builder.run.title = unescaped(title);
@@ -109,20 +109,20 @@ impl Reader {
         }
         for (word, is_cut) in [("note", false), ("cut", true)] {
             if let Some(rest) = line.strip_prefix(word).filter(|rest| rest.starts_with([' ', ':', '\t'])) {
-                let is_arrow = Scanner::new(rest).arrow().is_some();
-                if !is_arrow && let Some((names, text)) = split(rest) {
-                    return self.annotate(is_cut, names, text);
+                let is_arrow = Scanner::new(rest).take_arrow().is_some();
+                if !is_arrow && let Some((names, text)) = split_names_and_text(rest) {
+                    return self.read_note_or_cut(is_cut, names, text);
                 }
             }
         }
-        match lane(line) {
-            Some((name, role, events)) => self.lane(&name, role, events),
-            None => self.arrow(line),
+        match parse_lane_header(line) {
+            Some((name, role, events)) => self.read_lane(&name, role, events),
+            None => self.read_arrow(line),
         }
     }
 
     /// A note or a cut.
-    fn annotate(&mut self, is_cut: bool, names: Vec<String>, text: &str) -> Result<(), String> {
+    fn read_note_or_cut(&mut self, is_cut: bool, names: Vec<String>, text: &str) -> Result<(), String> {
         if !is_cut {
             self.notes.push((self.line, unescaped(text), names));
             return Ok(());
@@ -136,14 +136,14 @@ impl Reader {
             if scan.is_at_end() {
                 break;
             }
-            events.push(scan.name().ok_or("A cut lists the last event of each process inside: cut: a2 b1")?);
+            events.push(scan.take_name().ok_or("A cut lists the last event of each process inside: cut: a2 b1")?);
         }
         self.cuts.push((self.line, names.join(" "), events));
         Ok(())
     }
 
     /// Events of a process, one after the other.
-    fn lane(&mut self, name: &str, role: Option<String>, mut scan: Scanner<'_>) -> Result<(), String> {
+    fn read_lane(&mut self, name: &str, role: Option<String>, mut scan: Scanner<'_>) -> Result<(), String> {
         // A line counts whole or not at all.
         let mut items = Vec::new();
         loop {
@@ -151,10 +151,10 @@ impl Reader {
             if scan.is_at_end() {
                 break;
             }
-            items.push(item(&mut scan)?);
+            items.push(parse_item(&mut scan)?);
         }
         for item in &items {
-            let Item::Event { name: event, .. } = item else { continue };
+            let LaneItem::Event { name: event, .. } = item else { continue };
             if event.is_empty() {
                 continue;
             }
@@ -163,35 +163,40 @@ impl Reader {
                 let at = &self.builder.run.processes[process.index()].name;
                 return Err(format!("{event} stands at {at} already. Words that repeat go in parentheses: ({event})."));
             }
-            if self.lanes.contains_key(event) {
+            if self.process_names.contains_key(event) {
                 return Err(format!("{event} is a process. Words that repeat go in parentheses: ({event})."));
             }
         }
-        let process = self.builder.process(name);
+        let process = self.builder.intern_process(name);
         if let Some(role) = role {
             self.builder.run.processes[process.index()].role = role;
         }
         let mut gap = 0;
         for item in items {
             match item {
-                Item::Free => gap += 1,
-                Item::Event { name, words, time } => {
-                    let event =
-                        RecordedEvent { name: name.into(), words: words.into(), time, gap, ..self.blank(process) };
-                    self.add(event);
+                LaneItem::Gap => gap += 1,
+                LaneItem::Event { name, words, time } => {
+                    let event = RecordedEvent {
+                        name: name.into(),
+                        words: words.into(),
+                        time,
+                        gap,
+                        ..self.blank_event(process)
+                    };
+                    self.add_event(event);
                     gap = 0;
                 }
-                Item::Begin { words, time } => {
-                    let from = self.counts.get(&process).copied().unwrap_or(0);
+                LaneItem::SpanBegin { words, time } => {
+                    let from = self.lane_lengths.get(&process).copied().unwrap_or(0);
                     let span = Span { process, words, from, to: None, times: (time, None) };
-                    self.open.get_or_insert_with(process, Vec::new).push(self.builder.run.spans.len());
+                    self.open_spans.get_or_insert_with(process, Vec::new).push(self.builder.run.spans.len());
                     self.builder.run.spans.push(span);
                 }
-                Item::End { time } => {
-                    let open = self.open.get_mut(&process).and_then(Vec::pop);
+                LaneItem::SpanEnd { time } => {
+                    let open = self.open_spans.get_mut(&process).and_then(Vec::pop);
                     let span = open.and_then(|span| self.builder.run.spans.get_mut(span));
                     let span = span.ok_or("“]” ends a span that “[” has begun, and there is none open here.")?;
-                    span.to = Some(self.counts.get(&process).copied().unwrap_or(0));
+                    span.to = Some(self.lane_lengths.get(&process).copied().unwrap_or(0));
                     span.times.1 = time;
                 }
             }
@@ -199,25 +204,25 @@ impl Reader {
         Ok(())
     }
 
-    fn blank(&self, process: ProcessId) -> RecordedEvent {
+    fn blank_event(&self, process: ProcessId) -> RecordedEvent {
         RecordedEvent { process, line: self.line, ..RecordedEvent::default() }
     }
 
     /// Adds an event to the end of its lane.
-    fn add(&mut self, event: RecordedEvent) -> u32 {
-        let count = self.counts.get_or_insert_with(event.process, || 0);
+    fn add_event(&mut self, event: RecordedEvent) -> u32 {
+        let count = self.lane_lengths.get_or_insert_with(event.process, || 0);
         *count += 1;
         let process = &self.builder.run.processes[event.process.index()].name;
         let name = if event.name.is_empty() { format!("{process}.{count}") } else { event.name.to_string() };
-        let number = self.builder.event(event);
+        let number = self.builder.add_event(event);
         self.events.insert(name, number);
         number
     }
 
-    fn arrow(&mut self, line: &str) -> Result<(), String> {
+    fn read_arrow(&mut self, line: &str) -> Result<(), String> {
         let mut scan = Scanner::new(line);
-        let from = end(&mut scan)?;
-        let arrow = scan.arrow().ok_or(NEITHER)?;
+        let from = parse_end(&mut scan)?;
+        let arrow = scan.take_arrow().ok_or(NOT_LANE_OR_ARROW)?;
         let mut to = Vec::new();
         loop {
             scan.skip_blanks();
@@ -228,7 +233,7 @@ impl Reader {
                 }
                 break;
             }
-            to.push(end(&mut scan)?);
+            to.push(parse_end(&mut scan)?);
             scan.skip_blanks();
             if !scan.take(",") {
                 break;
@@ -238,13 +243,13 @@ impl Reader {
         let text = match scan.take(":") {
             true => unescaped(scan.rest),
             false if scan.is_at_end() => String::new(),
-            false if scan.arrow().is_some() => return Err("One arrow a line.".to_owned()),
-            false => return Err(NEITHER.to_owned()),
+            false if scan.take_arrow().is_some() => return Err("One arrow a line.".to_owned()),
+            false => return Err(NOT_LANE_OR_ARROW.to_owned()),
         };
         self.check_event_number(&from)?;
         to.iter().try_for_each(|end| self.check_event_number(end))?;
-        let from = self.place(from, false);
-        let to = to.into_iter().map(|end| self.place(end, arrow == Arrow::Lost)).collect();
+        let from = self.resolve_end(from, false);
+        let to = to.into_iter().map(|end| self.resolve_end(end, arrow == Arrow::Lost)).collect();
         self.arrows.push(PendingArrow { line: self.line, from, to, text, arrow });
         Ok(())
     }
@@ -257,10 +262,11 @@ impl Reader {
         if stem.len() == name.len() || stem.is_empty() {
             return Ok(());
         }
-        let like: Vec<&String> =
-            self.named.keys().filter(|known| known.len() > stem.len() && letters(known) == stem).collect();
+        let similar: Vec<&String> =
+            self.event_names.keys().filter(|known| known.len() > stem.len() && letters(known) == stem).collect();
         let number = |name: &str| name[stem.len()..].parse::<u64>().unwrap_or(0);
-        let (first, last) = (like.iter().min_by_key(|name| number(name)), like.iter().max_by_key(|name| number(name)));
+        let (first, last) =
+            (similar.iter().min_by_key(|name| number(name)), similar.iter().max_by_key(|name| number(name)));
         let (Some(first), Some(last)) = (first, last) else { return Ok(()) };
         let process = self.events.get(*first).map(|event| self.builder.run.events[*event as usize].process);
         let owner = process.map_or("There", |process| self.builder.run.processes[process.index()].name.as_str());
@@ -273,58 +279,58 @@ impl Reader {
 
     fn is_known(&self, name: &str) -> bool {
         self.events.contains_key(name)
-            || self.named.contains_key(name)
-            || self.lanes.contains_key(name)
-            || self.builder.known_process(name).is_some()
+            || self.event_names.contains_key(name)
+            || self.process_names.contains_key(name)
+            || self.builder.find_process(name).is_some()
     }
 
     /// The event that an end of an arrow stands for: one that there is, or a new one at the end of a lane.
-    fn place(&mut self, (name, unseen, time): WrittenEnd, lost: bool) -> End {
-        let Some(name) = name else { return End::Unseen(None) };
+    fn resolve_end(&mut self, (name, unseen, time): WrittenEnd, lost: bool) -> ArrowEnd {
+        let Some(name) = name else { return ArrowEnd::Unseen(None) };
         if let Some(&event) = self.events.get(&name) {
             if time.is_some() {
                 self.builder.run.events[event as usize].time = time;
             }
-            return End::Event(event);
+            return ArrowEnd::Event(event);
         }
-        if self.named.contains_key(&name) && !self.lanes.contains_key(&name) {
-            return End::Later(name);
+        if self.event_names.contains_key(&name) && !self.process_names.contains_key(&name) {
+            return ArrowEnd::Later(name);
         }
-        let process = self.builder.process(&name);
+        let process = self.builder.intern_process(&name);
         if unseen || lost {
-            return End::Unseen(Some(process));
+            return ArrowEnd::Unseen(Some(process));
         }
-        let event = RecordedEvent { time, ..self.blank(process) };
-        End::Event(self.add(event))
+        let event = RecordedEvent { time, ..self.blank_event(process) };
+        ArrowEnd::Event(self.add_event(event))
     }
 
     /// Makes messages of the arrows.
-    fn join(&mut self) {
+    fn add_messages(&mut self) {
         for PendingArrow { line, from, to, text, arrow } in std::mem::take(&mut self.arrows) {
             self.line = line;
-            if let Err(text) = self.send(from, to, &text, arrow) {
+            if let Err(text) = self.add_arrow(from, to, &text, arrow) {
                 self.builder.run.remarks.push(Remark { line, text, event: None, is_mistake: true });
             }
         }
     }
 
     /// The event at an end, and its process.
-    fn found(&self, end: End) -> Result<(Option<u32>, Option<ProcessId>), String> {
+    fn event_and_process(&self, end: ArrowEnd) -> Result<(Option<u32>, Option<ProcessId>), String> {
         let event = match end {
-            End::Event(event) => event,
-            End::Unseen(process) => return Ok((None, process)),
+            ArrowEnd::Event(event) => event,
+            ArrowEnd::Unseen(process) => return Ok((None, process)),
             // Its line was left out.
-            End::Later(name) => *self.events.get(&name).ok_or_else(|| format!("There is no {name}."))?,
+            ArrowEnd::Later(name) => *self.events.get(&name).ok_or_else(|| format!("There is no {name}."))?,
         };
         Ok((Some(event), Some(self.builder.run.events[event as usize].process)))
     }
 
-    fn send(&mut self, from: End, to: Vec<End>, text: &str, arrow: Arrow) -> Result<(), String> {
-        let (sent, sender) = self.found(from)?;
+    fn add_arrow(&mut self, from: ArrowEnd, to: Vec<ArrowEnd>, text: &str, arrow: Arrow) -> Result<(), String> {
+        let (sent, sender) = self.event_and_process(from)?;
         // What one process receives more than once is one message.
         let mut receivers: Vec<(Option<ProcessId>, Vec<u32>)> = Vec::new();
         for end in to {
-            let (event, process) = self.found(end)?;
+            let (event, process) = self.event_and_process(end)?;
             if process.is_some() && process == sender {
                 let name = &self.builder.run.processes[sender.unwrap_or_default().index()].name;
                 return Err(format!("Both ends are at {name}, and a message goes to another process."));
@@ -351,14 +357,14 @@ impl Reader {
                 line,
                 contradiction: None,
             };
-            self.builder.message(message);
+            self.builder.add_message(message);
         }
         Ok(())
     }
 
     /// Finds the events of notes and cuts.
-    fn cut(&mut self) {
-        let mut wrong = Vec::new();
+    fn add_notes_and_cuts(&mut self) {
+        let mut mistakes = Vec::new();
         let missing = |line: u32, name: &str| Remark {
             line,
             text: format!("There is no {name}."),
@@ -370,14 +376,14 @@ impl Reader {
                 names.iter().map(|name| self.events.get(name).copied().ok_or(name)).collect();
             match events {
                 Ok(events) => self.builder.run.notes.push(Note { events, text }),
-                Err(name) => wrong.push(missing(line, name)),
+                Err(name) => mistakes.push(missing(line, name)),
             }
         }
         for (line, name, last) in std::mem::take(&mut self.cuts) {
             let mut inside = vec![0; self.builder.run.processes.len()];
             for event in &last {
                 let Some(&event) = self.events.get(event) else {
-                    wrong.push(missing(line, event));
+                    mistakes.push(missing(line, event));
                     continue;
                 };
                 let process = self.builder.run.events[event as usize].process;
@@ -386,90 +392,90 @@ impl Reader {
             }
             self.builder.run.cuts.push(RecordedCut { name, inside });
         }
-        self.builder.run.remarks.extend(wrong);
+        self.builder.run.remarks.extend(mistakes);
     }
 }
 
 /// End of an arrow as it is written: its name, whether nobody has seen it, its time.
 type WrittenEnd = (Option<String>, bool, Option<i64>);
 
-fn end(scan: &mut Scanner<'_>) -> Result<WrittenEnd, String> {
+fn parse_end(scan: &mut Scanner<'_>) -> Result<WrittenEnd, String> {
     scan.skip_blanks();
     let unseen = scan.take("?");
-    let name = scan.name();
+    let name = scan.take_name();
     if name.is_none() && !unseen {
-        return Err(NEITHER.to_owned());
+        return Err(NOT_LANE_OR_ARROW.to_owned());
     }
-    let time = scan.time().transpose().map_err(|given| no_time(&given))?;
+    let time = scan.take_time().transpose().map_err(|given| bad_time_error(&given))?;
     Ok((name, unseen, time))
 }
 
-fn no_time(given: &str) -> String {
+fn bad_time_error(given: &str) -> String {
     format!("“@{given}” is no time; write @20ms or @1.5s.")
 }
 
 /// Thing in a lane.
-enum Item {
-    Free,
+enum LaneItem {
+    Gap,
     Event { name: String, words: String, time: Option<i64> },
-    Begin { words: String, time: Option<i64> },
-    End { time: Option<i64> },
+    SpanBegin { words: String, time: Option<i64> },
+    SpanEnd { time: Option<i64> },
 }
 
-fn item(scan: &mut Scanner<'_>) -> Result<Item, String> {
-    let time = |scan: &mut Scanner<'_>| scan.time().transpose().map_err(|given| no_time(&given));
+fn parse_item(scan: &mut Scanner<'_>) -> Result<LaneItem, String> {
+    let time = |scan: &mut Scanner<'_>| scan.take_time().transpose().map_err(|given| bad_time_error(&given));
     // Lists may have commas.
     if scan.take(",") {
         scan.skip_blanks();
     }
     if scan.take("]") {
-        return Ok(Item::End { time: time(scan)? });
+        return Ok(LaneItem::SpanEnd { time: time(scan)? });
     }
     if scan.take("[") {
         scan.skip_blanks();
-        let words = scan.words().or_else(|| scan.name());
+        let words = scan.take_parenthesised().or_else(|| scan.take_name());
         let words = words.ok_or("A span begins with its name: [down, or [(critical section)")?;
-        return Ok(Item::Begin { words, time: time(scan)? });
+        return Ok(LaneItem::SpanBegin { words, time: time(scan)? });
     }
     if scan.rest.starts_with('.') && scan.rest[1..].chars().next().is_none_or(|next| !next.is_alphanumeric()) {
         scan.rest = &scan.rest[1..];
-        return Ok(Item::Free);
+        return Ok(LaneItem::Gap);
     }
     if scan.rest.starts_with('(') {
-        let words = scan.words().ok_or("A “(” has no “)”.")?;
-        return Ok(Item::Event { name: String::new(), words, time: time(scan)? });
+        let words = scan.take_parenthesised().ok_or("A “(” has no “)”.")?;
+        return Ok(LaneItem::Event { name: String::new(), words, time: time(scan)? });
     }
-    let Some(name) = scan.name() else {
+    let Some(name) = scan.take_name() else {
         let end = scan.rest.find(char::is_whitespace).unwrap_or(scan.rest.len());
         let shown: String = scan.rest[..end].chars().take(20).collect();
         return Err(format!("“{shown}” is no name. Words for one event go in parentheses: (x = 1)."));
     };
-    let at = time(scan)?;
+    let time_after_name = time(scan)?;
     let mut after = *scan;
     after.skip_blanks();
     let words = if after.rest.starts_with('(') {
         *scan = after;
-        scan.words().ok_or("A “(” has no “)”.")?
+        scan.take_parenthesised().ok_or("A “(” has no “)”.")?
     } else {
         String::new()
     };
-    let late = time(scan)?;
-    Ok(Item::Event { name, words, time: at.or(late) })
+    let trailing_time = time(scan)?;
+    Ok(LaneItem::Event { name, words, time: time_after_name.or(trailing_time) })
 }
 
 /// Lane: the name of the process, its role, and what comes after the colon.
-fn lane(line: &str) -> Option<(String, Option<String>, Scanner<'_>)> {
+fn parse_lane_header(line: &str) -> Option<(String, Option<String>, Scanner<'_>)> {
     let mut scan = Scanner::new(line);
-    let name = scan.name()?;
+    let name = scan.take_name()?;
     scan.skip_blanks();
-    let role = scan.words();
+    let role = scan.take_parenthesised();
     scan.skip_blanks();
     let is_annotation = ["title", "note", "cut"].contains(&name.as_str()) && role.is_none();
     (scan.take(":") && !is_annotation).then_some((name, role, scan))
 }
 
 /// Names before a colon, and the text after it.
-fn split(line: &str) -> Option<(Vec<String>, &str)> {
+fn split_names_and_text(line: &str) -> Option<(Vec<String>, &str)> {
     let mut scan = Scanner::new(line);
     let mut names = Vec::new();
     loop {
@@ -479,6 +485,6 @@ fn split(line: &str) -> Option<(Vec<String>, &str)> {
         if scan.take(":") {
             return Some((names, scan.rest));
         }
-        names.push(scan.name()?);
+        names.push(scan.take_name()?);
     }
 }

@@ -4,18 +4,18 @@ use std::collections::BTreeMap;
 
 use serde_json::{Map as Object, Value};
 
-use super::header::{has_lines, header};
+use super::header::{fits_event_lines, header};
 use super::run::{RecordedRun, StatedClock};
 use crate::model::ProcessId;
 
 /// The run as JSON lines that [`read_lines`](super::read_lines) reads again.
 pub fn write_lines(run: &RecordedRun) -> Vec<Value> {
     let mut lines = vec![header(run)];
-    let mut nth = vec![0u32; run.processes.len()];
+    let mut lane_lengths = vec![0u32; run.processes.len()];
     // Several spans of a process may begin or end at once.
     let mut begins: BTreeMap<(ProcessId, u32), Vec<&str>> = BTreeMap::new();
     let mut ends = begins.clone();
-    for span in run.spans.iter().filter(|span| has_lines(run, span)) {
+    for span in run.spans.iter().filter(|span| fits_event_lines(run, span)) {
         begins.entry((span.process, span.from)).or_default().push(&span.words);
         if let Some(to) = span.to {
             ends.entry((span.process, to)).or_default().push(&span.words);
@@ -36,10 +36,10 @@ pub fn write_lines(run: &RecordedRun) -> Vec<Value> {
         if let Some(time) = event.time {
             put("time", (time as f64 / 1e6).into());
         }
-        let own = nth[event.process.index()];
-        nth[event.process.index()] += 1;
+        let index_in_lane = lane_lengths[event.process.index()];
+        lane_lengths[event.process.index()] += 1;
         for (name, spans) in [("begins", &begins), ("ends", &ends)] {
-            match spans.get(&(event.process, own)).map(Vec::as_slice) {
+            match spans.get(&(event.process, index_in_lane)).map(Vec::as_slice) {
                 Some([one]) => put(name, (*one).into()),
                 Some(several) => put(name, several.to_vec().into()),
                 None => {}

@@ -12,7 +12,7 @@ use crate::model::ProcessId;
 
 /// The run as a sequence diagram.
 pub fn write_sequence(run: &RecordedRun, language: Language) -> String {
-    let mut out = Diagram { run, language, lines: Vec::new(), noted_places: vec![0; run.processes.len()] };
+    let mut out = DiagramWriter { run, language, lines: Vec::new(), gaps_written: vec![0; run.processes.len()] };
     let mermaid = language == Language::Mermaid;
     if mermaid {
         out.lines.push("sequenceDiagram".to_owned());
@@ -30,56 +30,56 @@ pub fn write_sequence(run: &RecordedRun, language: Language) -> String {
             format!("participant \"{name}\" as p{number}")
         });
     }
-    out.events();
+    out.write_events();
     if !mermaid {
         out.lines.push("@enduml".to_owned());
     }
     let text = out.lines.join("\n") + "\n";
-    code::packed(text, if mermaid { "%%" } else { "'" }, &write_text(run))
+    code::embed_source(text, if mermaid { "%%" } else { "'" }, &write_text(run))
 }
 
-struct Diagram<'a> {
+struct DiagramWriter<'a> {
     run: &'a RecordedRun,
     language: Language,
     lines: Vec<String>,
     /// For each process, the number of places between its events whose spans and cuts are written.
-    noted_places: Vec<usize>,
+    gaps_written: Vec<usize>,
 }
 
-impl Diagram<'_> {
-    fn events(&mut self) {
+impl DiagramWriter<'_> {
+    fn write_events(&mut self) {
         let run = self.run;
         let count = run.processes.len() as u16;
         let mut next = vec![0usize; usize::from(count)];
         // Messages whose arrow was written, or is written at the receipt.
         let (mut written, mut noted) = (vec![false; run.messages.len()], vec![false; run.messages.len()]);
-        let mut left = run.events.len();
-        while left > 0 {
+        let mut remaining = run.events.len();
+        while remaining > 0 {
             let mut moved = false;
             for process in ProcessId::all(count) {
                 while let Some(&event) = run.lane(process).get(next[process.index()]) {
-                    let known = &run.events[event as usize];
+                    let recorded = &run.events[event as usize];
                     let is_next = |other: u32| {
                         let process = run.events[other as usize].process;
                         run.lane(process).get(next[process.index()]) == Some(&other)
                     };
-                    let first = |message: &u32| run.messages[*message as usize].received.first().copied();
+                    let first_receipt = |message: &u32| run.messages[*message as usize].received.first().copied();
                     // A message can be drawn once its receipt is next; a receipt waits for the sending to be drawn or noted.
-                    let can_send = known
+                    let can_send = recorded
                         .sends
                         .iter()
-                        .all(|message| noted[*message as usize] || first(message).is_none_or(is_next));
-                    let can_receive = known.receives.iter().all(|message| {
+                        .all(|message| noted[*message as usize] || first_receipt(message).is_none_or(is_next));
+                    let can_receive = recorded.receives.iter().all(|message| {
                         let sent = run.messages[*message as usize].sent.is_some();
                         !sent || written[*message as usize] || noted[*message as usize]
                     });
                     if !can_send || !can_receive {
                         break;
                     }
-                    self.note_up_to(process, next[process.index()]);
-                    self.event(event, &mut written, &noted);
+                    self.write_gaps_up_to(process, next[process.index()]);
+                    self.write_event(event, &mut written, &noted);
                     next[process.index()] += 1;
-                    left -= 1;
+                    remaining -= 1;
                     moved = true;
                 }
             }
@@ -98,75 +98,75 @@ impl Diagram<'_> {
             }
         }
         for process in ProcessId::all(count) {
-            self.note_up_to(process, next[process.index()]);
+            self.write_gaps_up_to(process, next[process.index()]);
         }
     }
 
     /// Tells what begins and ends between the events of a process, up to this place.
-    fn note_up_to(&mut self, process: ProcessId, place: usize) {
-        for place in self.noted_places[process.index()]..=place {
-            self.between(process, place);
+    fn write_gaps_up_to(&mut self, process: ProcessId, gap: usize) {
+        for gap in self.gaps_written[process.index()]..=gap {
+            self.write_gap(process, gap);
         }
-        self.noted_places[process.index()] = self.noted_places[process.index()].max(place + 1);
+        self.gaps_written[process.index()] = self.gaps_written[process.index()].max(gap + 1);
     }
 
-    /// Writes notes for the spans and cuts behind the first `place` events of a process.
-    fn between(&mut self, process: ProcessId, place: usize) {
+    /// Writes notes for the spans and cuts behind the first `gap` events of a process.
+    fn write_gap(&mut self, process: ProcessId, gap: usize) {
         let run = self.run;
-        let is_here = |other: u32| other as usize == place;
+        let is_here = |other: u32| other as usize == gap;
         let spans = || run.spans.iter().filter(|span| span.process == process);
         for span in spans().filter(|span| span.from < span.to.unwrap_or(0) && span.to.is_some_and(is_here)) {
-            self.note(process, &format!("{} ends", span.words));
+            self.write_note(process, &format!("{} ends", span.words));
         }
         for cut in run.cuts.iter().filter(|cut| cut.inside.get(process.index()).copied().is_some_and(is_here)) {
-            self.note(process, format!("cut {}", cut.name).trim_end());
+            self.write_note(process, format!("cut {}", cut.name).trim_end());
         }
         for span in spans().filter(|span| is_here(span.from)) {
-            self.note(process, &span.words);
+            self.write_note(process, &span.words);
             if span.to == Some(span.from) {
-                self.note(process, &format!("{} ends", span.words));
+                self.write_note(process, &format!("{} ends", span.words));
             }
         }
     }
 
-    fn event(&mut self, event: u32, written: &mut [bool], noted: &[bool]) {
+    fn write_event(&mut self, event: u32, written: &mut [bool], noted: &[bool]) {
         let run = self.run;
-        let known = &run.events[event as usize];
-        let me = known.process;
-        for message in &known.receives {
+        let recorded = &run.events[event as usize];
+        let me = recorded.process;
+        for message in &recorded.receives {
             let row = &run.messages[*message as usize];
             let from = row.from.unwrap_or(me);
             let is_late = noted[*message as usize] || row.received.first() != Some(&event);
             if is_late && from != me {
-                self.arrow(from, me, &row.text, false);
+                self.write_arrow(from, me, &row.text, false);
                 written[*message as usize] = true;
             }
         }
-        for message in &known.sends {
+        for message in &recorded.sends {
             let row = &run.messages[*message as usize];
             match (row.to, row.received.first()) {
                 (Some(to), _) if noted[*message as usize] => {
                     let what = if row.text.is_empty() { "a message".to_owned() } else { row.text.to_string() };
-                    self.note(me, &format!("sends {what} to {}", run.name_of(to)));
+                    self.write_note(me, &format!("sends {what} to {}", run.name_of(to)));
                 }
                 (Some(to), received) => {
-                    if let Some(place) = received.and_then(|event| run.lane(to).binary_search(event).ok()) {
-                        self.note_up_to(to, place);
+                    if let Some(gap) = received.and_then(|event| run.lane(to).binary_search(event).ok()) {
+                        self.write_gaps_up_to(to, gap);
                     }
-                    self.arrow(me, to, &row.text, row.lost || received.is_none());
+                    self.write_arrow(me, to, &row.text, row.lost || received.is_none());
                     written[*message as usize] = true;
                 }
-                (None, _) => self.note(me, &format!("sends {}", row.text)),
+                (None, _) => self.write_note(me, &format!("sends {}", row.text)),
             }
         }
-        let alone = known.sends.is_empty() && known.receives.is_empty();
-        if !known.words.is_empty() || alone {
-            let words = if known.words.is_empty() { run.label(event) } else { known.words.to_string() };
-            self.note(me, &words);
+        let alone = recorded.sends.is_empty() && recorded.receives.is_empty();
+        if !recorded.words.is_empty() || alone {
+            let words = if recorded.words.is_empty() { run.label(event) } else { recorded.words.to_string() };
+            self.write_note(me, &words);
         }
     }
 
-    fn arrow(&mut self, from: ProcessId, to: ProcessId, text: &str, lost: bool) {
+    fn write_arrow(&mut self, from: ProcessId, to: ProcessId, text: &str, lost: bool) {
         let (from, to, text) = (from.0 + 1, to.0 + 1, self.escaped(text));
         let line = match self.language {
             // A message must have a text there.
@@ -183,7 +183,7 @@ impl Diagram<'_> {
         self.lines.push(line);
     }
 
-    fn note(&mut self, process: ProcessId, text: &str) {
+    fn write_note(&mut self, process: ProcessId, text: &str) {
         let over = if self.language == Language::Mermaid { "Note" } else { "note" };
         self.lines.push(format!("{over} over p{}: {}", process.0 + 1, self.escaped(text)));
     }
@@ -194,11 +194,11 @@ impl Diagram<'_> {
         let mut letters = text.chars().peekable();
         while let Some(letter) = letters.next() {
             // An element, which would only change how the rest looks.
-            let begins = letter == '<' && letters.peek().is_some_and(|next| next.is_alphabetic() || *next == '/');
+            let begins_tag = letter == '<' && letters.peek().is_some_and(|next| next.is_alphabetic() || *next == '/');
             match (self.language, letter) {
                 (_, '\n') | (Language::PlantUml, '"') => out.push(' '),
                 (Language::Mermaid, '#' | ';' | '<' | '>') => out.push_str(&format!("#{};", letter as u32)),
-                (Language::PlantUml, '<') if begins => out.push_str("&#60;"),
+                (Language::PlantUml, '<') if begins_tag => out.push_str("&#60;"),
                 _ => out.push(letter),
             }
         }

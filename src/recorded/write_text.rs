@@ -6,20 +6,20 @@ use std::fmt::Write;
 
 use super::run::{RecordedEvent, RecordedRun, Span};
 use super::scan::ends_name;
-use super::text::MAX_TEXT;
+use super::text::MAX_DRAWING_BYTES;
 use crate::model::{ProcessId, is_control_or_bidi};
 
 /// Events in one line of a lane.
-const LINE: usize = 24;
+const ITEMS_PER_LINE: usize = 24;
 
 /// The run as text, if [`read_text`](super::read_text) takes a text of that length.
 pub fn write_short_text(run: &RecordedRun) -> Option<String> {
-    (shortest(run) <= MAX_TEXT).then(|| write_text(run)).filter(|text| text.len() <= MAX_TEXT)
+    (min_text_length(run) <= MAX_DRAWING_BYTES).then(|| write_text(run)).filter(|text| text.len() <= MAX_DRAWING_BYTES)
 }
 
 /// Length that the text of a run has at least, in bytes. A log may have a hundred thousand events, and every step of the run asks for
 /// its link.
-fn shortest(run: &RecordedRun) -> usize {
+fn min_text_length(run: &RecordedRun) -> usize {
     if let Some(text) = &run.text {
         return text.len();
     }
@@ -44,51 +44,53 @@ pub fn write_text(run: &RecordedRun) -> String {
         out.push('\n');
     };
     if !run.title.is_empty() {
-        line(format!("title: {}", plain(&run.title)));
+        line(format!("title: {}", escape_text(&run.title)));
     }
     for process in ProcessId::all(run.processes.len() as u16) {
-        let known = &run.processes[process.index()];
-        let role = if known.role.is_empty() { String::new() } else { format!(" {}", in_parentheses(&known.role)) };
-        let items = items(run, process);
-        let mut parts = items.chunks(LINE).map(|items| items.join(" ")).collect::<Vec<_>>();
+        let recorded = &run.processes[process.index()];
+        let role =
+            if recorded.role.is_empty() { String::new() } else { format!(" {}", in_parentheses(&recorded.role)) };
+        let items = lane_items(run, process);
+        let mut parts = items.chunks(ITEMS_PER_LINE).map(|items| items.join(" ")).collect::<Vec<_>>();
         if parts.is_empty() {
             parts.push(String::new());
         }
-        for (place, items) in parts.into_iter().enumerate() {
-            let role = if place == 0 { &*role } else { "" };
-            line(format!("{}{role}: {items}", name(&known.name)).trim_end().to_owned());
+        for (index, items) in parts.into_iter().enumerate() {
+            let role = if index == 0 { &*role } else { "" };
+            line(format!("{}{role}: {items}", quote_name(&recorded.name)).trim_end().to_owned());
         }
     }
     for message in &run.messages {
         let event = |event: u32| event_name(run, event);
-        let unseen =
-            |process: Option<ProcessId>| format!("?{}", process.map_or(Cow::Borrowed(""), |of| name(run.name_of(of))));
+        let unseen = |process: Option<ProcessId>| {
+            format!("?{}", process.map_or(Cow::Borrowed(""), |of| quote_name(run.name_of(of))))
+        };
         let from = message.sent.map_or_else(|| unseen(message.from), event);
         let (arrow, to) = match (message.lost, message.received.as_slice()) {
-            (true, _) => ("-x", message.to.map_or("?".to_owned(), |to| name(run.name_of(to)).into_owned())),
+            (true, _) => ("-x", message.to.map_or("?".to_owned(), |to| quote_name(run.name_of(to)).into_owned())),
             (false, []) => ("->", unseen(message.to)),
             (false, [received]) => ("->", event(*received)),
             (false, received) => ("->", received.iter().map(|at| event(*at)).collect::<Vec<_>>().join(", ")),
         };
-        let text = if message.text.is_empty() { String::new() } else { format!(": {}", plain(&message.text)) };
+        let text = if message.text.is_empty() { String::new() } else { format!(": {}", escape_text(&message.text)) };
         line(format!("{from} {arrow} {to}{text}"));
     }
     for note in &run.notes {
         let events: Vec<String> = note.events.iter().map(|event| event_name(run, *event)).collect();
-        line(format!("note {}: {}", events.join(" "), plain(&note.text)).replace("note :", "note:"));
+        line(format!("note {}: {}", events.join(" "), escape_text(&note.text)).replace("note :", "note:"));
     }
     for cut in &run.cuts {
         let last = ProcessId::all(run.processes.len() as u16).zip(&cut.inside);
         let last = last.filter_map(|(process, inside)| run.lane(process).get(inside.checked_sub(1)? as usize));
         let last: Vec<String> = last.map(|event| event_name(run, *event)).collect();
-        let named = if cut.name.is_empty() { String::new() } else { format!(" {}", name(&cut.name)) };
+        let named = if cut.name.is_empty() { String::new() } else { format!(" {}", quote_name(&cut.name)) };
         line(format!("cut{named}: {}", last.join(" ")));
     }
     out
 }
 
 /// What stands in the lane of a process.
-fn items(run: &RecordedRun, process: ProcessId) -> Vec<String> {
+fn lane_items(run: &RecordedRun, process: ProcessId) -> Vec<String> {
     let lane = run.lane(process);
     // Spans by the number of events before their ends.
     let mut begun: BTreeMap<u32, Vec<&Span>> = BTreeMap::new();
@@ -103,25 +105,25 @@ fn items(run: &RecordedRun, process: ProcessId) -> Vec<String> {
     let origin = run.events.iter().filter_map(|event| event.time).min().unwrap_or(0);
     let time = |time: Option<i64>| time.map_or(String::new(), |micros| format!("@{}us", micros - origin));
     let mut items = Vec::new();
-    for place in 0..=lane.len() as u32 {
-        for span in ended.get(&place).into_iter().flatten() {
+    for index in 0..=lane.len() as u32 {
+        for span in ended.get(&index).into_iter().flatten() {
             items.push(format!("]{}", time(span.times.1)));
         }
-        for span in begun.get(&place).into_iter().flatten() {
+        for span in begun.get(&index).into_iter().flatten() {
             items.push(format!("[{}{}", in_parentheses(&span.words), time(span.times.0)));
-            if span.to == Some(place) {
+            if span.to == Some(index) {
                 items.push(format!("]{}", time(span.times.1)));
             }
         }
-        let Some(event) = lane.get(place as usize).and_then(|event| run.event(*event)) else { continue };
+        let Some(event) = lane.get(index as usize).and_then(|event| run.event(*event)) else { continue };
         items.extend(std::iter::repeat_n(".".to_owned(), event.gap as usize));
         let words = if event.words.is_empty() { String::new() } else { in_parentheses(&event.words) };
         let item = match (event.name.is_empty(), words.is_empty()) {
             // Without a name and words it has those of its place.
             (true, true) => "()".to_owned(),
             (true, false) => words,
-            (false, true) => name(&event.name).into_owned(),
-            (false, false) => format!("{} {words}", name(&event.name)),
+            (false, true) => quote_name(&event.name).into_owned(),
+            (false, false) => format!("{} {words}", quote_name(&event.name)),
         };
         items.push(if event.time.is_some() { item + &time(event.time) } else { item });
     }
@@ -130,20 +132,20 @@ fn items(run: &RecordedRun, process: ProcessId) -> Vec<String> {
 
 fn event_name(run: &RecordedRun, event: u32) -> String {
     let label = run.label(event);
-    match name(&label) {
+    match quote_name(&label) {
         Cow::Borrowed(_) => label,
         Cow::Owned(name) => name,
     }
 }
 
 /// A name, in quotes where it needs them.
-fn name(name: &str) -> Cow<'_, str> {
+fn quote_name(name: &str) -> Cow<'_, str> {
     let simple = name.chars().any(char::is_alphanumeric) && !name.contains(ends_name) && !name.contains("->");
-    if simple { name.into() } else { format!("\"{}\"", plain(name).replace('"', "'")).into() }
+    if simple { name.into() } else { format!("\"{}\"", escape_text(name).replace('"', "'")).into() }
 }
 
 /// Text on one line.
-fn plain(text: &str) -> String {
+fn escape_text(text: &str) -> String {
     text.chars()
         .map(|letter| if is_control_or_bidi(letter) { ' ' } else { letter })
         .collect::<String>()

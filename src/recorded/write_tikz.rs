@@ -6,40 +6,46 @@ use super::write_text::write_text;
 use crate::model::ProcessId;
 
 /// Least width of a place and height of a lane in the picture, in centimetres.
-const STEP: f32 = 1.2;
-const LANE: f32 = 1.5;
+const MIN_COLUMN_WIDTH: f32 = 1.2;
+const MIN_LANE_HEIGHT: f32 = 1.5;
 /// Width of a letter of a label, and of the longest line that one may have.
-const LETTER: f32 = 0.14;
-const LINE: f32 = 3.0;
+const CHAR_WIDTH: f32 = 0.14;
+const MAX_LABEL_WIDTH: f32 = 3.0;
 
 /// The run as a TikZ picture that stands in a LaTeX document as it is. `stamps`: what is written at each event. One of
 /// spaces alone is a box of that width, to be filled in.
 pub fn write_tikz(run: &RecordedRun, stamps: &[String]) -> String {
-    let sheet = Sheet { run, places: places(run, stamps), height: height(run), has_stamps: !stamps.is_empty() };
+    let writer = TikzWriter {
+        run,
+        column_xs: lay_out_columns(run, stamps),
+        lane_height: lane_height(run),
+        has_stamps: !stamps.is_empty(),
+    };
     let mut lines = Vec::new();
-    sheet.lanes(&mut lines);
-    sheet.events(stamps, &mut lines);
-    sheet.messages(&mut lines);
-    sheet.cuts(&mut lines);
+    writer.draw_lanes(&mut lines);
+    writer.draw_events(stamps, &mut lines);
+    writer.draw_messages(&mut lines);
+    writer.draw_cuts(&mut lines);
     let picture = lines.join("\n");
-    let engine = if picture.chars().all(is_usual) { "" } else { ", and LuaLaTeX with a font that has all letters" };
+    let engine =
+        if picture.chars().all(is_portable_char) { "" } else { ", and LuaLaTeX with a font that has all letters" };
     let begin = "\\begin{tikzpicture}[>=stealth, event/.style={circle, fill, inner sep=1.5pt}]";
     let text = format!("% Needs \\usepackage{{tikz}}{engine}\n{begin}\n{picture}\n\\end{{tikzpicture}}\n");
-    code::packed(text, "%", &write_text(run))
+    code::embed_source(text, "%", &write_text(run))
 }
 
-struct Sheet<'a> {
+struct TikzWriter<'a> {
     run: &'a RecordedRun,
     /// Distance of each place from the left.
-    places: Vec<f32>,
-    height: f32,
+    column_xs: Vec<f32>,
+    lane_height: f32,
     has_stamps: bool,
 }
 
 /// Words above an event.
-fn words(run: &RecordedRun, event: u32) -> String {
-    let known = &run.events[event as usize];
-    let parts = [&*known.name, &*known.words].into_iter().filter(|words| !words.is_empty());
+fn event_label(run: &RecordedRun, event: u32) -> String {
+    let recorded = &run.events[event as usize];
+    let parts = [&*recorded.name, &*recorded.words].into_iter().filter(|words| !words.is_empty());
     parts.collect::<Vec<_>>().join(" ")
 }
 
@@ -51,30 +57,30 @@ enum Side {
     Right,
 }
 
-fn side(run: &RecordedRun, event: u32) -> Side {
-    let known = &run.events[event as usize];
-    let is_above = |other: Option<ProcessId>| other.is_some_and(|other| other < known.process);
+fn label_side(run: &RecordedRun, event: u32) -> Side {
+    let recorded = &run.events[event as usize];
+    let is_above = |other: Option<ProcessId>| other.is_some_and(|other| other < recorded.process);
     let message = |message: &u32| &run.messages[*message as usize];
-    let comes = known.receives.iter().any(|number| is_above(message(number).from));
-    let goes = known.sends.iter().any(|number| is_above(message(number).to));
-    match (comes, goes) {
+    let receives_from_above = recorded.receives.iter().any(|number| is_above(message(number).from));
+    let sends_upwards = recorded.sends.iter().any(|number| is_above(message(number).to));
+    match (receives_from_above, sends_upwards) {
         (true, false) => Side::Right,
         (false, true) => Side::Left,
         _ => Side::Middle,
     }
 }
 
-fn width(text: &str) -> f32 {
-    text.chars().count() as f32 * LETTER
+fn text_width(text: &str) -> f32 {
+    text.chars().count() as f32 * CHAR_WIDTH
 }
 
 /// Distance of each place from the left, wide enough for the words of the events and of the messages.
-fn places(run: &RecordedRun, stamps: &[String]) -> Vec<f32> {
+fn lay_out_columns(run: &RecordedRun, stamps: &[String]) -> Vec<f32> {
     // How far the words of an event reach to its left and to its right.
     let reach = |event: u32| {
-        let stamp = stamps.get(event as usize).map_or(0.0, |stamp| width(stamp)) / 2.0;
-        let words = width(&words(run, event)).min(LINE);
-        let (left, right) = match side(run, event) {
+        let stamp = stamps.get(event as usize).map_or(0.0, |stamp| text_width(stamp)) / 2.0;
+        let words = text_width(&event_label(run, event)).min(MAX_LABEL_WIDTH);
+        let (left, right) = match label_side(run, event) {
             Side::Left => (words, 0.0),
             Side::Middle => (words / 2.0, words / 2.0),
             Side::Right => (0.0, words),
@@ -82,121 +88,127 @@ fn places(run: &RecordedRun, stamps: &[String]) -> Vec<f32> {
         (left.max(stamp), right.max(stamp))
     };
     let last = run.events.iter().map(|event| event.place).max().unwrap_or(0) as usize;
-    let mut at: Vec<Vec<u32>> = vec![Vec::new(); last + 1];
-    (0..).zip(&run.events).for_each(|(event, known)| at[known.place as usize].push(event));
-    let mut ends = vec![0.0f32; run.processes.len()];
-    let mut places = vec![0.0f32];
-    for events in at.iter().skip(1) {
-        let mut place = places.last().copied().unwrap_or(0.0) + STEP;
+    let mut events_by_column: Vec<Vec<u32>> = vec![Vec::new(); last + 1];
+    (0..).zip(&run.events).for_each(|(event, recorded)| events_by_column[recorded.place as usize].push(event));
+    let mut label_ends = vec![0.0f32; run.processes.len()];
+    let mut column_xs = vec![0.0f32];
+    for events in events_by_column.iter().skip(1) {
+        let mut x = column_xs.last().copied().unwrap_or(0.0) + MIN_COLUMN_WIDTH;
         for event in events {
-            let known = &run.events[*event as usize];
-            place = place.max(ends[known.process.index()] + reach(*event).0);
-            for message in known.receives.iter().map(|message| &run.messages[*message as usize]) {
+            let recorded = &run.events[*event as usize];
+            x = x.max(label_ends[recorded.process.index()] + reach(*event).0);
+            for message in recorded.receives.iter().map(|message| &run.messages[*message as usize]) {
                 let Some(sent) = message.sent.and_then(|sent| run.events.get(sent as usize)) else { continue };
-                let height = f32::from(sent.process.0.abs_diff(known.process.0)) * LANE;
-                let length = (width(&message.text) + 4.0 * LETTER).min(2.0 * LINE);
+                let height = f32::from(sent.process.0.abs_diff(recorded.process.0)) * MIN_LANE_HEIGHT;
+                let length = (text_width(&message.text) + 4.0 * CHAR_WIDTH).min(2.0 * MAX_LABEL_WIDTH);
                 let along = (length * length - height * height).max(0.0).sqrt();
-                place = place.max(places.get(sent.place as usize).copied().unwrap_or(0.0) + along);
+                x = x.max(column_xs.get(sent.place as usize).copied().unwrap_or(0.0) + along);
             }
         }
         for event in events {
-            ends[run.events[*event as usize].process.index()] = place + reach(*event).1 + LETTER;
+            label_ends[run.events[*event as usize].process.index()] = x + reach(*event).1 + CHAR_WIDTH;
         }
-        places.push(place);
+        column_xs.push(x);
     }
-    places.push(places.last().copied().unwrap_or(0.0) + STEP);
-    places
+    column_xs.push(column_xs.last().copied().unwrap_or(0.0) + MIN_COLUMN_WIDTH);
+    column_xs
 }
 
 /// Height of a lane, with room for the words of an event on several lines.
-fn height(run: &RecordedRun) -> f32 {
-    let longest = (0..run.events.len() as u32).map(|event| width(&words(run, event))).fold(0.0, f32::max);
-    LANE.max(0.9 + 0.32 * (longest / LINE).ceil())
+fn lane_height(run: &RecordedRun) -> f32 {
+    let longest = (0..run.events.len() as u32).map(|event| text_width(&event_label(run, event))).fold(0.0, f32::max);
+    MIN_LANE_HEIGHT.max(0.9 + 0.32 * (longest / MAX_LABEL_WIDTH).ceil())
 }
 
-impl Sheet<'_> {
+impl TikzWriter<'_> {
     fn x(&self, event: u32) -> f32 {
-        self.places[self.run.events[event as usize].place as usize]
+        self.column_xs[self.run.events[event as usize].place as usize]
     }
 
     fn y(&self, process: ProcessId) -> f32 {
-        -f32::from(process.0) * self.height
+        -f32::from(process.0) * self.lane_height
     }
 
-    fn end(&self) -> f32 {
-        self.places.last().copied().unwrap_or(STEP)
+    fn end_x(&self) -> f32 {
+        self.column_xs.last().copied().unwrap_or(MIN_COLUMN_WIDTH)
     }
 
     /// Position on a lane behind its first `count` events, in centimetres.
-    fn behind(&self, process: ProcessId, count: u32) -> f32 {
+    fn x_after(&self, process: ProcessId, count: u32) -> f32 {
         let lane = self.run.lane(process);
         let before = count.checked_sub(1).and_then(|last| lane.get(last as usize)).map_or(0.0, |event| self.x(*event));
-        let next = lane.get(count as usize).map_or(self.end(), |event| self.x(*event));
-        before + (next - before).min(STEP) / 2.0
+        let next = lane.get(count as usize).map_or(self.end_x(), |event| self.x(*event));
+        before + (next - before).min(MIN_COLUMN_WIDTH) / 2.0
     }
 
-    fn lanes(&self, out: &mut Vec<String>) {
+    fn draw_lanes(&self, out: &mut Vec<String>) {
         for (number, process) in (0..).map(ProcessId).zip(&self.run.processes) {
-            let (y, end) = (self.y(number), self.end());
-            out.push(format!("  \\draw (0,{y:.2}) node[left] {{{}}} -- ({end:.2},{y:.2});", latex(&process.name)));
+            let (y, end) = (self.y(number), self.end_x());
+            out.push(format!(
+                "  \\draw (0,{y:.2}) node[left] {{{}}} -- ({end:.2},{y:.2});",
+                escape_latex(&process.name)
+            ));
         }
         for (number, span) in self.run.spans.iter().enumerate() {
             // The words of spans at one place stand below each other.
             let row = self.run.spans[..number].iter().filter(|other| other.overlaps(span)).count() as f32;
             let Span { process, words, from, to, .. } = span;
             let y = self.y(*process);
-            let (from, to) = (self.behind(*process, *from), to.map_or(self.end(), |to| self.behind(*process, to)));
+            let (from, to) = (self.x_after(*process, *from), to.map_or(self.end_x(), |to| self.x_after(*process, to)));
             // Whoever is down has no line there.
             let style = if span.is_down() { "white, line width=2pt" } else { "line width=3pt, black!40" };
             let to = to.max(from + 0.2);
             out.push(format!("  \\draw[{style}] ({from:.2},{y:.2}) -- ({to:.2},{y:.2});"));
-            let text = latex(words);
+            let text = escape_latex(words);
             let (middle, below) = ((from + to) / 2.0, y - 0.28 * row - if self.has_stamps { 0.35 } else { 0.0 });
             out.push(format!("  \\node[below] at ({middle:.2},{below:.2}) {{\\tiny {text}}};"));
         }
     }
 
-    fn events(&self, stamps: &[String], out: &mut Vec<String>) {
-        for (event, known) in (0u32..).zip(&self.run.events) {
-            let words = words(self.run, event);
+    fn draw_events(&self, stamps: &[String], out: &mut Vec<String>) {
+        for (event, recorded) in (0u32..).zip(&self.run.events) {
+            let words = event_label(self.run, event);
             let above = if words.is_empty() {
                 String::new()
             } else {
-                let lines =
-                    if width(&words) > LINE { format!("[text width={LINE}cm, align=center]") } else { String::new() };
-                let side = match side(self.run, event) {
+                let lines = if text_width(&words) > MAX_LABEL_WIDTH {
+                    format!("[text width={MAX_LABEL_WIDTH}cm, align=center]")
+                } else {
+                    String::new()
+                };
+                let side = match label_side(self.run, event) {
                     Side::Left => "above left",
                     Side::Middle => "above",
                     Side::Right => "above right",
                 };
-                format!(", label={{{lines}{side}:{{\\scriptsize {}}}}}", latex(&words))
+                format!(", label={{{lines}{side}:{{\\scriptsize {}}}}}", escape_latex(&words))
             };
             let below = stamps.get(event as usize).filter(|stamp| !stamp.is_empty()).map_or(String::new(), |stamp| {
                 let inside = match stamp.trim().is_empty() {
                     true => format!("\\fbox{{\\phantom{{{}}}}}", "0".repeat(stamp.len())),
-                    false => latex(stamp),
+                    false => escape_latex(stamp),
                 };
                 format!(", label={{below:{{\\scriptsize {inside}}}}}")
             });
-            let (x, y) = (self.x(event), self.y(known.process));
+            let (x, y) = (self.x(event), self.y(recorded.process));
             out.push(format!("  \\node[event{above}{below}] (e{event}) at ({x:.2},{y:.2}) {{}};"));
         }
     }
 
-    fn messages(&self, out: &mut Vec<String>) {
+    fn draw_messages(&self, out: &mut Vec<String>) {
         let run = self.run;
         for message in &run.messages {
             let text = if message.text.is_empty() {
                 String::new()
             } else {
-                format!(" node[midway, sloped, above] {{\\scriptsize {}}}", latex(&message.text))
+                format!(" node[midway, sloped, above] {{\\scriptsize {}}}", escape_latex(&message.text))
             };
             match (message.sent, message.to) {
                 (Some(sent), Some(to)) if message.received.is_empty() => {
-                    let (x, y) = (self.x(sent) + 0.62 * STEP, self.y(run.events[sent as usize].process));
+                    let (x, y) = (self.x(sent) + 0.62 * MIN_COLUMN_WIDTH, self.y(run.events[sent as usize].process));
                     let end = if message.lost { " node[pos=1] {$\\times$}" } else { "" };
-                    let way = y + (self.y(to) - y) * 0.62;
-                    out.push(format!("  \\draw[->, dashed] (e{sent}) -- ({x:.2},{way:.2}){end}{text};"));
+                    let end_y = y + (self.y(to) - y) * 0.62;
+                    out.push(format!("  \\draw[->, dashed] (e{sent}) -- ({x:.2},{end_y:.2}){end}{text};"));
                 }
                 (Some(sent), _) => {
                     for received in &message.received {
@@ -205,8 +217,8 @@ impl Sheet<'_> {
                 }
                 (None, _) => {
                     for received in &message.received {
-                        let y = self.y(run.events[*received as usize].process) + 0.4 * self.height;
-                        let x = self.x(*received) - 0.6 * STEP;
+                        let y = self.y(run.events[*received as usize].process) + 0.4 * self.lane_height;
+                        let x = self.x(*received) - 0.6 * MIN_COLUMN_WIDTH;
                         out.push(format!("  \\draw[->, dashed] ({x:.2},{y:.2}) -- (e{received});"));
                     }
                 }
@@ -214,16 +226,16 @@ impl Sheet<'_> {
         }
     }
 
-    fn cuts(&self, out: &mut Vec<String>) {
+    fn draw_cuts(&self, out: &mut Vec<String>) {
         for cut in &self.run.cuts {
             let ends = ProcessId::all(self.run.processes.len() as u16).zip(&cut.inside);
             let ends =
-                ends.map(|(process, inside)| format!("({:.2},{:.2})", self.behind(process, *inside), self.y(process)));
+                ends.map(|(process, inside)| format!("({:.2},{:.2})", self.x_after(process, *inside), self.y(process)));
             let ends = ends.collect::<Vec<_>>().join(" -- ");
             let name = if cut.name.is_empty() {
                 String::new()
             } else {
-                format!(" node[below] {{\\scriptsize {}}}", latex(&cut.name))
+                format!(" node[below] {{\\scriptsize {}}}", escape_latex(&cut.name))
             };
             out.push(format!("  \\draw[very thick, dashed] {ends}{name};"));
         }
@@ -231,7 +243,7 @@ impl Sheet<'_> {
 }
 
 /// Signs that are written in the mode for mathematics.
-const MATHEMATICAL: [(char, &str); 62] = [
+const MATH_SYMBOLS: [(char, &str); 62] = [
     ('<', "<"),
     ('>', ">"),
     ('|', "|"),
@@ -297,12 +309,12 @@ const MATHEMATICAL: [(char, &str); 62] = [
 ];
 
 /// Whether every LaTeX can print a letter: those of Western languages, and the marks of texts.
-fn is_usual(letter: char) -> bool {
+fn is_portable_char(letter: char) -> bool {
     matches!(letter, '\n' | ' '..='~' | '\u{a1}'..='\u{17f}' | '–' | '—' | '‘' | '’' | '“' | '”' | '„' | '…' | '€')
 }
 
 /// Text with the signs that LaTeX would act on, or has no letters for, written out.
-fn latex(text: &str) -> String {
+fn escape_latex(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for letter in text.chars() {
         match letter {
@@ -314,7 +326,7 @@ fn latex(text: &str) -> String {
             '^' => out.push_str("\\textasciicircum{}"),
             '~' => out.push_str("\\textasciitilde{}"),
             letter if letter.is_control() => out.push(' '),
-            letter => match MATHEMATICAL.iter().find(|(known, _)| *known == letter) {
+            letter => match MATH_SYMBOLS.iter().find(|(known, _)| *known == letter) {
                 Some((_, sign)) => out.push_str(&format!("${sign}$")),
                 None => out.push(letter),
             },

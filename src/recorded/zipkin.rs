@@ -4,11 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
-use super::source::{one_line, words};
-use super::span_forms::{Fields, RequestSpan, SpanId, SpanKind, hexadecimal, items, text, whole};
+use super::source::{one_line, value_text};
+use super::span_forms::{Fields, RequestSpan, SpanId, SpanKind, array_field, hex_id, integer_field, string_field};
 
 /// What is added to the id of a caller whose server has the same one.
-const CALLER: &str = " caller";
+const CALLER_SUFFIX: &str = " caller";
 
 /// Whether a value is a span of Zipkin.
 pub fn is_zipkin(value: &Value) -> bool {
@@ -17,48 +17,51 @@ pub fn is_zipkin(value: &Value) -> bool {
 }
 
 /// Adds the span, or both halves of a span of the first format.
-pub fn of_zipkin(span: &Value, spans: &mut Vec<RequestSpan>) {
-    let trace = hexadecimal(&text(span, "traceId"));
-    let micros = whole;
+pub fn add_zipkin_spans(span: &Value, spans: &mut Vec<RequestSpan>) {
+    let trace = hex_id(&string_field(span, "traceId"));
+    let micros = integer_field;
     let start = micros(span, "timestamp");
     let tags = span.get("tags").and_then(Value::as_object).into_iter().flatten();
-    let mut fields: Fields = tags.map(|(name, value)| (name.clone(), words(value))).collect();
-    for pair in items(span, "binaryAnnotations") {
-        fields.push((text(pair, "key"), pair.get("value").map(words).unwrap_or_default()));
+    let mut fields: Fields = tags.map(|(name, value)| (name.clone(), value_text(value))).collect();
+    for pair in array_field(span, "binaryAnnotations") {
+        fields.push((string_field(pair, "key"), pair.get("value").map(value_text).unwrap_or_default()));
     }
     let error = fields.iter().find(|(name, value)| name == "error" && value != "false");
     let whole = |service: &str| RequestSpan {
         service: one_line(service),
-        name: one_line(&text(span, "name")),
-        id: (trace.clone(), hexadecimal(&text(span, "id"))),
-        parent: Some(hexadecimal(&text(span, "parentId"))).filter(|id| !id.is_empty()).map(|id| (trace.clone(), id)),
+        name: one_line(&string_field(span, "name")),
+        id: (trace.clone(), hex_id(&string_field(span, "id"))),
+        parent: Some(hex_id(&string_field(span, "parentId"))).filter(|id| !id.is_empty()).map(|id| (trace.clone(), id)),
         start,
         end: start.saturating_add(micros(span, "duration")),
         fields: fields.clone(),
         error: error.map(|(_, what)| what.clone()),
         ..RequestSpan::default()
     };
-    let service = |of: &Value, name: &str| of.get(name).map(|endpoint| text(endpoint, "serviceName"));
-    let note = |note: &Value| (micros(note, "timestamp"), one_line(&text(note, "value")), Fields::new());
+    let service = |of: &Value, name: &str| of.get(name).map(|endpoint| string_field(endpoint, "serviceName"));
+    let note = |note: &Value| (micros(note, "timestamp"), one_line(&string_field(note, "value")), Fields::new());
     // The first format has the calls and answers of both sides among the notes, each with its service.
     let halves = [("cs", "cr", SpanKind::Client), ("sr", "ss", SpanKind::Server)];
-    let mut is_first = false;
+    let mut is_v1 = false;
     for (begin, end, kind) in halves {
-        let at = |sign: &str| items(span, "annotations").find(|note| text(note, "value") == sign);
-        let Some(known) = at(begin).or_else(|| at(end)).filter(|_| span.get("localEndpoint").is_none()) else {
+        let find_annotation =
+            |sign: &str| array_field(span, "annotations").find(|note| string_field(note, "value") == sign);
+        let Some(annotation) =
+            find_annotation(begin).or_else(|| find_annotation(end)).filter(|_| span.get("localEndpoint").is_none())
+        else {
             continue;
         };
-        is_first = true;
-        let half = whole(&service(known, "endpoint").unwrap_or_default());
-        let time = |sign: &str, other: i64| at(sign).map_or(other, |note| micros(note, "timestamp"));
+        is_v1 = true;
+        let half = whole(&service(annotation, "endpoint").unwrap_or_default());
+        let time = |sign: &str, other: i64| find_annotation(sign).map_or(other, |note| micros(note, "timestamp"));
         spans.push(RequestSpan { kind, start: time(begin, half.start), end: time(end, half.end), ..half });
     }
-    if !is_first {
+    if !is_v1 {
         let service = service(span, "localEndpoint")
-            .or_else(|| items(span, "binaryAnnotations").find_map(|note| service(note, "endpoint")));
-        let events = items(span, "annotations").map(note).collect();
+            .or_else(|| array_field(span, "binaryAnnotations").find_map(|note| service(note, "endpoint")));
+        let events = array_field(span, "annotations").map(note).collect();
         spans.push(RequestSpan {
-            kind: SpanKind::of(&text(span, "kind")),
+            kind: SpanKind::parse(&string_field(span, "kind")),
             events,
             ..whole(&service.unwrap_or_default())
         });
@@ -74,7 +77,7 @@ pub fn split_shared_ids(spans: &mut [RequestSpan]) {
     }
     for span in spans {
         if is_call(span) && kinds.get(&span.id).is_some_and(|kinds| kinds.len() == 2) {
-            let caller = (span.id.0.clone(), span.id.1.clone() + CALLER);
+            let caller = (span.id.0.clone(), span.id.1.clone() + CALLER_SUFFIX);
             if span.kind == SpanKind::Client {
                 span.id = caller;
             } else {

@@ -4,7 +4,7 @@ use std::ops::{Deref, DerefMut};
 
 use crate::catalog::CatalogEntry;
 use crate::model::{Set, name_processes};
-use crate::question::Next;
+use crate::question::QuestionRef;
 use crate::scene::input::time_scale::TimeAxis;
 use crate::session::analysis::check::CheckPanel;
 use crate::session::analysis::history::HistoryPanel;
@@ -111,7 +111,7 @@ pub struct Workspace {
     pub challenges: Challenges,
     pub labs: Labs,
     /// The question that is to be asked as soon as its file has arrived.
-    pub awaited: Option<Next>,
+    pub awaited: Option<QuestionRef>,
     /// Algorithms whose questions could not be had.
     pub(super) missing: Set<String>,
 }

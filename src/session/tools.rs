@@ -28,7 +28,7 @@ thread_local! {
 /// Lets sessions do everything, with all algorithms. What calls this function brings all of it into its part of the program.
 pub fn load_tools() {
     catalog::load_all();
-    document::load_names();
+    document::enable_shorthand();
     explore::load_stories();
     TOOLS.set(Some(ALL));
 }

@@ -83,13 +83,13 @@ impl Plan {
                 events
                     .checked_sub(1)
                     .and_then(|last| lane.get(last as usize))
-                    .map_or(Time::ZERO, |event| run.at(*event))
+                    .map_or(Time::ZERO, |event| run.event_time(*event))
             };
             // When the record says so, else right after the event before it, and right before the next one.
             let virtual_time = |time: Option<i64>| time.and_then(|time| run.virtual_time(time));
             let crash_time = virtual_time(span.times.0).unwrap_or_default().max(time_after(span.from).after(1));
             let recovery_time = |events: u32| {
-                let latest = lane.get(events as usize).map(|event| Time(run.at(*event).0.saturating_sub(1)));
+                let latest = lane.get(events as usize).map(|event| Time(run.event_time(*event).0.saturating_sub(1)));
                 virtual_time(span.times.1).map(|time| time.min(latest.unwrap_or(time))).or(latest)
             };
             let process = span.process;
@@ -281,7 +281,7 @@ impl Replay {
     /// Sets the timer of the next event, unless that waits for a message.
     fn await_next(&self, state: &ReplayState, env: &HandlerEnv, effects: &mut HandlerEffects) {
         if let Some(event) = self.next_event(state).filter(|event| self.can_happen(state, *event)) {
-            effects.push(Effect::SetTimer { timer: event, micros: self.run().at(event).since(env.now) });
+            effects.push(Effect::SetTimer { timer: event, micros: self.run().event_time(event).since(env.now) });
         }
     }
 
@@ -323,11 +323,13 @@ impl DynAlgorithm for Replay {
     fn deliveries(&self, message: &dyn DynValue) -> Vec<Delivery> {
         let MessageInTransit(message, _) = downcast::<MessageInTransit>(message);
         let Some(recorded) = self.run().message(*message) else { return vec![Delivery::Unseen] };
-        let sent = recorded.sent.map_or(Time::ZERO, |sent| self.run().at(sent));
+        let sent = recorded.sent.map_or(Time::ZERO, |sent| self.run().event_time(sent));
         match recorded.received.as_slice() {
             [] if recorded.lost => vec![Delivery::Lost],
             [] => vec![Delivery::Unseen],
-            received => received.iter().map(|event| Delivery::After(self.run().at(*event).since(sent))).collect(),
+            received => {
+                received.iter().map(|event| Delivery::After(self.run().event_time(*event).since(sent))).collect()
+            }
         }
     }
 
@@ -348,7 +350,7 @@ impl DynAlgorithm for Replay {
     }
 
     fn recover(&self, _: Option<&dyn DynValue>, env: &HandlerEnv, effects: &mut HandlerEffects) -> Rc<dyn DynValue> {
-        let done = self.run().lane(env.me).partition_point(|event| self.run().at(*event) < env.now) as u32;
+        let done = self.run().lane(env.me).partition_point(|event| self.run().event_time(*event) < env.now) as u32;
         let state = ReplayState {
             process: env.me,
             events_done: done,

@@ -28,7 +28,7 @@ pub use super::message::AppMessage;
 use super::widgets::{memo, tooltip};
 use super::workers::jobs::BackgroundJobs;
 use super::{learn, room, tools};
-use crate::question::Next;
+use crate::question::QuestionRef;
 use crate::scene::draw::path::Point;
 use crate::scene::draw::theme::Theme;
 use crate::session::{
@@ -101,7 +101,7 @@ pub struct App {
 /// Whether the address asks for no more than the first question, for which the tools are not needed.
 pub fn is_first_visit() -> bool {
     let run = browser::addressed_run();
-    let is_there = |place: Next| place.algorithm.is_none_or(|algorithm| has_algorithm(&algorithm));
+    let is_there = |place: QuestionRef| place.algorithm.is_none_or(|algorithm| has_algorithm(&algorithm));
     let asks_first = run.is_empty() || address::question(&run).is_some_and(is_there);
     asks_first && browser::opens_simple(false) && !browser::is_embedded() && !browser::is_presenting()
 }

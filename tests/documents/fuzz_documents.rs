@@ -14,7 +14,7 @@ use orrery::links::{
     TimingModel,
 };
 use orrery::model::{MessageId, ProcessId, Time, digest_of};
-use orrery::question::{Given, Questions};
+use orrery::question::{GivenAnswer, Questions};
 use orrery::session::{QuestionMessage, RunMessage, Session};
 use orrery::sim::{Action, MAX_PENDING, Plan};
 use orrery::trace::Decision;
@@ -219,7 +219,7 @@ fn mutated_questions() {
         session.update(RunMessage::Open(format!("{run}{}", String::from_utf8_lossy(&changed))));
         if session.question_view().is_some() {
             asked += 1;
-            session.update(QuestionMessage::Answer(Given::Choice(dice.below(2) as u16)));
+            session.update(QuestionMessage::Answer(GivenAnswer::Choice(dice.below(2) as u16)));
             session.update(QuestionMessage::Arrive);
             session.update(QuestionMessage::Turn);
         }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use orrery::catalog;
-use orrery::question::{Given, Next, Questions};
+use orrery::question::{GivenAnswer, QuestionRef, Questions};
 use orrery::scene::draw::display_list::{DisplayList, DrawItem, HitTarget};
 use orrery::scene::simple::{Screen, simple};
 use orrery::session::{Density, PlaybackMessage, QuestionMessage, Session};
@@ -28,7 +28,7 @@ const SIZES: [Size; 6] = [
 fn opened(algorithm: &str, scenario: &str, index: u16) -> Session {
     let mut session = Session::landing();
     session.update(QuestionMessage::SetDensity(Density::Simple));
-    session.update(QuestionMessage::Open(Next {
+    session.update(QuestionMessage::Open(QuestionRef {
         algorithm: Some(algorithm.to_owned()),
         scenario: scenario.to_owned(),
         index,
@@ -83,7 +83,7 @@ fn every_question_and_every_answer_keeps_in_view_what_it_names() {
                             .push(format!("{place}, {size:?}: {missing:?}"));
                     }
                 }
-                session.update(QuestionMessage::Answer(Given::Choice(0)));
+                session.update(QuestionMessage::Answer(GivenAnswer::Choice(0)));
                 session.update(QuestionMessage::Arrive);
             }
         }

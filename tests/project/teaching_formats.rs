@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use orrery::document::open_exercise;
-use orrery::lesson::{self, Attempt, Lecture, LectureItem, Lessons, Mark, Work};
+use orrery::lesson::{self, Attempt, Grade, Lecture, LectureItem, Lessons, Work};
 use orrery::model::ProcessId;
-use orrery::question::{self, Given, Next, Questions};
+use orrery::question::{self, GivenAnswer, QuestionRef, Questions};
 use orrery::sim::Action;
 use orrery::trace::{Decision, Recording};
 use serde::de::DeserializeOwned;
@@ -56,8 +56,8 @@ fn every_form_is_explained_and_its_example_can_be_read() {
     assert_column::<question::Pattern>("Events", 1);
     assert_column::<question::Condition>("Conditions", 1);
     assert_column::<question::Measure>("Numbers", 1);
-    assert_column::<question::Right>("Answers that are values", 1);
-    assert_column::<question::Offered>("Answers that are values", 3);
+    assert_column::<question::AnswerRule>("Answers that are values", 1);
+    assert_column::<question::OfferedValue>("Answers that are values", 3);
     assert_column::<question::Change>("Changes", 1);
     assert_column::<lesson::Goal>("A task", 1);
     assert_complete::<question::Question>("A question");
@@ -66,7 +66,7 @@ fn every_form_is_explained_and_its_example_can_be_read() {
     assert_complete::<lesson::Lesson>("A lesson");
     assert_complete::<lesson::Setup>("A lesson");
     assert_complete::<lesson::Task>("A task");
-    assert_complete::<lesson::Verb>("A task");
+    assert_complete::<lesson::ActionKind>("A task");
     assert_complete::<lesson::Challenge>("A challenge");
 }
 
@@ -77,10 +77,10 @@ fn the_question_is_marked_by_its_run_and_its_turn_changes_the_answer() {
     let plan = Rc::new(opened.document.plan);
     let run = Recording::new(entry.algorithm(&plan), plan, Vec::new());
     let question = &exercise.questions[0];
-    let changed = question.turn.as_ref().and_then(|turn| turn.change.made_in(&run)).expect("the change can be made");
+    let changed = question.turn.as_ref().and_then(|turn| turn.change.apply_to(&run)).expect("the change can be made");
     for (mut run, right) in [(run, 2), (changed, 1)] {
         let stop = question.reach(&mut run).expect("the question is asked");
-        assert_eq!(question.judge(&run, stop, &Given::Choice(0)).right, [right]);
+        assert_eq!(question.judge(&run, stop, &GivenAnswer::Choice(0)).right, [right]);
     }
 }
 
@@ -90,7 +90,7 @@ fn the_lecture_shows_what_exists() {
     for step in Lecture::read(&file("A lecture")).expect("the file opens").steps {
         let exists = match &step.show {
             LectureItem::Question(name) | LectureItem::Change(name) => {
-                let next = Next::named(name).expect("the name of a question");
+                let next = QuestionRef::parse(name).expect("the name of a question");
                 questions.next(next.algorithm.as_deref().unwrap_or_default(), &next).is_some()
             }
             LectureItem::Run(run) => run
@@ -98,7 +98,7 @@ fn the_lecture_shows_what_exists() {
                 .split_once('/')
                 .and_then(|(id, scenario)| orrery::catalog::find(id)?.scenario(scenario))
                 .is_some(),
-            LectureItem::Lesson(name) => lessons.get(lesson::lesson_part(name).0).is_some(),
+            LectureItem::Lesson(name) => lessons.get(lesson::parse_lesson_step(name).0).is_some(),
             LectureItem::Own { link, .. } => open_exercise(link).is_ok(),
         };
         assert!(exists, "{:?}", step.show);
@@ -111,17 +111,18 @@ fn every_step_of_the_lesson_can_be_done() {
     lessons.add("clocks", &file("A lesson")).expect("the file opens");
     let steps = &lessons.get("clocks").expect("it was added").beats;
     assert!(steps[0].question(&questions).is_some());
-    assert_eq!(steps[1].mark(&Work::Filled(vec!["3".to_owned()]), &questions), Mark::Right);
+    assert_eq!(steps[1].grade(&Work::Filled(vec!["3".to_owned()]), &questions), Grade::Right);
     let action = Action::Request { process: ProcessId(1), offer: LOCAL_EVENT, argument: 0 };
-    assert_eq!(steps[2].mark(&Work::Acts(vec![Decision { after: 3, action }]), &questions), Mark::Right);
-    assert_eq!(steps[2].mark(&Work::Acts(Vec::new()), &questions), Mark::Wrong);
+    assert_eq!(steps[2].grade(&Work::Acts(vec![Decision { after: 3, action }]), &questions), Grade::Right);
+    assert_eq!(steps[2].grade(&Work::Acts(Vec::new()), &questions), Grade::Wrong);
 }
 
 #[test]
 fn the_challenge_is_solved_only_without_its_rule() {
     let challenge = lesson::read_challenges(&file("A challenge")).expect("the file opens").remove(0);
     for without in [false, true] {
-        let attempt = Attempt { challenge: challenge.id.clone(), without, acts: challenge.solution.clone() };
+        let attempt =
+            Attempt { challenge: challenge.id.clone(), is_rule_off: without, decisions: challenge.solution.clone() };
         assert_eq!(challenge.is_met_by(&attempt), without);
     }
 }

@@ -1,7 +1,7 @@
 //! Changes of a drawing by pointer and keys.
 
 use orrery::model::ProcessId;
-use orrery::recorded::{Edit, RecordedRun, edited, read_text};
+use orrery::recorded::{Edit, RecordedRun, apply_edit, read_text};
 
 use crate::recorded::random;
 use crate::support::Dice;
@@ -9,7 +9,7 @@ use crate::support::Dice;
 fn after(text: &str, edits: &[Edit]) -> Result<RecordedRun, String> {
     let mut run = read_text(text).unwrap();
     for edit in edits {
-        run = read_text(&edited(&run, edit)?).unwrap();
+        run = read_text(&apply_edit(&run, edit)?).unwrap();
         assert_eq!(run.mistake(), None);
     }
     Ok(run)
@@ -48,7 +48,7 @@ fn an_arrow_back_in_time_is_refused_with_the_reason() {
 #[test]
 fn comments_stay() {
     let run = read_text("# mine\nA -> B").unwrap();
-    assert!(edited(&run, &Edit::AddProcess).unwrap().starts_with("# mine\n"));
+    assert!(apply_edit(&run, &Edit::AddProcess).unwrap().starts_with("# mine\n"));
 }
 
 #[test]
@@ -76,7 +76,7 @@ fn any_change_gives_a_text_that_can_be_read_or_a_reason() {
                 _ => Edit::AddProcess,
             };
             let before = run.events.len();
-            let Ok(text) = edited(&run, &edit) else { continue };
+            let Ok(text) = apply_edit(&run, &edit) else { continue };
             run = read_text(&text).unwrap();
             assert_eq!(run.mistake(), None, "seed {seed}, {edit:?}\n{text}");
             let grown = match edit {

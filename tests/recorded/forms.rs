@@ -219,7 +219,7 @@ fn maelstroms_journal_is_read_as_it_lies_on_disk() {
     let texts: Vec<&str> = run.messages.iter().map(|message| &*message.text).collect();
     assert_eq!((names, texts), (vec!["n1", "n2"], vec!["echo", "echo_ok"]));
     assert_eq!(run.messages[1].received, [3]);
-    assert_eq!(run.logged(1), [("echo".to_owned(), "hi 😀".to_owned())]);
+    assert_eq!(run.logged_fields(1), [("echo".to_owned(), "hi 😀".to_owned())]);
     assert_eq!((run.events[3].time, run.remarks.len()), (Some(900_000_000), 0));
     // However it is cut or damaged, there is a sentence or a run, and never a crash.
     for cut in 0..bytes.len() {

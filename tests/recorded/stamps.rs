@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use orrery::recorded::{ClockRule, CountingRule, LogicalClock, Mark, RecordedRun, numbers, read_text};
+use orrery::recorded::{ClockRule, CountingRule, LogicalClock, RecordedRun, StampGrade, parse_stamp, read_text};
 
 const EXERCISE: &str = "A: a1 a2 a3 a4\nB: b1 b2 b3\nC: c1 c2 c3\na2 -> b1\nb2 -> c2\nb3 -> a3\nc3 -> a4";
 
@@ -10,20 +10,20 @@ fn event(run: &RecordedRun, name: &str) -> u32 {
     (0..run.events.len() as u32).find(|event| run.label(*event) == name).unwrap()
 }
 
-fn mark(clock: LogicalClock, name: &str, answer: &str, others: &[(&str, &str)]) -> Mark {
+fn mark(clock: LogicalClock, name: &str, answer: &str, others: &[(&str, &str)]) -> StampGrade {
     let run = read_text(EXERCISE).unwrap();
     let others: BTreeMap<u32, String> =
         others.iter().map(|(name, answer)| (event(&run, name), (*answer).to_owned())).collect();
     let rule = ClockRule { clock, counting: CountingRule::Every };
-    rule.mark(&run, event(&run, name), answer, |event| others.get(&event).cloned())
+    rule.grade(&run, event(&run, name), answer, |event| others.get(&event).cloned())
 }
 
 #[test]
 fn answers_are_read_as_people_write_them() {
     for answer in ["2,1,0", "(2 1 0)", "210", "[2; 1; 0]", " 2 1 0 "] {
-        assert_eq!(numbers(answer, 3), Some(vec![2, 1, 0]), "{answer}");
+        assert_eq!(parse_stamp(answer, 3), Some(vec![2, 1, 0]), "{answer}");
     }
-    assert_eq!((numbers("12", 1), numbers("2,1", 3), numbers("", 1)), (Some(vec![12]), None, None));
+    assert_eq!((parse_stamp("12", 1), parse_stamp("2,1", 3), parse_stamp("", 1)), (Some(vec![12]), None, None));
 }
 
 #[test]
@@ -39,11 +39,11 @@ fn a_wrong_vector_names_the_rule_that_was_broken() {
         ("2,2,2", "This is the timestamp of c2."),
         ("4,2,3", "Wrong entry for B: the larger of 3 and 2 is 3."),
     ] {
-        assert_eq!(mark(LogicalClock::Vector, "a4", answer, &[]), Mark::Wrong(says.to_owned()), "{answer}");
+        assert_eq!(mark(LogicalClock::Vector, "a4", answer, &[]), StampGrade::Wrong(says.to_owned()), "{answer}");
     }
-    assert_eq!(mark(LogicalClock::Vector, "a4", "4 3 3", &[]), Mark::Right);
-    assert_eq!(mark(LogicalClock::Vector, "a4", "4 3", &[]), Mark::Unread(3));
-    let alone = Mark::Wrong("Nothing arrived here: only the own entry changes.".to_owned());
+    assert_eq!(mark(LogicalClock::Vector, "a4", "4 3 3", &[]), StampGrade::Right);
+    assert_eq!(mark(LogicalClock::Vector, "a4", "4 3", &[]), StampGrade::Unread(3));
+    let alone = StampGrade::Wrong("Nothing arrived here: only the own entry changes.".to_owned());
     assert_eq!(mark(LogicalClock::Vector, "b2", "2,2,1", &[]), alone);
 }
 
@@ -51,7 +51,7 @@ fn a_wrong_vector_names_the_rule_that_was_broken() {
 fn whoever_goes_on_from_a_mistake_is_right() {
     let run = read_text(EXERCISE).unwrap();
     let follows = mark(LogicalClock::Vector, "a4", "5,3,3", &[("a3", "4,3,0")]);
-    assert_eq!(follows, Mark::Follows(event(&run, "a3")));
+    assert_eq!(follows, StampGrade::Follows(event(&run, "a3")));
 }
 
 #[test]
@@ -63,9 +63,9 @@ fn a_wrong_lamport_time_names_the_rule_that_was_broken() {
         ("7", "It is the larger of both, not their sum."),
         ("8", "It is the larger of both, not their sum."),
     ] {
-        assert_eq!(mark(LogicalClock::Lamport, "a3", answer, &[]), Mark::Wrong(says.to_owned()), "{answer}");
+        assert_eq!(mark(LogicalClock::Lamport, "a3", answer, &[]), StampGrade::Wrong(says.to_owned()), "{answer}");
     }
-    assert_eq!(mark(LogicalClock::Lamport, "a3", "6", &[]), Mark::Right);
+    assert_eq!(mark(LogicalClock::Lamport, "a3", "6", &[]), StampGrade::Right);
 }
 
 #[test]
@@ -76,10 +76,10 @@ fn every_right_answer_is_right_for_every_clock_and_rule() {
             for counting in CountingRule::ALL {
                 let rule = ClockRule { clock, counting };
                 for (event, stamp) in (0..).zip(rule.stamps(&run)) {
-                    let answer = rule.written(&stamp, run.processes.len());
+                    let answer = rule.format_stamp(&stamp, run.processes.len());
                     assert_eq!(
-                        rule.mark(&run, event, &answer, |_| None),
-                        Mark::Right,
+                        rule.grade(&run, event, &answer, |_| None),
+                        StampGrade::Right,
                         "seed {seed}, {rule:?}, {answer}"
                     );
                 }

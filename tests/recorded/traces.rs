@@ -103,7 +103,7 @@ fn the_consoles_of_opentelemetry_are_read() {
     ] {
         let run = one(&text);
         assert_eq!(messages(&run), ["shop: pay > bank: pay", "bank: pay ends > shop: pay ends"], "{text}");
-        assert!(run.logged(0).contains(&("user".to_owned(), "ada".to_owned())), "{text}");
+        assert!(run.logged_fields(0).contains(&("user".to_owned(), "ada".to_owned())), "{text}");
         let last = run.events.last().and_then(|event| event.time).unwrap() - run.events[0].time.unwrap();
         assert_eq!(last, 8_000, "{text}");
     }
@@ -128,7 +128,7 @@ fn failed_spans_say_so_and_are_found_by_it() {
     ] {
         let run = one(&protocol(&[("bank", "b1", "", 2, 1, 5, status)]));
         assert_eq!(&*run.events[1].words, words);
-        assert_eq!(run.logged(1).contains(&("status".to_owned(), "error".to_owned())), words.contains("fails"));
+        assert_eq!(run.logged_fields(1).contains(&("status".to_owned(), "error".to_owned())), words.contains("fails"));
     }
 }
 

@@ -3,7 +3,7 @@
 use orrery::catalog;
 use orrery::faults::Fault;
 use orrery::model::ProcessId;
-use orrery::question::{Given, Next, Questions};
+use orrery::question::{GivenAnswer, QuestionRef, Questions};
 use orrery::scene::draw::theme::Theme;
 use orrery::session::{
     ActMessage, BranchMessage, Density, EventFilter, Panel, Phase, PlaybackMessage, QuestionMessage, QuestionView,
@@ -12,8 +12,8 @@ use orrery::session::{
 use orrery::sim::Action;
 use orrery::trace::ExchangePattern;
 
-fn next(algorithm: &str, scenario: &str, index: u16) -> Next {
-    Next { algorithm: Some(algorithm.to_owned()), scenario: scenario.to_owned(), index }
+fn next(algorithm: &str, scenario: &str, index: u16) -> QuestionRef {
+    QuestionRef { algorithm: Some(algorithm.to_owned()), scenario: scenario.to_owned(), index }
 }
 
 fn first() -> Session {
@@ -42,7 +42,7 @@ fn a_prediction_is_marked_by_the_run_and_the_outcome_can_be_turned() {
     let mut session = first();
     assert_eq!(view(&session).phase, Phase::Open);
     assert_eq!(session.visible().recording().last(), session.playback.event, "the future is hidden");
-    session.update(QuestionMessage::Answer(Given::Choice(0)));
+    session.update(QuestionMessage::Answer(GivenAnswer::Choice(0)));
     assert_eq!(view(&session).phase, Phase::Running);
     assert_eq!(view(&session).consequence, None);
     play(&mut session);
@@ -56,7 +56,7 @@ fn a_prediction_is_marked_by_the_run_and_the_outcome_can_be_turned() {
     play(&mut session);
     let second = view(&session);
     assert_eq!((second.phase, second.ask.as_str()), (Phase::Open, "A comes back. What does it decide?"));
-    session.update(QuestionMessage::Answer(Given::Choice(1)));
+    session.update(QuestionMessage::Answer(GivenAnswer::Choice(1)));
     play(&mut session);
     assert_eq!(view(&session).is_right, Some(true));
     assert!(view(&session).has_next);
@@ -67,7 +67,7 @@ fn whoever_changes_the_run_before_answering_is_marked_by_that_run() {
     let mut session = first();
     session.update(ActMessage::Action(Action::Fault(Fault::Recover { process: ProcessId(0) })));
     assert_eq!(view(&session).phase, Phase::Open, "what was done belongs to the past of the answer");
-    session.update(QuestionMessage::Answer(Given::Choice(1)));
+    session.update(QuestionMessage::Answer(GivenAnswer::Choice(1)));
     play(&mut session);
     assert_eq!(view(&session).is_right, Some(true), "{:?}", view(&session));
 }
@@ -188,7 +188,7 @@ fn the_run_outlives_its_question() {
     session.update(QuestionMessage::Again);
     assert_eq!(view(&session).phase, Phase::Open);
     assert!(session.visible().is_hidden_by_lens(Panel::Check), "a search would tell how it goes on");
-    session.update(QuestionMessage::Answer(Given::Choice(7)));
+    session.update(QuestionMessage::Answer(GivenAnswer::Choice(7)));
     assert!(session.feedback.notice.as_ref().is_some_and(|notice| notice.bad), "there are three answers");
     session.update(BranchMessage::Undo);
     assert_eq!(view(&session).phase, Phase::Open);

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::PathBuf;
 
-use orrery::lesson::{Attempt, Challenge, IDS, Verb, read_challenges, shipped_challenges};
+use orrery::lesson::{ActionKind, Attempt, Challenge, LESSON_IDS, read_challenges, shipped_challenges};
 use orrery::scene::input::scene_input::Selection;
 use orrery::session::{
     ActMessage, BranchMessage, ChallengeMessage, ChallengeView, ExploreMessage, Phase, PlaybackMessage,
@@ -75,8 +75,11 @@ fn every_solution_is_one_and_every_near_miss_is_none() {
     let mut faults = Vec::new();
     for challenge in challenges() {
         let id = challenge.id.clone();
-        let attempt =
-            |without: bool, acts: &[Decision]| Attempt { challenge: id.clone(), without, acts: acts.to_vec() };
+        let attempt = |without: bool, acts: &[Decision]| Attempt {
+            challenge: id.clone(),
+            is_rule_off: without,
+            decisions: acts.to_vec(),
+        };
         let is_impossible = challenge.impossible.is_some();
         let mut expect = |what: &str, attempt: &Attempt, is_met: bool| {
             if challenge.is_met_by(attempt) != is_met {
@@ -98,7 +101,7 @@ fn every_solution_is_one_and_every_near_miss_is_none() {
 fn every_challenge_is_built_in_and_has_a_name_of_its_own() {
     let all = challenges();
     assert_eq!(all, shipped_challenges());
-    let mut ids: Vec<&str> = all.iter().map(|challenge| challenge.id.as_str()).chain(IDS).collect();
+    let mut ids: Vec<&str> = all.iter().map(|challenge| challenge.id.as_str()).chain(LESSON_IDS).collect();
     ids.sort_unstable();
     let count = ids.len();
     ids.dedup();
@@ -107,7 +110,8 @@ fn every_challenge_is_built_in_and_has_a_name_of_its_own() {
 
 /// Whether somebody who does these acts one after the other has reached the goal before the last one.
 fn is_solved_on_the_way(challenge: &Challenge, acts: &[Decision]) -> bool {
-    let attempt = |acts: &[Decision]| Attempt { challenge: challenge.id.clone(), without: false, acts: acts.to_vec() };
+    let attempt =
+        |acts: &[Decision]| Attempt { challenge: challenge.id.clone(), is_rule_off: false, decisions: acts.to_vec() };
     (1..acts.len()).any(|count| challenge.is_met_by(&attempt(&acts[..count])))
 }
 
@@ -158,7 +162,7 @@ fn place_of(id: &str) -> usize {
 }
 
 /// The first of these acts that is possible now.
-fn act(session: &mut Session, verb: Verb, name: &str) {
+fn act(session: &mut Session, verb: ActionKind, name: &str) {
     let groups = view(session).groups;
     let acts = groups.iter().filter(|group| group.verb == verb).flat_map(|group| &group.acts);
     let (_, action) =
@@ -173,7 +177,7 @@ fn what_is_impossible_is_said_after_three_different_attempts() {
     let mut session = opened(place);
     for (count, process) in ["A", "A", "B", "D"].into_iter().enumerate() {
         assert!(!view(&session).is_refuted, "after {count} attempts");
-        act(&mut session, Verb::Pause, process);
+        act(&mut session, ActionKind::Pause, process);
         session.update(ChallengeMessage::Again);
     }
     let told = view(&session).told.expect("a reason");
@@ -214,7 +218,7 @@ fn an_act_beside_the_challenge_does_not_count_and_can_be_undone() {
     assert_eq!((view(&session).remark, view(&session).done), (None, 0));
     session.update(ChallengeMessage::Hint);
     assert!(view(&session).hint.is_some());
-    act(&mut session, Verb::Isolate, "A");
+    act(&mut session, ActionKind::Isolate, "A");
     assert_eq!(view(&session).phase, Phase::Told);
     // The key of the next question leads to the next challenge.
     session.update(QuestionMessage::Next);
@@ -235,8 +239,9 @@ fn a_challenge_is_found_by_its_goal() {
 fn a_bad_link_or_file_is_refused_in_a_sentence() {
     let mut session = Session::landing();
     let far = Decision { after: 900_000, action: Action::Fault(orrery::faults::Fault::HealAll) };
-    let far =
-        Attempt { challenge: "lost-write".to_owned(), without: false, acts: vec![far] }.to_link().expect("a link");
+    let far = Attempt { challenge: "lost-write".to_owned(), is_rule_off: false, decisions: vec![far] }
+        .to_link()
+        .expect("a link");
     let long = format!("#challenge=alone/{}", "A".repeat(100_000));
     for link in ["#challenge=", "#challenge=nothing", "#challenge=alone/!!", "#challenge=alone/AAAA", &long, &far] {
         session.update(ChallengeMessage::Receive(link.to_owned()));
@@ -244,7 +249,7 @@ fn a_bad_link_or_file_is_refused_in_a_sentence() {
             session.feedback.notice.as_ref().unwrap_or_else(|| panic!("{}: no sentence", &link[..20.min(link.len())]));
         assert!(notice.bad && notice.text.ends_with('.'), "{}", notice.text);
     }
-    let whole = Attempt { challenge: "lost-write".to_owned(), without: true, acts: Vec::new() };
+    let whole = Attempt { challenge: "lost-write".to_owned(), is_rule_off: true, decisions: Vec::new() };
     assert_eq!(whole.to_link().as_deref(), Some("#challenge=lost-write/without"));
     assert_eq!(Attempt::from_link("#challenge=lost-write/without"), Ok(whole));
     let text = read("src/lesson/shipped/challenges.json");

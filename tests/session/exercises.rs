@@ -6,7 +6,9 @@ use std::time::{Duration, Instant};
 use orrery::catalog;
 use orrery::document::{Density, Document, Exercise, MAX_NOTES, MAX_QUESTIONS, OpenedDocument, open, open_exercise};
 use orrery::model::ProcessId;
-use orrery::question::{Answer, Condition, Event, Given, Is, Next, Note, Pattern, Question, Questions};
+use orrery::question::{
+    Answer, Condition, Event, ExpectedStatus, GivenAnswer, Note, Pattern, Question, QuestionRef, Questions,
+};
 use orrery::recorded::LogicalClock;
 use orrery::scene::drawing::Blanks;
 use orrery::session::{
@@ -133,7 +135,7 @@ fn a_question_from_outside_cannot_hold_the_page_up() {
     let mut session = Session::landing();
     session.update(RunMessage::Open(link));
     let begun = Instant::now();
-    session.update(QuestionMessage::Answer(Given::Choice(0)));
+    session.update(QuestionMessage::Answer(GivenAnswer::Choice(0)));
     assert!(begun.elapsed() < Duration::from_secs(5), "{:?}", begun.elapsed());
 }
 
@@ -162,7 +164,7 @@ fn a_run_that_arrives_asks_its_questions_and_keeps_them() {
     assert_eq!(session.view.density, Density::Simple);
     assert_eq!(session.visible().recording().last(), 4, "the future is hidden");
     assert_eq!(session.exercise(), exercise());
-    session.update(QuestionMessage::Answer(Given::Choice(1)));
+    session.update(QuestionMessage::Answer(GivenAnswer::Choice(1)));
     play(&mut session);
     let view = session.visible().question_view().expect("asked");
     assert_eq!((view.phase, view.is_right), (Phase::Told, Some(true)));
@@ -177,7 +179,7 @@ fn a_run_that_arrives_asks_its_questions_and_keeps_them() {
 fn a_link_to_a_question_that_ships_asks_it_again() {
     for (algorithm, scenario) in [("two-phase-commit", "both-voted-yes"), ("raft", "two-crowns")] {
         let mut session = Session::landing();
-        let next = Next { algorithm: Some(algorithm.to_owned()), scenario: scenario.to_owned(), index: 0 };
+        let next = QuestionRef { algorithm: Some(algorithm.to_owned()), scenario: scenario.to_owned(), index: 0 };
         session.update(QuestionMessage::Open(next));
         let (link, expected) = (session.fragment(), asked(&session));
         let mut other = Session::landing();
@@ -234,7 +236,7 @@ fn somebody_writes_a_question_and_the_run_marks_it_at_once() {
     assert_eq!(right(&session), [false, true], "the last answer is right when nothing of the others happens");
     session.update(ExerciseMessage::AddAnswer);
     write(&mut session, DraftField::Answer(2), "They wait for ever");
-    claim(&mut session, 2, &Claim::Property("everyone decides".to_owned(), Is::Waits));
+    claim(&mut session, 2, &Claim::Property("everyone decides".to_owned(), ExpectedStatus::Waits));
     assert_eq!(right(&session)[0..2], [false, false]);
     session.update(ExerciseMessage::RemoveAnswer(2));
     assert_eq!(right(&session), [false, true]);
@@ -252,7 +254,7 @@ fn somebody_writes_a_question_and_the_run_marks_it_at_once() {
             ("<script>Monday's</script> lesson", Density::Simple)
         );
         assert_eq!(other.notes(), [(4, "both are ready".to_owned())]);
-        other.update(QuestionMessage::Answer(Given::Choice(0)));
+        other.update(QuestionMessage::Answer(GivenAnswer::Choice(0)));
         play(&mut other);
         let view = other.question_view().expect("asked");
         assert_eq!((view.is_right, view.answers[1].happened), (Some(false), true));
@@ -291,7 +293,7 @@ fn on_a_phone_every_timestamp_and_name_of_a_drawing_stands_at_its_own_event() {
     let panel = &session.workspace.drawing;
     let ((list, layout), rule) = (panel.picture((390.0, 380.0)), panel.rule().expect("vectors"));
     for (event, stamp) in (0..).zip(rule.stamps(&panel.run)) {
-        for words in [rule.written(&stamp, 3), panel.run.label(event)] {
+        for words in [rule.format_stamp(&stamp, 3), panel.run.label(event)] {
             let middle = list.items.iter().find_map(|item| match item {
                 DrawItem::Text(text) if text.text == words => {
                     Some(text.at.x + FontTable.width(&words, text.face) / 2.0)

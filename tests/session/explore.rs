@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use orrery::catalog::{self, ALL};
 use std::sync::OnceLock;
 
-use orrery::explore::{CommandNames, Concept, Finder, Found, Glossary, Thing, chapters};
+use orrery::explore::{CommandNames, Concept, Finder, Glossary, SearchHit, SearchTarget, chapters};
 
 const COMMANDS: &[(&str, &[&str])] = &[
     ("Next event", &[]),
@@ -31,13 +31,13 @@ fn concepts() -> Vec<Concept> {
 }
 
 /// The key by which the tests name what is found.
-fn key(found: &Found) -> String {
+fn key(found: &SearchHit) -> String {
     match found.thing {
-        Thing::Algorithm(id) => id.to_owned(),
-        Thing::Scenario(algorithm, id) => format!("{algorithm}/{id}"),
-        Thing::Concept(concept) => concept.name.to_owned(),
-        Thing::Property(name) => format!("property {name}"),
-        Thing::Command(number) => format!("command {number}"),
+        SearchTarget::Algorithm(id) => id.to_owned(),
+        SearchTarget::Scenario(algorithm, id) => format!("{algorithm}/{id}"),
+        SearchTarget::Concept(concept) => concept.name.to_owned(),
+        SearchTarget::Property(name) => format!("property {name}"),
+        SearchTarget::Command(number) => format!("command {number}"),
     }
 }
 

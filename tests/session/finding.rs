@@ -1,7 +1,7 @@
 //! Explore as the session tells it: a person finds runs by chapter and by searching, and nothing gives an outcome away.
 
 use orrery::document::Density;
-use orrery::explore::{Glossary, Thing, chapters};
+use orrery::explore::{Glossary, SearchTarget, chapters};
 use orrery::session::{
     ExploreMessage, ExplorePage, LessonMessage, Panel, PanelMessage, QuestionMessage, Session, SessionMessage,
     ShelfView, commands, message_for_key,
@@ -17,7 +17,7 @@ fn search(session: &mut Session, words: &str) -> Vec<(&'static str, &'static str
 fn enter(session: &mut Session) {
     let typed = session.workspace.explore.query.clone();
     let groups = session.found_groups();
-    let chosen: Vec<Thing> = groups
+    let chosen: Vec<SearchTarget> = groups
         .iter()
         .flat_map(|group| &group.answers)
         .filter(|answer| answer.chosen)
@@ -48,7 +48,7 @@ fn whoever_types_faster_than_the_list_follows_gets_what_was_typed() {
     let mut session = Session::landing();
     search(&mut session, "new");
     session.update(ExploreMessage::Choose(1));
-    let Some(Thing::Command(number)) = session.chosen("jump to the newest") else { panic!("no command") };
+    let Some(SearchTarget::Command(number)) = session.chosen("jump to the newest") else { panic!("no command") };
     assert_eq!(commands()[usize::from(number)].name, "Jump to the newest event");
 }
 
@@ -101,7 +101,7 @@ fn every_run_opens_with_the_question_of_its_card() {
             let Some(scenario) = card.scenario else { continue };
             let mut opened = Session::landing();
             opened.update(QuestionMessage::SetDensity(Density::Simple));
-            for message in opened.opening_of(Thing::Scenario(card.algorithm, scenario)) {
+            for message in opened.opening_of(SearchTarget::Scenario(card.algorithm, scenario)) {
                 opened.update(message);
             }
             let question = opened.question_view().map(|question| question.ask);
@@ -224,7 +224,7 @@ fn the_next_question_is_always_a_new_one_of_the_same_algorithm() {
         let mut session = Session::landing();
         session.update(QuestionMessage::SetDensity(Density::Simple));
         session
-            .opening_of(Thing::Scenario(algorithm, scenario))
+            .opening_of(SearchTarget::Scenario(algorithm, scenario))
             .into_iter()
             .for_each(|message| session.update(message));
         let mut seen = Vec::new();
@@ -233,7 +233,7 @@ fn the_next_question_is_always_a_new_one_of_the_same_algorithm() {
             let situation = session.question_view().expect("a question").situation;
             assert!(session.run.entry.card.id == algorithm && !seen.contains(&situation), "{situation}");
             seen.push(situation);
-            session.update(QuestionMessage::Answer(orrery::question::Given::Choice(0)));
+            session.update(QuestionMessage::Answer(orrery::question::GivenAnswer::Choice(0)));
             session.update(QuestionMessage::Arrive);
             session.update(QuestionMessage::Next);
         }
@@ -245,7 +245,10 @@ fn the_next_question_is_always_a_new_one_of_the_same_algorithm() {
 fn among_all_tools_a_change_says_what_comes_of_it() {
     let mut session = Session::landing();
     session.update(QuestionMessage::SetDensity(Density::Tools));
-    session.opening_of(Thing::Scenario("raft", "cold-start")).into_iter().for_each(|message| session.update(message));
+    session
+        .opening_of(SearchTarget::Scenario("raft", "cold-start"))
+        .into_iter()
+        .for_each(|message| session.update(message));
     session.update(orrery::session::PlaybackMessage::Seek(1));
     let crash = serde_json::from_str(r#"{"fault": {"crash": {"process": 1}}}"#).expect("an act");
     session.update(orrery::session::ActMessage::Action(crash));

@@ -1,6 +1,6 @@
 //! Programs written against earlier releases read and change the session by the names that they know.
 
-use orrery::question::Next;
+use orrery::question::QuestionRef;
 use orrery::session::{
     BranchMessage, Density, OpenMessage, Panel, PanelMessage, PlaybackMessage, QuestionMessage, RunMessage, Session,
     SetupMessage, Workspace,
@@ -8,7 +8,11 @@ use orrery::session::{
 
 fn open_question(session: &mut Session) {
     let scenario = session.view.questions.of_algorithm("two-phase-commit")[0].scenario.clone();
-    session.update(QuestionMessage::Open(Next { algorithm: Some("two-phase-commit".to_owned()), scenario, index: 0 }));
+    session.update(QuestionMessage::Open(QuestionRef {
+        algorithm: Some("two-phase-commit".to_owned()),
+        scenario,
+        index: 0,
+    }));
 }
 
 #[test]

@@ -1,25 +1,25 @@
 //! Laboratories: what they compute, the way through each, and their addresses.
 
 use orrery::history::{self, SequentialSpec};
-use orrery::lab::certain::{Round, START};
-use orrery::lab::partition::{ClientResult, Store};
+use orrery::lab::certain::{INITIAL_VALUES, Round};
+use orrery::lab::partition::{ClientResult, StoreSettings};
 use orrery::lab::read::{Bar, Model, import};
-use orrery::lab::{LATE_MARK, Lab, LabKind, Marks, Move, Press, Screen, Shape, Words};
+use orrery::lab::{Badges, ButtonAction, Lab, LabKind, LabTexts, Move, Screen, Shape, TOO_LATE_BADGE};
 use orrery::links::process_random_below;
 use orrery::model::ProcessId;
-use orrery::question::Next;
+use orrery::question::QuestionRef;
 use orrery::session::{
     ExploreMessage, LabMessage, LateMessage, LateView, Panel, PanelMessage, RunMessage, Session, SetupMessage,
 };
 
 const WORDS: &str = include_str!("../../src/lab/shipped/words.txt");
-const CUT: Store = Store { copies: 2, way: 0, is_cut: true, distance: 40, ann_writes: true };
+const CUT: StoreSettings = StoreSettings { copies: 2, policy: 0, is_cut: true, latency_ms: 40, ann_writes: true };
 
 fn screen(lab: &Lab) -> Screen {
-    lab.screen(&Words::new(WORDS), 0, false)
+    lab.screen(&LabTexts::new(WORDS), 0, false)
 }
 
-fn play(kind: LabKind, moves: &str) -> (Screen, Marks) {
+fn play(kind: LabKind, moves: &str) -> (Screen, Badges) {
     let mut lab = Lab::new(kind);
     let marks = Move::read_all(moves).unwrap().into_iter().fold(0, |marks, made| marks | lab.play(made));
     (screen(&lab), marks)
@@ -27,7 +27,7 @@ fn play(kind: LabKind, moves: &str) -> (Screen, Marks) {
 
 /// Values that each model allows the selected read.
 fn allowed(screen: &Screen) -> Vec<String> {
-    let rows = screen.side.iter().filter(|group| group.class == "model");
+    let rows = screen.side_groups.iter().filter(|group| group.class == "model");
     rows.map(|row| row.buttons[1..].iter().filter(|value| value.class != "l-out").map(|value| &*value.text).collect())
         .collect()
 }
@@ -36,9 +36,9 @@ fn allowed(screen: &Screen) -> Vec<String> {
 fn a_read_beside_a_write_may_return_either_value_and_after_it_only_the_new_one() {
     assert!(allowed(&play(LabKind::Read, "a2").0).is_empty(), "nothing is told before the answer");
     let (beside, _) = play(LabKind::Read, "a2n0");
-    assert_eq!(beside.line, "You said only 2. Not quite:");
+    assert_eq!(beside.context_line, "You said only 2. Not quite:");
     assert_eq!(allowed(&beside), ["2", "12", "12", "12", "12", "012"]);
-    assert_eq!(beside.order, ["Ann writes 1", "Ben reads 1", "Ben reads 1", "Ann writes 2"]);
+    assert_eq!(beside.operation_order, ["Ann writes 1", "Ben reads 1", "Ben reads 1", "Ann writes 2"]);
     assert_eq!(allowed(&play(LabKind::Read, "a2n0x76").0), ["2", "2", "12", "12", "12", "012"]);
 }
 
@@ -46,7 +46,7 @@ fn a_read_beside_a_write_may_return_either_value_and_after_it_only_the_new_one()
 fn each_puzzle_begins_unsolved_and_has_its_solution() {
     let mut all = 0;
     for (place, solution) in ["v1s1x10", "v1", "v1s2v1", "v1", "i0v0", "v0s0e90", "i0v0", "s0u0"].iter().enumerate() {
-        assert_eq!(LabKind::Read.is_understood(all), place >= 5);
+        assert_eq!(LabKind::Read.is_completed(all), place >= 5);
         assert_eq!(play(LabKind::Read, &format!("p{}", place + 1)).1, 0);
         let (_, marks) = play(LabKind::Read, &format!("p{}{solution}", place + 1));
         assert_eq!(marks, 1 << place, "puzzle {}", place + 1);
@@ -61,7 +61,7 @@ fn each_puzzle_begins_unsolved_and_has_its_solution() {
 fn a_reason_has_no_operation_to_spare() {
     let bar = |client, writes, value, call| Bar { client, writes, value, call, answer: Some(call + 5) };
     let bars = [bar(0, true, 1, 0), bar(1, false, 1, 10), bar(0, true, 2, 20), bar(1, false, 1, 30)];
-    assert_eq!(Model::Linearizable.reason(&bars), [bars[0], bars[2], bars[3]]);
+    assert_eq!(Model::Linearizable.minimal_violation(&bars), [bars[0], bars[2], bars[3]]);
 }
 
 #[test]
@@ -75,23 +75,23 @@ fn a_small_recorded_history_opens_with_its_verdict() {
 
 #[test]
 fn the_register_gives_the_eight_outcomes_and_a_majority_goes_on() {
-    let results = |store: Store| -> Vec<_> {
+    let results = |store: StoreSettings| -> Vec<_> {
         let outcome = store.run();
         outcome.bars.iter().map(|bar| (outcome.result(bar), bar.value, bar.answer.map(|at| at - bar.call))).collect()
     };
     let (stored, right) =
-        (|ms| (ClientResult::Stored, 1, Some(ms)), |value, ms| (ClientResult::Right, value, Some(ms)));
-    let (old, waits) = ((ClientResult::Old, 0, Some(6)), |value| (ClientResult::Waits, value, None));
-    let all = |is_cut| [0, 1, 2, 3].map(|way| results(Store { way, is_cut, ..CUT }));
+        (|ms| (ClientResult::Stored, 1, Some(ms)), |value, ms| (ClientResult::Fresh, value, Some(ms)));
+    let (old, waits) = ((ClientResult::Stale, 0, Some(6)), |value| (ClientResult::Waits, value, None));
+    let all = |is_cut| [0, 1, 2, 3].map(|way| results(StoreSettings { policy: way, is_cut, ..CUT }));
     assert_eq!(all(true), [[stored(6), old], [stored(6), waits(0)], [waits(1), right(0, 6)], [waits(1), waits(0)]]);
     assert_eq!(
         all(false),
         [[stored(6), old], [stored(6), right(1, 86)], [stored(86), right(0, 6)], [stored(86), right(1, 86)]]
     );
-    assert_eq!(results(Store { copies: 3, way: 3, ..CUT }), [stored(86), right(1, 86), waits(0)]);
-    assert_eq!(results(Store { distance: 0, is_cut: false, ..CUT }), [stored(6), right(1, 6)]);
+    assert_eq!(results(StoreSettings { copies: 3, policy: 3, ..CUT }), [stored(86), right(1, 86), waits(0)]);
+    assert_eq!(results(StoreSettings { latency_ms: 0, is_cut: false, ..CUT }), [stored(6), right(1, 6)]);
     for way in 0..4 {
-        let ben = |ann_writes| Store { way, ann_writes, ..CUT }.run().bars.pop();
+        let ben = |ann_writes| StoreSettings { policy: way, ann_writes, ..CUT }.run().bars.pop();
         assert_eq!(ben(true), ben(false), "B cannot tell whether Ann has written");
     }
 }
@@ -100,17 +100,19 @@ fn the_register_gives_the_eight_outcomes_and_a_majority_goes_on() {
 fn a_partition_is_understood_after_all_four_ways_and_the_last_question() {
     assert_eq!(play(LabKind::Partition, "a0w1n0").0.sentence, "Two ways are not tried yet.");
     for (moves, is) in [("a0w1n0n0a1", false), ("a0w1w2w3n0n0a0a2", false), ("a0w1w2w3n0n0a1", true)] {
-        assert_eq!(LabKind::Partition.is_understood(play(LabKind::Partition, moves).1), is, "{moves}");
+        assert_eq!(LabKind::Partition.is_completed(play(LabKind::Partition, moves).1), is, "{moves}");
     }
 }
 
 #[test]
 fn of_the_97_states_of_the_first_round_56_are_bivalent_and_none_of_those_is_a_trap() {
-    let (mut seen, mut stack) = (Vec::new(), vec![Round::new(START)]);
+    let (mut seen, mut stack) = (Vec::new(), vec![Round::new(INITIAL_VALUES)]);
     while let Some(round) = stack.pop() {
         if !seen.contains(&round) {
             seen.push(round);
-            stack.extend((0..9).filter(|_| round.decided().is_none()).filter_map(|n| round.hear(n / 3, n % 3, false)));
+            stack.extend(
+                (0..9).filter(|_| round.decided().is_none()).filter_map(|n| round.receive(n / 3, n % 3, false)),
+            );
         }
     }
     let with = |open| seen.iter().filter(move |round| round.decidable(false) == open);
@@ -123,10 +125,10 @@ fn of_the_97_states_of_the_first_round_56_are_bivalent_and_none_of_those_is_a_tr
 fn the_network_wins_without_coins_and_loses_with_them() {
     let won = format!("n0{}", "l0l1l0l0l0l1".repeat(3));
     assert_eq!(play(LabKind::Certain, &format!("{won}a0a1")).1, 0);
-    assert!(LabKind::Certain.is_understood(play(LabKind::Certain, &format!("{won}a2")).1));
-    assert_eq!(play(LabKind::Certain, "n0l0l0").0.heard, "0 can no longer be decided.");
-    assert_eq!(play(LabKind::Certain, "n0l1l1").0.heard, "1 can no longer be decided.");
-    assert_eq!(Round::new(START).disagreement_chance(true), 0.75);
+    assert!(LabKind::Certain.is_completed(play(LabKind::Certain, &format!("{won}a2")).1));
+    assert_eq!(play(LabKind::Certain, "n0l0l0").0.announcement, "0 can no longer be decided.");
+    assert_eq!(play(LabKind::Certain, "n0l1l1").0.announcement, "1 can no longer be decided.");
+    assert_eq!(Round::new(INITIAL_VALUES).disagreement_chance(true), 0.75);
     for seed in 1..10 {
         let (end, _) = play(LabKind::Certain, &format!("c{seed}{}", "n0".repeat(40)));
         assert!(end.sentence.starts_with("All three have decided"), "{seed}");
@@ -148,9 +150,9 @@ fn whatever_is_pressed_has_its_words_and_comes_back_from_its_address() {
                 "{link}"
             );
             let buttons: Vec<_> = shown.buttons().collect();
-            match buttons[process_random_below(seed, ProcessId(0), step, buttons.len() as u64) as usize].press {
-                Press::Move(made) => _ = lab.play(made),
-                Press::Undo => lab.undo(),
+            match buttons[process_random_below(seed, ProcessId(0), step, buttons.len() as u64) as usize].action {
+                ButtonAction::Move(made) => _ = lab.play(made),
+                ButtonAction::Undo => lab.undo(),
                 _ => {}
             }
         }
@@ -158,8 +160,8 @@ fn whatever_is_pressed_has_its_words_and_comes_back_from_its_address() {
 }
 
 fn texts(screen: &Screen) -> String {
-    let mut all = vec![&screen.line, &screen.sentence, &screen.heard, &screen.task];
-    all.extend(screen.side.iter().chain(&screen.under).map(|group| &group.title));
+    let mut all = vec![&screen.context_line, &screen.sentence, &screen.announcement, &screen.task];
+    all.extend(screen.side_groups.iter().chain(&screen.groups_below).map(|group| &group.title));
     all.extend(screen.buttons().flat_map(|button| button.notes.iter().map(|note| &note.1).chain([&button.text])));
     all.extend(screen.figure.shapes.iter().map(|(Shape::Text { text, .. } | Shape::Path { outline: text, .. })| text));
     format!("{all:?}")
@@ -168,7 +170,7 @@ fn texts(screen: &Screen) -> String {
 #[test]
 fn every_way_on_leads_somewhere() {
     for link in WORDS.lines().filter_map(|line| line.split_once("-on = ")?.1.split('|').next()) {
-        match link.strip_prefix("#question=").and_then(Next::named) {
+        match link.strip_prefix("#question=").and_then(QuestionRef::parse) {
             Some(next) => {
                 let file =
                     format!("{}/src/question/shipped/{}.json", env!("CARGO_MANIFEST_DIR"), next.algorithm.unwrap());
@@ -201,9 +203,9 @@ fn the_search_finds_each_and_a_damaged_link_is_refused() {
 fn the_search_finds_a_move_only_from_its_laboratory() {
     let mut session = Session::landing();
     session.update(LabMessage::Open("#lab=certain/n0".to_owned()));
-    let presses = screen(session.workspace.labs.open.as_ref().unwrap()).named_presses().into_iter();
+    let presses = screen(session.workspace.labs.open.as_ref().unwrap()).searchable_actions().into_iter();
     let moves = presses.filter_map(|(name, press)| match press {
-        Press::Move(made) => Some((name, LabMessage::Play(made).into())),
+        ButtonAction::Move(made) => Some((name, LabMessage::Play(made).into())),
         _ => None,
     });
     session.update(LabMessage::Search(moves.collect()));
@@ -215,14 +217,15 @@ fn the_search_finds_a_move_only_from_its_laboratory() {
 
 #[test]
 fn chapters_lead_to_laboratories_by_their_titles() {
-    let behind = ["paxos", "dynamo-quorum", "bully"].map(LabKind::behind);
+    let behind = ["paxos", "dynamo-quorum", "bully"].map(LabKind::for_algorithm);
     assert_eq!(behind, [Some(LabKind::Certain), Some(LabKind::Partition), None]);
-    assert_eq!(LabKind::ALL.map(LabKind::title), LabKind::ALL.map(|kind| Words::new(WORDS).nth(kind.id(), 0)));
+    assert_eq!(LabKind::ALL.map(LabKind::title), LabKind::ALL.map(|kind| LabTexts::new(WORDS).nth(kind.id(), 0)));
 }
 
 #[test]
 fn moves_have_names_that_stand_alone() {
-    let names = |kind, moves| play(kind, moves).0.named_presses().into_iter().map(|(name, _)| name).collect::<Vec<_>>();
+    let names =
+        |kind, moves| play(kind, moves).0.searchable_actions().into_iter().map(|(name, _)| name).collect::<Vec<_>>();
     assert_eq!(names(LabKind::Read, "")[0], "Ben may get 0");
     assert_eq!(names(LabKind::Read, "a2n0")[..2], ["Model: strict", "Let the read return 0"]);
     assert!(names(LabKind::Read, "p3").iter().all(|name| name.len() > 3 && !name.contains("from here on")));
@@ -251,7 +254,7 @@ fn too_late_is_asked_first_and_understood_by_a_flat_curve_but_not_by_a_lucky_see
     assert!(lucky.sentence.starts_with("This run goes well, but"), "{lucky:?}");
     assert_eq!(session.workspace.labs.marks, 0);
     assert!(choose(&mut session, "With the rule").is_understood);
-    assert_eq!(session.workspace.labs.marks, LATE_MARK);
+    assert_eq!(session.workspace.labs.marks, TOO_LATE_BADGE);
     session.update(PanelMessage::Close);
     assert_eq!(session.late_view(), None);
 }

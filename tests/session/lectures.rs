@@ -73,7 +73,7 @@ fn a_lecture_of_ones_own_is_put_together_from_what_is_shown() {
     session.update(LectureMessage::New);
     let of_question = |algorithm: &str, scenario: &str| {
         let (algorithm, scenario) = (Some(algorithm.to_owned()), scenario.to_owned());
-        QuestionMessage::Open(orrery::question::Next { algorithm, scenario, index: 0 })
+        QuestionMessage::Open(orrery::question::QuestionRef { algorithm, scenario, index: 0 })
     };
     session.update(of_question("two-phase-commit", "both-voted-yes"));
     session.update(LectureMessage::Add);
@@ -135,11 +135,11 @@ fn hands_are_counted_before_and_after_neighbours_have_talked() {
 fn a_vote_is_held_up_and_tells_nothing() {
     let mut session = Session::landing();
     let (algorithm, scenario) = (Some("two-phase-commit".to_owned()), "both-voted-yes".to_owned());
-    session.update(QuestionMessage::Open(orrery::question::Next { algorithm, scenario, index: 0 }));
+    session.update(QuestionMessage::Open(orrery::question::QuestionRef { algorithm, scenario, index: 0 }));
     session.update(QuestionMessage::Vote(Some(1)));
     let view = session.question_view().expect("asked");
     assert_eq!((view.vote, view.phase, view.consequence), (Some(1), Phase::Open, None));
-    session.update(QuestionMessage::Answer(orrery::question::Given::Choice(1)));
+    session.update(QuestionMessage::Answer(orrery::question::GivenAnswer::Choice(1)));
     let view = session.question_view().expect("answered");
     assert_eq!((view.vote, view.phase), (None, Phase::Running));
 }

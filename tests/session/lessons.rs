@@ -3,8 +3,8 @@
 use std::fs;
 use std::path::PathBuf;
 
-use orrery::lesson::{Beat, Exercise, Goal, Handed, IDS, Lesson, Lessons, Mark, Progress, Work};
-use orrery::question::{Given, Questions};
+use orrery::lesson::{Beat, Exercise, Goal, Grade, LESSON_IDS, Lesson, LessonWork, Lessons, Progress, Work};
+use orrery::question::{GivenAnswer, Questions};
 use orrery::session::{
     ActMessage, BranchMessage, ExerciseView, LessonMessage, Phase, PlaybackMessage, QuestionMessage, Session,
 };
@@ -14,7 +14,7 @@ use orrery::trace::Decision;
 /// As the files are now, so that they can be changed without building anything.
 fn lessons() -> Lessons {
     let mut lessons = Lessons::default();
-    for id in IDS {
+    for id in LESSON_IDS {
         let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join(format!("src/lesson/shipped/{id}.json"));
         let text = fs::read_to_string(path).expect("the file is there");
         lessons.add(id, &text).unwrap_or_else(|error| panic!("{id}: {error}"));
@@ -176,7 +176,7 @@ fn ways(lesson: &Lesson, place: usize, questions: &Questions) -> (Work, Vec<Work
             let (_, question) = beat.question(questions).unwrap_or_else(|| panic!("{name}: there is no such question"));
             let is_right = |place: &usize| question.answers[*place].why.is_none();
             let (right, wrong): (Vec<usize>, Vec<usize>) = (0..question.answers.len()).partition(is_right);
-            let answer = |place: usize| Work::Answer(Given::Choice(place as u16));
+            let answer = |place: usize| Work::Answer(GivenAnswer::Choice(place as u16));
             (answer(right[0]), wrong.into_iter().map(answer).collect())
         }
         Exercise::Do(_, task) if matches!(task.until, Goal::Cut { .. }) => {
@@ -206,11 +206,11 @@ fn every_beat_has_a_right_way_and_a_wrong_one() {
     for lesson in lessons.iter() {
         for (place, beat) in lesson.beats.iter().enumerate() {
             let (right, wrong) = ways(lesson, place, &questions);
-            if beat.mark(&right, &questions) != Mark::Right {
+            if beat.grade(&right, &questions) != Grade::Right {
                 faults.push(format!("{}, beat {}: {right:?} should be right", lesson.id, place + 1));
             }
             for wrong in wrong {
-                if beat.mark(&wrong, &questions) != Mark::Wrong {
+                if beat.grade(&wrong, &questions) != Grade::Wrong {
                     faults.push(format!("{}, beat {}: {wrong:?} should be wrong", lesson.id, place + 1));
                 }
             }
@@ -222,7 +222,7 @@ fn every_beat_has_a_right_way_and_a_wrong_one() {
 #[test]
 fn every_lesson_is_built_in() {
     let (files, built_in) = (lessons(), Lessons::shipped());
-    assert_eq!(built_in.iter().count(), IDS.len());
+    assert_eq!(built_in.iter().count(), LESSON_IDS.len());
     for lesson in files.iter() {
         assert_eq!(built_in.get(&lesson.id), Some(lesson));
     }
@@ -275,7 +275,7 @@ fn every_lesson_can_be_done_from_its_beginning_to_its_end() {
     for lesson in lessons.iter() {
         let mut session = Session::landing();
         session.update(LessonMessage::Open(lesson.id.clone()));
-        for (turn, place) in lesson.order().into_iter().enumerate() {
+        for (turn, place) in lesson.beat_order().into_iter().enumerate() {
             let name = format!("{}, beat {}", lesson.id, place + 1);
             let view = session.beat_view().unwrap_or_else(|| panic!("{name}: {:?}", session.feedback.notice));
             assert_eq!((view.place, view.phase, view.is_elsewhere), (turn, Phase::Open, false), "{name}");
@@ -299,8 +299,8 @@ fn every_lesson_can_be_done_from_its_beginning_to_its_end() {
         assert_eq!(session.lesson_end().expect("it has ended").learns, lesson.remember);
         // What was done in the session is right when somebody else does it again.
         let link = session.handed_link(&lesson.id).expect("a link");
-        let handed = Handed::from_link(&link).expect("it can be read");
-        assert_eq!(handed.mark(lesson, &questions), vec![Mark::Right; lesson.beats.len()], "{}", lesson.id);
+        let handed = LessonWork::from_link(&link).expect("it can be read");
+        assert_eq!(handed.grade(lesson, &questions), vec![Grade::Right; lesson.beats.len()], "{}", lesson.id);
         assert!(link.len() < 4_000, "{}: {} characters", lesson.id, link.len());
     }
 }
@@ -314,7 +314,7 @@ fn an_answer_counts_as_soon_as_it_is_given() {
     let (mut given, mut on_their_way) = (0, 0);
     for (place, _) in lesson.beats.iter().enumerate().filter(|(_, beat)| is_question(beat)) {
         session.update(LessonMessage::OpenAt(lesson.id.clone(), place as u16));
-        session.update(QuestionMessage::Answer(Given::Choice(0)));
+        session.update(QuestionMessage::Answer(GivenAnswer::Choice(0)));
         (given, on_their_way) = (given + 1, on_their_way + usize::from(phase(&session) == Phase::Running));
         session.update(LessonMessage::Next);
         assert_eq!(session.workspace.learning.progress.done(&lesson.id), given, "beat {}", place + 1);
@@ -351,26 +351,26 @@ fn a_link_cannot_claim_what_was_not_done() {
     let (lessons, questions) = (lessons(), Questions::shipped());
     for lesson in lessons.iter() {
         let wrong = (0..lesson.beats.len()).map(|place| ways(lesson, place, &questions).1.pop());
-        let link = Handed { lesson: lesson.id.clone(), work: wrong.collect() }.to_link().expect("a link");
+        let link = LessonWork { lesson: lesson.id.clone(), work: wrong.collect() }.to_link().expect("a link");
         let mut session = Session::landing();
         session.update(LessonMessage::Receive(format!("https://example.org/{link}")));
         let view = session.class_view().expect("it is shown");
         assert_eq!((view.waiting, view.reports[0].lesson.as_str()), (0, lesson.title.as_str()));
-        let marks: Vec<Mark> = view.reports[0].beats.iter().map(|beat| beat.mark).collect();
+        let marks: Vec<Grade> = view.reports[0].beats.iter().map(|beat| beat.mark).collect();
         let beats = Some(view.reports[0].beats.iter().map(|beat| (beat.ask.clone(), beat.mark)).collect());
         assert_eq!(session.handed_view(), Some(orrery::session::HandedView { title: lesson.title.clone(), beats }));
-        assert_eq!(marks, vec![Mark::Wrong; lesson.beats.len()], "{}", lesson.id);
+        assert_eq!(marks, vec![Grade::Wrong; lesson.beats.len()], "{}", lesson.id);
     }
     // There is no field for a mark.
     let claim = r#"{"lesson": "raft", "work": [{"right": true}]}"#;
-    assert!(serde_json::from_str::<Handed>(claim).is_err());
+    assert!(serde_json::from_str::<LessonWork>(claim).is_err());
 }
 
 #[test]
 fn a_class_is_marked_at_once_and_a_lesson_ends_with_what_was_learnt() {
     let mut session = Session::landing();
     session.update(LessonMessage::OpenAt("transactions".to_owned(), 0));
-    session.update(QuestionMessage::Answer(Given::Choice(2)));
+    session.update(QuestionMessage::Answer(GivenAnswer::Choice(2)));
     session.update(LessonMessage::Go(99));
     let end = session.lesson_end().expect("it has ended");
     assert!(!end.learns.is_empty() && end.report.beats.len() > 5 && end.next.is_some());
@@ -400,7 +400,7 @@ fn whoever_begins_a_part_again_is_past_the_end_of_the_lesson() {
 fn what_comes_from_outside_is_refused_in_a_sentence() {
     let mut session = Session::landing();
     let long = format!("#learn={}", "A".repeat(100_000));
-    let other = Handed { lesson: "nothing".to_owned(), work: Vec::new() }.to_link().expect("a link");
+    let other = LessonWork { lesson: "nothing".to_owned(), work: Vec::new() }.to_link().expect("a link");
     for link in ["#learn=", "#learn=!!", "#learn=AAAA", &long, &other, ""] {
         session.update(LessonMessage::Receive(link.to_owned()));
         let notice = session.feedback.notice.as_ref().expect("a sentence");

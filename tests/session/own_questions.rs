@@ -6,7 +6,7 @@ use std::rc::Rc;
 use crate::support::Dice;
 use orrery::catalog;
 use orrery::model::{MessageId, ProcessId};
-use orrery::question::{Given, Question, Questions};
+use orrery::question::{GivenAnswer, Question, Questions};
 use orrery::trace::Recording;
 use serde_json::{Value, json};
 
@@ -74,16 +74,16 @@ fn what_is_refused_is_named_with_its_place() {
     assert_eq!(long, "the questions are longer than 200000 bytes; leave some out");
 }
 
-fn answer(dice: &mut Dice) -> Given {
+fn answer(dice: &mut Dice) -> GivenAnswer {
     let process = ProcessId(dice.below(9) as u16);
     match dice.below(7) {
-        0 => Given::Choice(dice.below(9) as u16),
-        1 => Given::Number(dice.below(99) as i64 - 50),
-        2 => Given::Process(process),
-        3 => Given::Event(dice.below(5_000) as u32),
-        4 => Given::Order(vec![process; dice.below(4)]),
-        5 => Given::Cut((0..dice.below(9)).map(|_| dice.below(12) as u32).collect()),
-        _ => Given::Message(MessageId { from: process, to: ProcessId(1), nth: 3, copy: 0 }),
+        0 => GivenAnswer::Choice(dice.below(9) as u16),
+        1 => GivenAnswer::Number(dice.below(99) as i64 - 50),
+        2 => GivenAnswer::Process(process),
+        3 => GivenAnswer::Event(dice.below(5_000) as u32),
+        4 => GivenAnswer::Order(vec![process; dice.below(4)]),
+        5 => GivenAnswer::Cut((0..dice.below(9)).map(|_| dice.below(12) as u32).collect()),
+        _ => GivenAnswer::Message(MessageId { from: process, to: ProcessId(1), nth: 3, copy: 0 }),
     }
 }
 

@@ -11,7 +11,7 @@ use golden::golden;
 use crate::support::Dice;
 use orrery::catalog::{self, CatalogEntry};
 use orrery::model::ProcessId;
-use orrery::question::{Event, Given, Pattern, Question, Questions};
+use orrery::question::{Event, GivenAnswer, Pattern, Question, Questions};
 use orrery::sim::{Effect, EventKind, NO_MESSAGE, NO_PROCESS, Plan, flags};
 use orrery::trace::Recording;
 
@@ -60,8 +60,8 @@ fn run_of(entry: &CatalogEntry, questions: &Questions, question: &Question) -> (
     if let Some(stop) = question.reach(&mut run) {
         return (run, stop);
     }
-    for earlier in questions.of(entry.card.id, &question.scenario).take_while(|earlier| *earlier != question) {
-        let turned = earlier.turn.as_ref().and_then(|turn| turn.change.made_in(&shipped_run(entry, question)));
+    for earlier in questions.of_scenario(entry.card.id, &question.scenario).take_while(|earlier| *earlier != question) {
+        let turned = earlier.turn.as_ref().and_then(|turn| turn.change.apply_to(&shipped_run(entry, question)));
         if let Some(mut run) = turned
             && let Some(stop) = question.reach(&mut run)
         {
@@ -127,9 +127,9 @@ fn every_file_is_built_in() {
 /// What is right in the run after the turn, for a person to read.
 fn turned(question: &Question, run: &Recording) -> Option<String> {
     let turn = question.turn.as_ref()?;
-    let mut run = turn.change.made_in(run)?;
+    let mut run = turn.change.apply_to(run)?;
     let Some(stop) = question.reach(&mut run) else { return Some(format!("  {}: not asked", turn.label)) };
-    let judged = question.judge(&run, stop, &Given::Choice(0));
+    let judged = question.judge(&run, stop, &GivenAnswer::Choice(0));
     let right: Vec<&str> =
         judged.right.iter().map(|place| question.answers[usize::from(*place)].text.as_str()).collect();
     let right = if right.is_empty() { format!("{:?}", judged.values) } else { right.join(", ") };
@@ -146,7 +146,7 @@ fn every_question_stops_where_it_should_and_the_run_marks_it_as_it_was_meant() {
         let meant = meant(question);
         assert_eq!(question.stop_in(&run), Some(stop), "{name}");
         for place in 0..question.answers.len() as u16 {
-            let judged = question.judge(&run, stop, &Given::Choice(place));
+            let judged = question.judge(&run, stop, &GivenAnswer::Choice(place));
             let is_meant = meant.contains(&place);
             if judged.right != meant || judged.is_right != Some(is_meant) || judged.sentence != question.consequence {
                 wrong.push(format!("{name}, answer {place}, after {stop}: {judged:?}, meant {meant:?}"));
@@ -182,11 +182,11 @@ fn the_turn_turns_the_answer() {
     every_question(|entry, questions, question, name| {
         let (run, stop) = run_of(entry, questions, question);
         let Some(turn) = &question.turn else { return };
-        let turned = turn.change.made_in(&run);
+        let turned = turn.change.apply_to(&run);
         let mut turned = turned.unwrap_or_else(|| panic!("{name}: “{}” is refused", turn.label));
-        let before = question.judge(&run, stop, &Given::Choice(0));
+        let before = question.judge(&run, stop, &GivenAnswer::Choice(0));
         let Some(stop) = question.reach(&mut turned) else { return };
-        let after = question.judge(&turned, stop, &Given::Choice(0));
+        let after = question.judge(&turned, stop, &GivenAnswer::Choice(0));
         let is_same = before.right == after.right && before.values == after.values;
         if is_same != SAME_ANSWER.contains(&(entry.card.id, &turn.label)) {
             same.push(format!("{name}: “{}”, {after:?}", turn.label));
@@ -281,7 +281,7 @@ fn an_open_question_tells_nothing_of_what_comes() {
             let same = consequence.windows(4).find(|four| open.windows(4).any(|other| other == *four));
             told.extend(same.map(|four| format!("{name}: “{text}” has “{}” of the consequence", four.join(" "))));
         }
-        let decides = question.judge(&run, stop, &Given::Choice(0)).decides.min(stop + 200);
+        let decides = question.judge(&run, stop, &GivenAnswer::Choice(0)).decides.min(stop + 200);
         run.record_to(decides + 1);
         let past = deeds(&run, 0, stop);
         for deed in deeds(&run, stop + 1, decides).into_iter().filter(|deed| !past.contains(deed)) {
@@ -327,7 +327,7 @@ fn a_run_changed_by_chance_is_judged_too() {
                 }
             }
             let Some(stop) = question.reach(&mut run) else { continue };
-            let given = Given::Choice(dice.below(question.answers.len()) as u16);
+            let given = GivenAnswer::Choice(dice.below(question.answers.len()) as u16);
             let judged = question.judge(&run, stop, &given);
             assert_eq!(judged.is_right.is_some(), !(judged.right.is_empty() && judged.values.is_empty()), "{name}");
             assert!(!judged.sentence.is_empty() && judged.lit.contains(&judged.decides), "{name}, seed {seed}");

@@ -1,7 +1,7 @@
 //! What leaves the lecturer's desk: pictures as they are shown, the link on the wall, drawings and questions of one's own.
 
 use orrery::lesson::{Lecture, LectureItem};
-use orrery::question::{Given, Next};
+use orrery::question::{GivenAnswer, QuestionRef};
 use orrery::scene::draw::display_list::{DisplayList, DrawItem};
 use orrery::session::{
     ActMessage, Claim, Density, DraftField, DrawMessage, ExerciseMessage, ExportField, ExportOptions, FieldId,
@@ -14,12 +14,12 @@ const FIRST: &str = "two-phase-commit/both-voted-yes/1";
 fn asked() -> Session {
     let mut session = Session::landing();
     session.update(QuestionMessage::SetDensity(Density::Simple));
-    session.update(QuestionMessage::Open(Next::named(FIRST).expect("a name")));
+    session.update(QuestionMessage::Open(QuestionRef::parse(FIRST).expect("a name")));
     session
 }
 
 fn answer(session: &mut Session, place: u16) {
-    session.update(QuestionMessage::Answer(Given::Choice(place)));
+    session.update(QuestionMessage::Answer(GivenAnswer::Choice(place)));
     session.update(QuestionMessage::Arrive);
 }
 
@@ -96,7 +96,7 @@ fn the_code_on_the_wall_asks_the_question_that_is_shown() {
 #[test]
 fn a_question_goes_by_its_name_only_while_that_opens_what_is_shown() {
     let mut session = asked();
-    assert_eq!(session.named_question(), Next::named(FIRST));
+    assert_eq!(session.named_question(), QuestionRef::parse(FIRST));
     answer(&mut session, 0);
     session.update(QuestionMessage::Turn);
     session.update(QuestionMessage::Arrive);
@@ -171,7 +171,7 @@ fn after_an_answer_the_remote_leads_to_the_next_question() {
 #[test]
 fn links_are_found_among_the_signs_of_mails_and_tables() {
     let text = "Here: <#learn=a-_>. And #learn=b. \"Carl\",\"#learn=c\",3 (#learn=d)";
-    assert!(orrery::lesson::links_in(text).eq(["#learn=a-_", "#learn=b", "#learn=c", "#learn=d"]));
+    assert!(orrery::lesson::submission_links(text).eq(["#learn=a-_", "#learn=b", "#learn=c", "#learn=d"]));
 }
 
 #[test]

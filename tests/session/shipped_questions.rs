@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use orrery::catalog;
-use orrery::question::{Given, Next, Question, Questions};
+use orrery::question::{GivenAnswer, Question, QuestionRef, Questions};
 use orrery::session::{Phase, QuestionMessage, QuestionView, Session, outside};
 
 fn view(session: &mut Session) -> QuestionView {
@@ -12,7 +12,7 @@ fn view(session: &mut Session) -> QuestionView {
 }
 
 fn answer(session: &mut Session, place: usize) -> QuestionView {
-    session.update(QuestionMessage::Answer(Given::Choice(place as u16)));
+    session.update(QuestionMessage::Answer(GivenAnswer::Choice(place as u16)));
     view(session)
 }
 
@@ -68,8 +68,11 @@ fn each_question_is_marked_by_its_run_tells_the_consequence_and_can_be_turned() 
         let mut counts = BTreeMap::new();
         for question in questions.of_algorithm(entry.card.id) {
             let count = counts.entry(&question.scenario).or_insert(0);
-            let place =
-                Next { algorithm: Some(entry.card.id.to_owned()), scenario: question.scenario.clone(), index: *count };
+            let place = QuestionRef {
+                algorithm: Some(entry.card.id.to_owned()),
+                scenario: question.scenario.clone(),
+                index: *count,
+            };
             *count += 1;
             let name = format!("{} / {}: “{}”", entry.card.id, question.scenario, question.ask);
             let mut session = Session::landing();

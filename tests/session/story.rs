@@ -2,7 +2,7 @@
 
 use orrery::catalog;
 use orrery::document::Density;
-use orrery::question::{Given, Next, Questions};
+use orrery::question::{GivenAnswer, QuestionRef, Questions};
 use orrery::session::{
     ActMessage, PanelMessage, Phase, PlaybackMessage, PresentMessage, QuestionMessage, RunMessage, Session,
 };
@@ -71,7 +71,8 @@ fn every_story_has_an_end_that_a_talk_gets_to() {
 fn at_a_question_the_first_press_frames_the_answers_and_the_second_tells_none() {
     for algorithm in ["two-phase-commit", "raft"] {
         for question in Questions::shipped().of_algorithm(algorithm) {
-            let place = Next { algorithm: Some(algorithm.to_owned()), scenario: question.scenario.clone(), index: 0 };
+            let place =
+                QuestionRef { algorithm: Some(algorithm.to_owned()), scenario: question.scenario.clone(), index: 0 };
             let mut session = Session::landing();
             session.update(QuestionMessage::Open(place.clone()));
             session.update(PresentMessage::Toggle);
@@ -83,7 +84,7 @@ fn at_a_question_the_first_press_frames_the_answers_and_the_second_tells_none() 
             let next = session.question_view();
             assert!(next.is_none_or(|next| next.place != Some(place.clone()) && next.consequence.is_none()), "{ask}");
             session.update(QuestionMessage::Open(place));
-            session.update(QuestionMessage::Answer(Given::Choice(0)));
+            session.update(QuestionMessage::Answer(GivenAnswer::Choice(0)));
             press(&mut session, "PageDown");
             assert_eq!(session.question_view().map(|view| view.phase), Some(Phase::Told), "{ask}");
             // Back leads to the question, not past it.
@@ -104,9 +105,9 @@ fn at_a_question_the_first_press_frames_the_answers_and_the_second_tells_none() 
 #[test]
 fn nothing_moves_behind_the_curtain() {
     let mut session = Session::landing();
-    session.update(QuestionMessage::Open(Next { algorithm: None, scenario: "two-crowns".to_owned(), index: 0 }));
+    session.update(QuestionMessage::Open(QuestionRef { algorithm: None, scenario: "two-crowns".to_owned(), index: 0 }));
     session.update(PresentMessage::Toggle);
-    session.update(QuestionMessage::Answer(Given::Choice(0)));
+    session.update(QuestionMessage::Answer(GivenAnswer::Choice(0)));
     assert!(session.playback.playing);
     press(&mut session, "b");
     let before = seen(&session);

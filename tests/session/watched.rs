@@ -8,7 +8,7 @@ use orrery::document::Density;
 use orrery::faults::Fault;
 use orrery::links::{LinkAbstraction, LinkStack};
 use orrery::model::ProcessId;
-use orrery::question::Next;
+use orrery::question::QuestionRef;
 use orrery::scene::input::scene_input::Selection;
 use orrery::scene::words::sentence;
 use orrery::scene::words::telling::{LONGEST, told};
@@ -229,7 +229,7 @@ fn a_remote_leads_from_mark_to_mark_and_on_to_the_next_run() {
 fn after_three_runs_it_is_said_what_they_were_about() {
     let mut session = opened("raft", "cold-start");
     for run in ["cold-start", "split-vote", "deposed-leader"] {
-        let next = Next { algorithm: Some("raft".to_owned()), scenario: run.to_owned(), index: 0 };
+        let next = QuestionRef { algorithm: Some("raft".to_owned()), scenario: run.to_owned(), index: 0 };
         session.update(QuestionMessage::Open(next));
         session.update(QuestionMessage::Leave);
         while session.playback.event < *session.story_marks().last().expect("every run has marks") {

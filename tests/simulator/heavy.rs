@@ -73,7 +73,7 @@ fn a_run_made_again_in_slices_is_the_run_made_again_at_once() {
     let whole = document.replay().expect("it runs").branches;
     let mut growth = DocumentReplay::new(document).expect("it is valid");
     let mut before = 0;
-    while !growth.go(700, Duration::ZERO).expect("within every limit") {
+    while !growth.advance(700, Duration::ZERO).expect("within every limit") {
         let (done, all) = growth.progress();
         assert!(before <= done && done <= all, "{before}, {done}, {all}");
         before = done;
@@ -93,8 +93,8 @@ fn a_run_made_again_in_slices_is_the_run_made_again_at_once() {
 #[test]
 fn what_takes_too_long_is_refused_with_a_sentence() {
     let mut growth = DocumentReplay::new(far(60_000)).expect("it is valid");
-    assert_eq!(growth.go(1_000, MAX_REPLAY_TIME), Ok(false));
-    let refused = growth.go(1_000, MAX_REPLAY_TIME + Duration::from_millis(1)).expect_err("the time is up");
+    assert_eq!(growth.advance(1_000, MAX_REPLAY_TIME), Ok(false));
+    let refused = growth.advance(1_000, MAX_REPLAY_TIME + Duration::from_millis(1)).expect_err("the time is up");
     assert_eq!(refused, DocumentError::SlowReplay { done: 1_001, all: 60_001 });
     let sentence = "its run takes more than 60 seconds to make again: 1001 of 60001 events were there by then";
     assert_eq!(refused.to_string(), sentence);

@@ -6,13 +6,13 @@ mod view;
 
 pub use round::{Round, Vote};
 
-use super::{LabKind, LabState, Marks, Move, Screen, Verb, Words};
+use super::{Badges, LabKind, LabState, LabTexts, Move, MoveKind, Screen};
 use crate::links::process_random_below;
 use crate::model::ProcessId;
 
 const SERVERS: usize = 3;
 /// Values of the servers at first.
-pub const START: [bool; SERVERS] = [true, true, false];
+pub const INITIAL_VALUES: [bool; SERVERS] = [true, true, false];
 /// Steps of a round: each server hears a value, then each a proposal.
 const STEPS_PER_ROUND: usize = 2 * SERVERS;
 /// Steps after which the learner has won.
@@ -39,7 +39,7 @@ pub(super) struct Game {
     round: Round,
     steps: Vec<Step>,
     /// Step after which only one value could be decided, and that value.
-    lost: Option<(usize, bool)>,
+    univalent_since: Option<(usize, bool)>,
     /// Last answer to the closing question.
     answer: Option<usize>,
 }
@@ -54,9 +54,9 @@ impl Game {
         Game {
             coin_seed,
             has_begun: coin_seed.is_some(),
-            round: Round::new(START),
+            round: Round::new(INITIAL_VALUES),
             steps: Vec::new(),
-            lost: None,
+            univalent_since: None,
             answer: None,
         }
     }
@@ -67,16 +67,16 @@ impl Game {
     }
 
     /// The step in which a server made what it sends in this half of a round, counted over all rounds.
-    fn step_before(&self, half: usize, server: usize) -> Option<&Step> {
-        self.steps.get(half.checked_sub(1)? * SERVERS + server)
+    fn step_before(&self, phase: usize, server: usize) -> Option<&Step> {
+        self.steps.get(phase.checked_sub(1)? * SERVERS + server)
     }
 
-    fn sent(&self, half: usize, server: usize) -> Vote {
-        self.step_before(half, server).map_or(START.get(server).copied(), |step| step.vote)
+    fn sent_vote(&self, phase: usize, server: usize) -> Vote {
+        self.step_before(phase, server).map_or(INITIAL_VALUES.get(server).copied(), |step| step.vote)
     }
 
     fn is_won(&self) -> bool {
-        self.coin_seed.is_none() && self.lost.is_none() && self.steps.len() == STEPS_TO_WIN
+        self.coin_seed.is_none() && self.univalent_since.is_none() && self.steps.len() == STEPS_TO_WIN
     }
 
     fn is_decided(&self) -> bool {
@@ -88,25 +88,25 @@ impl Game {
     }
 
     fn deliver(&mut self, is_delayed: bool) -> Option<()> {
-        let (to, place) = (self.next_receiver(), self.steps.len());
+        let (to, index) = (self.next_receiver(), self.steps.len());
         let from = if is_delayed { senders(to).1 } else { senders(to).0 };
         let coin = self
             .coin_seed
-            .is_some_and(|seed| process_random_below(seed as u64, ProcessId(to as u16), place as u32, 2) == 1);
-        let round = self.round.hear(to, from, coin)?;
+            .is_some_and(|seed| process_random_below(seed as u64, ProcessId(to as u16), index as u32, 2) == 1);
+        let round = self.round.receive(to, from, coin)?;
         let (vote, decides) = round.vote(to);
-        self.steps.push(Step { from, vote, decides, falls_back: self.round.hear(to, from, !coin) != Some(round) });
-        if self.lost.is_none() {
+        self.steps.push(Step { from, vote, decides, falls_back: self.round.receive(to, from, !coin) != Some(round) });
+        if self.univalent_since.is_none() {
             let [zero, one] = round.decidable(self.coin_seed.is_some());
-            self.lost = (zero != one).then_some((place, one));
+            self.univalent_since = (zero != one).then_some((index, one));
         }
-        self.round = round.advanced();
+        self.round = round.next_if_over();
         Some(())
     }
 
     /// Plays as well as possible to the end of the round; a game that is lost, to the decision.
     fn play_on(&mut self) -> Option<()> {
-        let is_lost = self.lost.is_some();
+        let is_lost = self.univalent_since.is_some();
         loop {
             let (due, other) = senders(self.next_receiver());
             self.deliver(
@@ -122,24 +122,26 @@ impl Game {
 }
 
 impl LabState for Game {
-    fn apply(&mut self, Move { verb, number }: Move) -> Option<()> {
-        match verb {
-            Verb::Next if !self.has_begun => self.has_begun = true,
-            Verb::Next if self.is_playing() && (self.lost.is_some() || self.coin_seed.is_some()) => self.play_on()?,
-            Verb::Delay if self.is_playing() && number < 2 => self.deliver(number == 1)?,
-            Verb::Answer if self.is_won() && number < 3 => self.answer = Some(number),
-            Verb::Coins => *self = Game::new(Some(number)),
+    fn apply(&mut self, Move { kind, number }: Move) -> Option<()> {
+        match kind {
+            MoveKind::Next if !self.has_begun => self.has_begun = true,
+            MoveKind::Next if self.is_playing() && (self.univalent_since.is_some() || self.coin_seed.is_some()) => {
+                self.play_on()?
+            }
+            MoveKind::Delay if self.is_playing() && number < 2 => self.deliver(number == 1)?,
+            MoveKind::Answer if self.is_won() && number < 3 => self.answer = Some(number),
+            MoveKind::StartWithCoins => *self = Game::new(Some(number)),
             _ => return None,
         }
         Some(())
     }
 
-    fn earned(&self) -> Marks {
-        if self.answer == Some(COINS_ANSWER) { LabKind::Certain.required_marks() } else { 0 }
+    fn earned_badges(&self) -> Badges {
+        if self.answer == Some(COINS_ANSWER) { LabKind::Certain.required_badges() } else { 0 }
     }
 
-    fn show(&self, words: &Words, screen: &mut Screen) {
-        self.draw(words, &mut screen.figure);
-        self.show_result(words, screen);
+    fn show(&self, texts: &LabTexts, screen: &mut Screen) {
+        self.draw(texts, &mut screen.figure);
+        self.show_result(texts, screen);
     }
 }

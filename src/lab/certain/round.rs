@@ -28,7 +28,7 @@ impl Round {
     }
 
     /// The round after a server has heard another, if that one has sent what it waits for. Without any proposal it takes `fallback`.
-    pub fn hear(mut self, to: usize, from: usize, fallback: bool) -> Option<Round> {
+    pub fn receive(mut self, to: usize, from: usize, fallback: bool) -> Option<Round> {
         let other = *self.servers.get(from).filter(|_| from != to)?;
         let server = self.servers.get_mut(to).filter(|server| server.next.is_none())?;
         match server.proposal {
@@ -60,7 +60,7 @@ impl Round {
     }
 
     /// The next round if this one is over, else itself.
-    pub fn advanced(self) -> Round {
+    pub fn next_if_over(self) -> Round {
         if self.next_receiver().is_some() {
             self
         } else {
@@ -69,8 +69,8 @@ impl Round {
     }
 
     /// The states after the server whose turn it is has heard this one: one for each side of its coin.
-    fn steps(self, from: usize, has_coins: bool) -> impl Iterator<Item = Round> {
-        [false, has_coins].into_iter().filter_map(move |fallback| self.hear(self.next_receiver()?, from, fallback))
+    fn successors(self, from: usize, has_coins: bool) -> impl Iterator<Item = Round> {
+        [false, has_coins].into_iter().filter_map(move |fallback| self.receive(self.next_receiver()?, from, fallback))
     }
 
     /// Whether 0, and whether 1, can still be decided.
@@ -81,7 +81,7 @@ impl Round {
                 found[usize::from(value)] = true;
             } else if !seen.contains(&round) {
                 seen.push(round);
-                stack.extend((0..3).flat_map(|from| round.advanced().steps(from, has_coins)));
+                stack.extend((0..3).flat_map(|from| round.next_if_over().successors(from, has_coins)));
             }
         }
         found
@@ -97,7 +97,7 @@ impl Round {
 
     /// The same, if the next message is from this server.
     pub(super) fn disagreement_chance_after(self, from: usize, has_coins: bool) -> f32 {
-        let mut sides: Vec<Round> = self.steps(from, has_coins).collect();
+        let mut sides: Vec<Round> = self.successors(from, has_coins).collect();
         sides.dedup();
         sides.iter().map(|round| round.disagreement_chance(has_coins) / sides.len() as f32).sum()
     }

@@ -1,7 +1,7 @@
 //! Screen of “Impossible to be certain”.
 
-use super::{COINS_ANSWER, Game, Round, SERVERS, START, STEPS_PER_ROUND, Vote, senders};
-use crate::lab::{Button, Group, Press, Screen, Verb, Words};
+use super::{COINS_ANSWER, Game, INITIAL_VALUES, Round, SERVERS, STEPS_PER_ROUND, Vote, senders};
+use crate::lab::{Button, ButtonAction, ButtonGroup, LabTexts, MoveKind, Screen};
 
 /// Place of the words for a vote: 0, 1, none.
 pub fn vote_index(vote: Vote) -> usize {
@@ -10,110 +10,113 @@ pub fn vote_index(vote: Vote) -> usize {
 
 impl Game {
     /// What a server does in the n-th step, or waits for until then.
-    pub(super) fn action_words(&self, words: &Words, place: usize) -> String {
-        let half = place / SERVERS % 2;
-        let Some(step) = self.steps.get(place) else { return words.fill("waits", half, &[]) };
+    pub(super) fn action_text(&self, texts: &LabTexts, index: usize) -> String {
+        let phase = index / SERVERS % 2;
+        let Some(step) = self.steps.get(index) else { return texts.fill("waits", phase, &[]) };
         let (key, variant) = match step {
-            _ if half == 0 => ("proposes", step.vote.is_none()),
+            _ if phase == 0 => ("proposes", step.vote.is_none()),
             _ if step.falls_back => ("falls", self.coin_seed.is_some()),
             _ => ("takes", step.decides),
         };
-        words.fill(key, variant.into(), &[&vote_index(step.vote)])
+        texts.fill(key, variant.into(), &[&vote_index(step.vote)])
     }
 
     /// The n-th step in words.
-    fn step(&self, words: &Words, place: usize) -> String {
-        let from = self.steps.get(place).map_or(0, |step| step.from);
-        words.fill(
+    fn step_text(&self, texts: &LabTexts, index: usize) -> String {
+        let from = self.steps.get(index).map_or(0, |step| step.from);
+        texts.fill(
             "step",
             0,
-            &[&words.nth("server", place % SERVERS), &words.nth("server", from), &self.action_words(words, place)],
+            &[&texts.nth("server", index % SERVERS), &texts.nth("server", from), &self.action_text(texts, index)],
         )
     }
 
-    pub(super) fn show_result(&self, words: &Words, screen: &mut Screen) {
-        screen.heard = words.fill("decidable", vote_index(self.lost.map(|(_, only)| only)), &[]);
-        screen.task = words.fill("keep", self.coin_seed.is_some().into(), &[]);
+    pub(super) fn show_result(&self, texts: &LabTexts, screen: &mut Screen) {
+        screen.announcement =
+            texts.fill("decidable", vote_index(self.univalent_since.map(|(_, only_value)| only_value)), &[]);
+        screen.task = texts.fill("keep", self.coin_seed.is_some().into(), &[]);
         if !self.has_begun {
-            (screen.line, screen.sentence) = (words.get("delays"), words.get("stop"));
-            screen.offer(vec![words.button("play", Verb::Next.with(0))]);
-            screen.keys.push(("Enter", Verb::Next.with(0)));
+            (screen.context_line, screen.sentence) = (texts.get("delays"), texts.get("stop"));
+            screen.add_choices(vec![texts.button("play", MoveKind::Next.with(0))]);
+            screen.keys.push(("Enter", MoveKind::Next.with(0)));
         } else if self.is_won() {
-            return self.show_last_question(words, screen);
-        } else if let Some((step, only)) = self.lost {
-            self.tell_loss(words, screen, step, only.into());
+            return self.show_last_question(texts, screen);
+        } else if let Some((step, only_value)) = self.univalent_since {
+            self.show_loss(texts, screen, step, only_value.into());
         } else {
-            self.ask(words, screen);
+            self.show_choice(texts, screen);
         }
         if !self.is_decided() {
-            let fallback = words.nth("fallback", self.coin_seed.is_some().into());
-            screen
-                .side
-                .extend((0..3).map(|rule| Group::new("rule", words.fill("rule", rule, &[&fallback]), Vec::new())));
+            let fallback = texts.nth("fallback", self.coin_seed.is_some().into());
+            screen.side_groups.extend(
+                (0..3).map(|rule| ButtonGroup::new("rule", texts.fill("rule", rule, &[&fallback]), Vec::new())),
+            );
         }
     }
 
-    fn ask(&self, words: &Words, screen: &mut Screen) {
-        let (place, (due, other)) = (self.steps.len(), senders(self.next_receiver()));
+    fn show_choice(&self, texts: &LabTexts, screen: &mut Screen) {
+        let (index, (due, other)) = (self.steps.len(), senders(self.next_receiver()));
         let message = |from| {
-            let vote = self.sent(place / SERVERS, from);
-            words.fill(
+            let vote = self.sent_vote(index / SERVERS, from);
+            texts.fill(
                 "message",
-                place / SERVERS % 2 + usize::from(vote.is_none()),
-                &[&words.nth("server", from), &vote_index(vote)],
+                index / SERVERS % 2 + usize::from(vote.is_none()),
+                &[&texts.nth("server", from), &vote_index(vote)],
             )
         };
-        screen.line = match place {
-            0 => words.fill("delays", self.coin_seed.is_some().into(), &[]),
-            _ if place.is_multiple_of(STEPS_PER_ROUND) => words.fill("kept", 0, &[&(place / STEPS_PER_ROUND + 1)]),
-            _ => self.step(words, place - 1),
+        screen.context_line = match index {
+            0 => texts.fill("delays", self.coin_seed.is_some().into(), &[]),
+            _ if index.is_multiple_of(STEPS_PER_ROUND) => texts.fill("kept", 0, &[&(index / STEPS_PER_ROUND + 1)]),
+            _ => self.step_text(texts, index - 1),
         };
-        screen.sentence = words.fill("due", 0, &[&message(due), &words.nth("server", self.next_receiver())]);
-        let (arrive, delay) = (Verb::Delay.with(0), Verb::Delay.with(1));
+        screen.sentence = texts.fill("due", 0, &[&message(due), &texts.nth("server", self.next_receiver())]);
+        let (arrive, delay) = (MoveKind::Delay.with(0), MoveKind::Delay.with(1));
         let mut offers =
-            vec![words.button("arrive", arrive), Button::new(&words.fill("delay", 0, &[&message(other)]), delay)];
-        offers.extend(self.coin_seed.map(|_| words.button("best", Verb::Next.with(0))));
-        screen.offer(offers);
+            vec![texts.button("arrive", arrive), Button::new(&texts.fill("delay", 0, &[&message(other)]), delay)];
+        offers.extend(self.coin_seed.map(|_| texts.button("best", MoveKind::Next.with(0))));
+        screen.add_choices(offers);
         screen.keys.extend([("Enter", arrive), ("l", delay)]);
     }
 
-    fn tell_loss(&self, words: &Words, screen: &mut Screen, step: usize, only: usize) {
+    fn show_loss(&self, texts: &LabTexts, screen: &mut Screen, step: usize, only_value: usize) {
         let tossed =
             self.steps.iter().take(step + 1).skip(step / SERVERS * SERVERS).filter(|step| step.falls_back).count();
-        screen.line = self.step(words, step);
+        screen.context_line = self.step_text(texts, step);
         screen.sentence = match self.coin_seed {
-            _ if self.is_decided() => words.fill("decided", 0, &[&only, &(self.steps.len() / STEPS_PER_ROUND)]),
-            Some(_) if tossed == SERVERS => words.get("alike"),
-            _ if step % STEPS_PER_ROUND >= SERVERS => words.fill("lost", 2, &[&only]),
-            _ => words.fill("lost", self.steps.get(step).is_some_and(|step| step.vote.is_some()).into(), &[&only]),
+            _ if self.is_decided() => texts.fill("decided", 0, &[&only_value, &(self.steps.len() / STEPS_PER_ROUND)]),
+            Some(_) if tossed == SERVERS => texts.get("alike"),
+            _ if step % STEPS_PER_ROUND >= SERVERS => texts.fill("lost", 2, &[&only_value]),
+            _ => {
+                texts.fill("lost", self.steps.get(step).is_some_and(|step| step.vote.is_some()).into(), &[&only_value])
+            }
         };
         if self.is_decided() {
-            screen.line = words.fill("since", 0, &[&(step / STEPS_PER_ROUND + 1)]);
+            screen.context_line = texts.fill("since", 0, &[&(step / STEPS_PER_ROUND + 1)]);
         }
         if let Some(seed) = self.coin_seed {
-            let chance = Round::new(START).disagreement_chance(true);
+            let chance = Round::new(INITIAL_VALUES).disagreement_chance(true);
             let percent = |rounds| (100.0 * chance.powi(rounds)).round();
-            screen.task = words.fill("odds", 0, &[&percent(1), &percent(10)]);
-            screen.foot.push(words.button("toss", Verb::Coins.with(seed + 1)).leading());
+            screen.task = texts.fill("odds", 0, &[&percent(1), &percent(10)]);
+            screen.footer_buttons.push(texts.button("toss", MoveKind::StartWithCoins.with(seed + 1)).primary());
         }
-        screen.offer(match (self.is_decided(), self.coin_seed) {
-            (true, Some(_)) => (0..3).map(|place| words.way_on("certain-on", place)).collect(),
-            (true, None) => vec![words.button("retry", Press::Undo)],
-            (false, _) => vec![words.button("retry", Press::Undo), words.button("see", Verb::Next.with(0))],
+        screen.add_choices(match (self.is_decided(), self.coin_seed) {
+            (true, Some(_)) => (0..3).map(|index| texts.link_button("certain-on", index)).collect(),
+            (true, None) => vec![texts.button("retry", ButtonAction::Undo)],
+            (false, _) => vec![texts.button("retry", ButtonAction::Undo), texts.button("see", MoveKind::Next.with(0))],
         });
     }
 
-    fn show_last_question(&self, words: &Words, screen: &mut Screen) {
-        screen.line = words.fill("ever", self.answer.is_some().into(), &[]);
-        screen.sentence = words.fill("ever", self.answer.map_or(1, |answer| answer + 2), &[]);
-        screen.task = if self.answer == Some(COINS_ANSWER) { words.get("theorem") } else { String::new() };
-        screen.offer(match self.answer {
+    fn show_last_question(&self, texts: &LabTexts, screen: &mut Screen) {
+        screen.context_line = texts.fill("ever", self.answer.is_some().into(), &[]);
+        screen.sentence = texts.fill("ever", self.answer.map_or(1, |answer| answer + 2), &[]);
+        screen.task = if self.answer == Some(COINS_ANSWER) { texts.get("theorem") } else { String::new() };
+        screen.add_choices(match self.answer {
             Some(COINS_ANSWER) => vec![
-                words.button("coins", Verb::Coins.with(1)),
-                words.way_on("certain-on", 0),
-                words.way_on("certain-on", 1),
+                texts.button("coins", MoveKind::StartWithCoins.with(1)),
+                texts.link_button("certain-on", 0),
+                texts.link_button("certain-on", 1),
             ],
-            _ => words.answers("ends"),
+            _ => texts.answer_buttons("ends"),
         });
     }
 }

@@ -4,99 +4,100 @@ mod picture;
 mod store;
 mod view;
 
-pub use store::{ClientResult, Outcome, ServerMessage, Store};
+pub use store::{ClientResult, Outcome, ServerMessage, StoreSettings};
 
-use super::{LabKind, LabState, Marks, Move, Screen, Verb, Words};
+use super::{Badges, LabKind, LabState, LabTexts, Move, MoveKind, Screen};
 
 /// Longest delay between the servers, in milliseconds.
-const MAX_DISTANCE: usize = 150;
+const MAX_LATENCY_MS: usize = 150;
 /// Bits of a way to answer: which server asks the other first.
 const A_ASKS: usize = 0b10;
 const B_ASKS: usize = 0b01;
-const WAYS: usize = 4;
-const ALL_WAYS: u8 = (1 << WAYS) - 1;
+const POLICY_COUNT: usize = 4;
+const ALL_POLICIES_MASK: u8 = (1 << POLICY_COUNT) - 1;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Stage {
     /// What is Ben told?
-    Asked,
+    FirstQuestion,
     /// The learner has just given this answer.
-    Told(usize),
+    Answered(usize),
     Trying,
     /// “There is no such way”, before all were tried.
-    TooEarly,
+    ClaimedTooEarly,
     /// The same, after all four.
     Claimed,
     /// The question about three copies, with the last answer.
-    Closing(Option<usize>),
+    LastQuestion(Option<usize>),
 }
 
 /// State of the laboratory.
 pub(super) struct PartitionLab {
-    store: Store,
+    store: StoreSettings,
     stage: Stage,
     /// Ways that were tried under the cut, a bit for each.
-    tried: u8,
+    tried_policies: u8,
 }
 
 impl PartitionLab {
     pub fn new() -> PartitionLab {
         PartitionLab {
-            store: Store { copies: 2, way: 0, is_cut: true, distance: 40, ann_writes: true },
-            stage: Stage::Asked,
-            tried: 0,
+            store: StoreSettings { copies: 2, policy: 0, is_cut: true, latency_ms: 40, ann_writes: true },
+            stage: Stage::FirstQuestion,
+            tried_policies: 0,
         }
     }
 
     /// Three copies with majorities, of which one is cut off.
-    fn three_copies() -> Store {
-        Store { copies: 3, way: A_ASKS | B_ASKS, distance: 10, ..PartitionLab::new().store }
+    fn three_copies() -> StoreSettings {
+        StoreSettings { copies: 3, policy: A_ASKS | B_ASKS, latency_ms: 10, ..PartitionLab::new().store }
     }
 
     /// Whether the closing question has its right answer: everybody, some, or nobody.
-    fn is_understood(&self) -> bool {
-        let Stage::Closing(Some(given)) = self.stage else { return false };
+    fn is_solved(&self) -> bool {
+        let Stage::LastQuestion(Some(given)) = self.stage else { return false };
         let outcome = PartitionLab::three_copies().run();
         let served = outcome
             .bars
             .iter()
-            .filter(|bar| matches!(outcome.result(bar), ClientResult::Stored | ClientResult::Right))
+            .filter(|bar| matches!(outcome.result(bar), ClientResult::Stored | ClientResult::Fresh))
             .count();
         given == usize::from(served < outcome.bars.len()) + usize::from(served == 0)
     }
 }
 
 impl LabState for PartitionLab {
-    fn apply(&mut self, Move { verb, number }: Move) -> Option<()> {
+    fn apply(&mut self, Move { kind, number }: Move) -> Option<()> {
         let store = &mut self.store;
-        match (verb, self.stage) {
-            (Verb::Answer, Stage::Asked) if number < 3 => self.stage = Stage::Told(number),
-            (Verb::Answer, Stage::Closing(_)) if number < 3 => self.stage = Stage::Closing(Some(number)),
-            (_, Stage::Asked) => return None,
-            (Verb::Way, _) if number < WAYS => (store.way, self.stage) = (number, Stage::Trying),
-            (Verb::Heal, _) => (store.is_cut, self.stage) = (!store.is_cut, Stage::Trying),
-            (Verb::Distance, _) if number <= MAX_DISTANCE => store.distance = number,
-            (Verb::View, Stage::Claimed) => store.ann_writes ^= true,
-            (Verb::Next, Stage::Claimed) => self.stage = Stage::Closing(None),
-            (Verb::Next, _) if store.is_cut => {
-                self.stage = if self.tried == ALL_WAYS { Stage::Claimed } else { Stage::TooEarly }
+        match (kind, self.stage) {
+            (MoveKind::Answer, Stage::FirstQuestion) if number < 3 => self.stage = Stage::Answered(number),
+            (MoveKind::Answer, Stage::LastQuestion(_)) if number < 3 => self.stage = Stage::LastQuestion(Some(number)),
+            (_, Stage::FirstQuestion) => return None,
+            (MoveKind::SetPolicy, _) if number < POLICY_COUNT => (store.policy, self.stage) = (number, Stage::Trying),
+            (MoveKind::ToggleCut, _) => (store.is_cut, self.stage) = (!store.is_cut, Stage::Trying),
+            (MoveKind::SetLatency, _) if number <= MAX_LATENCY_MS => store.latency_ms = number,
+            (MoveKind::View, Stage::Claimed) => store.ann_writes ^= true,
+            (MoveKind::Next, Stage::Claimed) => self.stage = Stage::LastQuestion(None),
+            (MoveKind::Next, _) if store.is_cut => {
+                self.stage =
+                    if self.tried_policies == ALL_POLICIES_MASK { Stage::Claimed } else { Stage::ClaimedTooEarly }
             }
             _ => return None,
         }
         store.ann_writes |= self.stage != Stage::Claimed;
-        self.tried |= u8::from(store.is_cut) << store.way;
+        self.tried_policies |= u8::from(store.is_cut) << store.policy;
         Some(())
     }
 
-    fn earned(&self) -> Marks {
-        if self.is_understood() { LabKind::Partition.required_marks() } else { 0 }
+    fn earned_badges(&self) -> Badges {
+        if self.is_solved() { LabKind::Partition.required_badges() } else { 0 }
     }
 
-    fn show(&self, words: &Words, screen: &mut Screen) {
+    fn show(&self, texts: &LabTexts, screen: &mut Screen) {
         match self.stage {
-            Stage::Asked => self.ask(words, screen),
-            Stage::Closing(given) => self.show_last_question(words, screen, given),
-            _ => self.show_result(words, screen),
+            Stage::FirstQuestion => self.show_first_question(texts, screen),
+            Stage::LastQuestion(given) => self.show_last_question(texts, screen, given),
+            _ => self.show_result(texts, screen),
         }
     }
 }

@@ -11,9 +11,9 @@ use crate::sim::{ClientResponse, Effect};
 use crate::trace::Recording;
 
 /// Delay between a client and its server.
-pub const CLIENT_DELAY: usize = 3;
+pub const CLIENT_DELAY_MS: usize = 3;
 /// When the readers ask; Ann writes at 0.
-pub const READ_AT: usize = 16;
+pub const READ_AT_MS: usize = 16;
 /// Time after which a client without an answer counts as waiting. Nothing is sent again before.
 const TIME_LIMIT: usize = 1_000;
 /// Number of events that are recorded: enough for three copies.
@@ -21,22 +21,22 @@ const MAX_EVENTS: u32 = 20;
 
 /// Settings of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Store {
+pub struct StoreSettings {
     /// Number of servers, each with one client. The first client writes 1, the others read.
     pub copies: u16,
     /// Who asks another server first: readers (1), the writer (2), all (3).
-    pub way: usize,
+    pub policy: usize,
     /// Whether the last server is cut off.
     pub is_cut: bool,
     /// Delay between servers.
-    pub distance: usize,
+    pub latency_ms: usize,
     pub ann_writes: bool,
 }
 
 /// Message between servers.
 pub struct ServerMessage {
     pub from: usize,
-    pub sent: usize,
+    pub sent_at_ms: usize,
     /// Place among the register's kinds of messages.
     pub kind: usize,
 }
@@ -50,12 +50,12 @@ pub struct Outcome {
     pub is_linearizable: bool,
 }
 
-/// Result of a client's operation. In a history that is not linearizable every answered read counts as `Old`.
+/// Result of a client's operation. In a history that is not linearizable every answered read counts as `Stale`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ClientResult {
     Stored,
-    Right,
-    Old,
+    Fresh,
+    Stale,
     Waits,
 }
 
@@ -65,35 +65,35 @@ impl Outcome {
         match bar.answer {
             None => ClientResult::Waits,
             Some(_) if bar.writes => ClientResult::Stored,
-            Some(_) if self.is_linearizable => ClientResult::Right,
-            Some(_) => ClientResult::Old,
+            Some(_) if self.is_linearizable => ClientResult::Fresh,
+            Some(_) => ClientResult::Stale,
         }
     }
 }
 
-impl Store {
+impl StoreSettings {
     /// Runs the register, and judges what its clients saw.
     pub fn run(self) -> Outcome {
         let Some(entry) = catalog::find("abd-register") else { return Outcome::default() };
         let micros = |ms: usize| ms as u64 * MILLISECOND;
         let mut plan = Plan::new(entry.card)
             .processes(self.copies)
-            .network(Network::reliable(DelayDistribution::Constant { micros: micros(self.distance) }))
+            .network(Network::reliable(DelayDistribution::Constant { micros: micros(self.latency_ms) }))
             .variant("no-write-back")
             .set("single-writer", 1)
             .set("resend", TIME_LIMIT as i64)
-            .set("read-quorum", 1 + i64::from(self.way & B_ASKS != 0))
-            .set("write-quorum", 1 + i64::from(self.way & A_ASKS != 0));
+            .set("read-quorum", 1 + i64::from(self.policy & B_ASKS != 0))
+            .set("write-quorum", 1 + i64::from(self.policy & A_ASKS != 0));
         if self.is_cut {
             plan = plan
                 .then(When::At(Time::ZERO), Action::Fault(Fault::Isolate { group: vec![ProcessId(self.copies - 1)] }));
         }
         let mut bars = Vec::new();
         for client in u16::from(!self.ann_writes)..self.copies {
-            let (writes, call) = if client == 0 { (true, 0) } else { (false, READ_AT) };
+            let (writes, call) = if client == 0 { (true, 0) } else { (false, READ_AT_MS) };
             bars.push(Bar { client: client.into(), writes, value: writes.into(), call, answer: None });
             let request = Action::Request { process: ProcessId(client), offer: writes.into(), argument: writes.into() };
-            plan = plan.then(When::At(Time(micros(call + CLIENT_DELAY))), request);
+            plan = plan.then(When::At(Time(micros(call + CLIENT_DELAY_MS))), request);
         }
         let mut run = Recording::new(entry.algorithm(&plan), Rc::new(plan), Vec::new());
         run.record_to(MAX_EVENTS);
@@ -110,7 +110,7 @@ fn observe(run: &Recording, mut bars: Vec<Bar>) -> Outcome {
                 && let Some(ClientResponse::Ends(value)) = run.algorithm().answer(&**indication)
                 && let Some(bar) = bars.iter_mut().find(|bar| bar.client == usize::from(row.process.0))
             {
-                bar.answer = Some(ms(row.at) + CLIENT_DELAY);
+                bar.answer = Some(ms(row.at) + CLIENT_DELAY_MS);
                 bar.value = value.map_or(bar.value, |value| value as usize);
             }
         }
@@ -118,7 +118,11 @@ fn observe(run: &Recording, mut bars: Vec<Bar>) -> Outcome {
     let messages = (0..run.messages()).filter_map(|serial| {
         let message = run.message(serial)?;
         let sent = ms(run.row(message.sent)?.at);
-        (sent < TIME_LIMIT).then_some(ServerMessage { from: message.id.from.0.into(), sent, kind: message.kind.into() })
+        (sent < TIME_LIMIT).then_some(ServerMessage {
+            from: message.id.from.0.into(),
+            sent_at_ms: sent,
+            kind: message.kind.into(),
+        })
     });
     Outcome { is_linearizable: Model::Linearizable.allows(&bars), messages: messages.collect(), bars }
 }

@@ -1,14 +1,14 @@
 //! Recorded histories as moves, so that an address holds them like any other.
 
-use super::{Bar, END, MAX_BARS, MAX_CLIENTS, MAX_VALUE};
+use super::{Bar, END_TIME, MAX_BARS, MAX_CLIENTS, MAX_VALUE};
 use crate::history::{Datum, History, OperationKind, OperationOutcome, SequentialSpec};
-use crate::lab::{Lab, LabKind, Verb};
+use crate::lab::{Lab, LabKind, MoveKind};
 
 /// The laboratory with this history, if it is a small one of reads and writes of one register. The initial value becomes 0.
 pub fn import(history: &History, object: SequentialSpec) -> Option<Lab> {
     let is_register = matches!(object, SequentialSpec::Register | SequentialSpec::CasRegister);
     let first = history.operations.first().filter(|_| is_register && history.operations.len() <= MAX_BARS)?;
-    let time = |event: u32| 2 + event as usize * (END - 4) / history.events.max(1) as usize;
+    let time = |event: u32| 2 + event as usize * (END_TIME - 4) / history.events.max(1) as usize;
     let mut moves = Vec::new();
     for operation in &history.operations {
         let (writes, datum) = match (operation.function, &operation.outcome) {
@@ -26,10 +26,10 @@ pub fn import(history: &History, object: SequentialSpec) -> Option<Lab> {
         };
         let answer = operation.answer.filter(|_| operation.outcome != OperationOutcome::Open).map_or(0, time);
         let fields = [operation.client as usize * 2 + usize::from(writes), value, time(operation.call), answer];
-        moves.push(Verb::Import.with(fields.iter().fold(0, |number, field| number * 100 + field)));
+        moves.push(MoveKind::Import.with(fields.iter().fold(0, |number, field| number * 100 + field)));
     }
     moves.first()?;
-    Lab::after(LabKind::Read, moves)
+    Lab::replay(LabKind::Read, moves)
 }
 
 /// The bar in the number of a move: client and kind, then two digits each for value, call and answer.

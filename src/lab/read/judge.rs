@@ -51,19 +51,19 @@ impl Model {
         match self {
             Model::Strict => {
                 let (mut held, mut order) = (0, Vec::new());
-                for (place, bar, _) in events(bars).into_iter().filter(|(.., is_call)| *is_call) {
+                for (index, bar, _) in events(bars).into_iter().filter(|(.., is_call)| *is_call) {
                     held = (bar.writes || bar.value == held).then_some(bar.value)?;
-                    order.push(place);
+                    order.push(index);
                 }
                 Some(vec![ClientView { client: None, order }])
             }
-            Model::Linearizable => search(bars, ConsistencyModel::Linearizable),
+            Model::Linearizable => find_orders(bars, ConsistencyModel::Linearizable),
             // An order runs back in time only if it has to.
             Model::Sequential => {
-                Model::Linearizable.explain(bars).or_else(|| search(bars, ConsistencyModel::Sequential))
+                Model::Linearizable.explain(bars).or_else(|| find_orders(bars, ConsistencyModel::Sequential))
             }
-            Model::Causal => search(bars, ConsistencyModel::Session(SessionGuarantees::CAUSAL)),
-            Model::Session => search(bars, ConsistencyModel::Session(SessionGuarantees::PRAM)),
+            Model::Causal => find_orders(bars, ConsistencyModel::Session(SessionGuarantees::CAUSAL)),
+            Model::Session => find_orders(bars, ConsistencyModel::Session(SessionGuarantees::PRAM)),
             Model::Eventual => bars.iter().all(|bar| is_written(bars, bar.value)).then(Vec::new),
         }
     }
@@ -74,12 +74,12 @@ impl Model {
     }
 
     /// Minimal part of a forbidden history that is still forbidden. A read keeps the writes of its value.
-    pub fn reason(self, bars: &[Bar]) -> Vec<Bar> {
-        for gone in bars {
-            let rest: Vec<Bar> = bars.iter().copied().filter(|bar| bar != gone).collect();
-            let is_read = gone.writes && rest.iter().any(|bar| !bar.writes && bar.value == gone.value);
+    pub fn minimal_violation(self, bars: &[Bar]) -> Vec<Bar> {
+        for removed in bars {
+            let rest: Vec<Bar> = bars.iter().copied().filter(|bar| bar != removed).collect();
+            let is_read = removed.writes && rest.iter().any(|bar| !bar.writes && bar.value == removed.value);
             if !is_read && !self.allows(&rest) {
-                return self.reason(&rest);
+                return self.minimal_violation(&rest);
             }
         }
         bars.to_vec()
@@ -87,8 +87,8 @@ impl Model {
 }
 
 /// Which of [`SessionGuarantees::EACH`] the history keeps.
-pub(super) fn guarantees(bars: &[Bar]) -> [bool; 4] {
-    SessionGuarantees::EACH.map(|(one, ..)| search(bars, ConsistencyModel::Session(one)).is_some())
+pub(super) fn kept_guarantees(bars: &[Bar]) -> [bool; 4] {
+    SessionGuarantees::EACH.map(|(one, ..)| find_orders(bars, ConsistencyModel::Session(one)).is_some())
 }
 
 pub(super) fn is_written(bars: &[Bar], value: usize) -> bool {
@@ -96,20 +96,20 @@ pub(super) fn is_written(bars: &[Bar], value: usize) -> bool {
 }
 
 /// Whether a value exists by the time that a read is answered.
-pub(super) fn exists_for(bars: &[Bar], read: &Bar, value: usize) -> bool {
+pub(super) fn is_written_in_time(bars: &[Bar], read: &Bar, value: usize) -> bool {
     value == 0 || bars.iter().any(|bar| bar.writes && bar.value == value && !read.precedes(bar))
 }
 
 /// A read of a value that nobody has written yet.
 pub(super) fn read_from_future(bars: &[Bar]) -> Option<&Bar> {
-    bars.iter().find(|bar| !exists_for(bars, bar, bar.value))
+    bars.iter().find(|bar| !is_written_in_time(bars, bar, bar.value))
 }
 
 /// Calls (`true`) and answers in order of time, each with the place of its bar. Bars that only touch do not overlap.
 fn events(bars: &[Bar]) -> Vec<(u32, Bar, bool)> {
     let time = |(_, bar, is_call): &(u32, Bar, bool)| (if *is_call { Some(bar.call) } else { bar.answer }, *is_call);
     let mut events = Vec::new();
-    for event in (0..).zip(bars).flat_map(|(place, bar)| [(place, *bar, true), (place, *bar, false)]) {
+    for event in (0..).zip(bars).flat_map(|(index, bar)| [(index, *bar, true), (index, *bar, false)]) {
         if time(&event).0.is_some() {
             events.insert(events.partition_point(|other| time(other) <= time(&event)), event);
         }
@@ -118,11 +118,11 @@ fn events(bars: &[Bar]) -> Vec<(u32, Bar, bool)> {
 }
 
 /// Asks the checker of histories, and renames what it finds to places and clients of bars.
-fn search(bars: &[Bar], model: ConsistencyModel) -> Option<Vec<ClientView>> {
-    let (mut builder, mut places) = (HistoryBuilder::new(), Vec::new());
-    for (place, bar, is_call) in events(bars) {
+fn find_orders(bars: &[Bar], model: ConsistencyModel) -> Option<Vec<ClientView>> {
+    let (mut builder, mut bar_indices) = (HistoryBuilder::new(), Vec::new());
+    for (index, bar, is_call) in events(bars) {
         let (client, value) = (bar.client.to_string(), Datum::Number(bar.value as i64));
-        places.extend(is_call.then_some(place));
+        bar_indices.extend(is_call.then_some(index));
         let noted = match (is_call, bar.writes) {
             (true, true) => builder.call(&client, OperationKind::Write, None, value, None, 0),
             (true, false) => builder.call(&client, OperationKind::Read, None, Datum::Nil, None, 0),
@@ -137,7 +137,7 @@ fn search(bars: &[Bar], model: ConsistencyModel) -> Option<Vec<ClientView>> {
     let HistoryVerdict::Allowed(mut views) = report.verdict else { return None };
     for view in &mut views {
         view.client = view.client.and_then(|client| history.clients.get(client as usize)?.parse().ok());
-        view.order = view.order.iter().filter_map(|operation| places.get(*operation as usize).copied()).collect();
+        view.order = view.order.iter().filter_map(|operation| bar_indices.get(*operation as usize).copied()).collect();
     }
     Some(views)
 }

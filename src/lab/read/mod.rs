@@ -9,19 +9,19 @@ mod view;
 pub use import::import;
 pub use judge::{Bar, Model};
 
-use super::{LabState, Marks, Move, Screen, Verb, Words};
+use super::{Badges, LabState, LabTexts, Move, MoveKind, Screen};
 use judge::is_written;
 
 /// End of the time axis.
-const END: usize = 100;
+const END_TIME: usize = 100;
 const MAX_BARS: usize = 12;
 const MAX_CLIENTS: usize = 4;
 const MAX_VALUE: usize = 99;
 /// Place of “reads ?” among the words for what a bar does.
-pub(super) const OPEN_READ: usize = 3;
+pub(super) const OPEN_READ_LABEL: usize = 3;
 /// Length of the shortest bar, and of a new one.
-const SHORTEST: usize = 4;
-const NEW_LENGTH: usize = 16;
+const MIN_BAR_LENGTH: usize = 4;
+const NEW_BAR_LENGTH: usize = 16;
 
 /// History that is being edited. It has at least one bar.
 #[derive(Clone)]
@@ -40,11 +40,11 @@ pub(super) struct Editor {
 
 impl Editor {
     pub fn new() -> Editor {
-        Editor { is_asking: true, ..Editor::at(0) }
+        Editor { is_asking: true, ..Editor::for_puzzle(0) }
     }
 
-    fn at(puzzle: usize) -> Editor {
-        let bars = puzzles::start(puzzle);
+    fn for_puzzle(puzzle: usize) -> Editor {
+        let bars = puzzles::initial_bars(puzzle);
         let viewer = bars.last().map_or(0, |bar| bar.client);
         Editor {
             selected: bars.len() - 1,
@@ -57,31 +57,31 @@ impl Editor {
         }
     }
 
-    fn bar(&self) -> Bar {
+    fn selected_bar(&self) -> Bar {
         self.bars[self.selected]
     }
 
     /// Whether the selected bar may become this one: a client does one thing at a time.
     fn fits(&self, bar: &Bar) -> bool {
-        let mut others = self.bars.iter().enumerate().filter(|(place, _)| *place != self.selected);
-        (bar.call + SHORTEST..=END).contains(&bar.answer.unwrap_or(END))
+        let mut others = self.bars.iter().enumerate().filter(|(index, _)| *index != self.selected);
+        (bar.call + MIN_BAR_LENGTH..=END_TIME).contains(&bar.answer.unwrap_or(END_TIME))
             && bar.client < MAX_CLIENTS
             && (bar.writes || bar.answer.is_some())
             && others.all(|(_, other)| other.client != bar.client || !other.overlaps(bar))
     }
 
     /// A bar with its call, its answer or all of it at another time, if it fits there.
-    fn moved(&self, bar: Bar, verb: Verb, time: usize) -> Option<Bar> {
-        let moved = match verb {
-            Verb::Call => Bar { call: time, ..bar },
-            Verb::End => Bar { answer: Some(time), ..bar },
+    fn try_move_bar(&self, bar: Bar, kind: MoveKind, time: usize) -> Option<Bar> {
+        let moved = match kind {
+            MoveKind::MoveCall => Bar { call: time, ..bar },
+            MoveKind::MoveAnswer => Bar { answer: Some(time), ..bar },
             _ => Bar { call: time, answer: bar.answer.map(|answer| answer - bar.call + time), ..bar },
         };
         self.fits(&moved).then_some(moved)
     }
 
-    fn nearest(&self, bar: Bar, verb: Verb, wanted: usize) -> Option<Bar> {
-        let free = (0..=END).filter_map(|time| Some((time.abs_diff(wanted), self.moved(bar, verb, time)?)));
+    fn nearest_fit(&self, bar: Bar, kind: MoveKind, wanted: usize) -> Option<Bar> {
+        let free = (0..=END_TIME).filter_map(|time| Some((time.abs_diff(wanted), self.try_move_bar(bar, kind, time)?)));
         free.min_by_key(|(distance, _)| *distance).map(|(_, bar)| bar)
     }
 
@@ -93,24 +93,24 @@ impl Editor {
     }
 
     /// The selected bar after a move that changes or adds it.
-    fn edited(&mut self, Move { verb, number }: Move) -> Option<Bar> {
-        let bar = self.bar();
-        match verb {
-            Verb::Place | Verb::Call | Verb::End => self.nearest(bar, verb, number),
-            Verb::Value if !bar.writes && is_written(&self.bars, number) => Some(Bar { value: number, ..bar }),
-            Verb::Unanswered if bar.answer.is_some() => Some(Bar { answer: None, ..bar }),
-            Verb::Unanswered => self.nearest(bar, Verb::End, bar.call + NEW_LENGTH),
-            Verb::Client => self.nearest(Bar { client: number, ..bar }, Verb::Place, bar.call),
-            Verb::Add => {
+    fn edit_bar(&mut self, Move { kind, number }: Move) -> Option<Bar> {
+        let bar = self.selected_bar();
+        match kind {
+            MoveKind::MoveBar | MoveKind::MoveCall | MoveKind::MoveAnswer => self.nearest_fit(bar, kind, number),
+            MoveKind::SetValue if !bar.writes && is_written(&self.bars, number) => Some(Bar { value: number, ..bar }),
+            MoveKind::ToggleAnswered if bar.answer.is_some() => Some(Bar { answer: None, ..bar }),
+            MoveKind::ToggleAnswered => self.nearest_fit(bar, MoveKind::MoveAnswer, bar.call + NEW_BAR_LENGTH),
+            MoveKind::SetClient => self.nearest_fit(Bar { client: number, ..bar }, MoveKind::MoveBar, bar.call),
+            MoveKind::Add => {
                 let writes = number == 1;
                 let value =
                     if writes { (1..MAX_VALUE).find(|value| !is_written(&self.bars, *value))? } else { bar.value };
-                let new = self.push(Bar { writes, value, call: 0, answer: Some(NEW_LENGTH), ..bar })?;
-                let wanted = bar.answer.unwrap_or(bar.call) + SHORTEST;
+                let new = self.push(Bar { writes, value, call: 0, answer: Some(NEW_BAR_LENGTH), ..bar })?;
+                let wanted = bar.answer.unwrap_or(bar.call) + MIN_BAR_LENGTH;
                 let mut clients = (0..MAX_CLIENTS).map(|next| (bar.client + next) % MAX_CLIENTS);
-                clients.find_map(|client| self.nearest(Bar { client, ..new }, Verb::Place, wanted))
+                clients.find_map(|client| self.nearest_fit(Bar { client, ..new }, MoveKind::MoveBar, wanted))
             }
-            Verb::Import => {
+            MoveKind::Import => {
                 if std::mem::take(&mut self.is_asking) {
                     self.bars.clear();
                 }
@@ -121,25 +121,25 @@ impl Editor {
     }
 
     /// The editor after a move, if that is possible.
-    fn after(&self, made: Move) -> Option<Editor> {
-        let (mut next, number) = (self.clone(), made.number);
-        match made.verb {
-            Verb::Puzzle if number <= puzzles::PUZZLES => next = Editor::at(number),
-            Verb::Answer if self.is_asking && number < 3 => next.guessed ^= 1 << number,
-            Verb::Next if self.is_asking && self.guessed != 0 => next.is_asking = false,
-            verb if self.is_asking && verb != Verb::Import => return None,
-            Verb::Select => (next.selected, next.viewer) = (number, self.bars.get(number)?.client),
-            Verb::Model => next.model = *Model::ALL.get(number)?,
-            Verb::View => next.viewer = number,
-            Verb::Remove if self.bars.len() > 1 => {
-                let gone = next.bars.remove(self.selected).value;
+    fn after_move(&self, lab_move: Move) -> Option<Editor> {
+        let (mut next, number) = (self.clone(), lab_move.number);
+        match lab_move.kind {
+            MoveKind::Puzzle if number <= puzzles::PUZZLE_COUNT => next = Editor::for_puzzle(number),
+            MoveKind::Answer if self.is_asking && number < 3 => next.guessed ^= 1 << number,
+            MoveKind::Next if self.is_asking && self.guessed != 0 => next.is_asking = false,
+            kind if self.is_asking && kind != MoveKind::Import => return None,
+            MoveKind::Select => (next.selected, next.viewer) = (number, self.bars.get(number)?.client),
+            MoveKind::Model => next.model = *Model::ALL.get(number)?,
+            MoveKind::View => next.viewer = number,
+            MoveKind::Remove if self.bars.len() > 1 => {
+                let removed_value = next.bars.remove(self.selected).value;
                 next.selected = self.selected.saturating_sub(1);
-                if !is_written(&next.bars, gone) {
-                    next.bars.iter_mut().filter(|bar| bar.value == gone).for_each(|bar| bar.value = 0);
+                if !is_written(&next.bars, removed_value) {
+                    next.bars.iter_mut().filter(|bar| bar.value == removed_value).for_each(|bar| bar.value = 0);
                 }
             }
             _ => {
-                let bar = next.edited(made).filter(|bar| next.fits(bar))?;
+                let bar = next.edit_bar(lab_move).filter(|bar| next.fits(bar))?;
                 *next.bars.get_mut(next.selected)? = bar;
             }
         }
@@ -148,15 +148,15 @@ impl Editor {
 }
 
 impl LabState for Editor {
-    fn apply(&mut self, made: Move) -> Option<()> {
-        self.after(made).map(|next| *self = next)
+    fn apply(&mut self, lab_move: Move) -> Option<()> {
+        self.after_move(lab_move).map(|next| *self = next)
     }
 
-    fn earned(&self) -> Marks {
+    fn earned_badges(&self) -> Badges {
         if puzzles::solves(self.puzzle, &self.bars) { 1 << (self.puzzle - 1) } else { 0 }
     }
 
-    fn show(&self, words: &Words, screen: &mut Screen) {
-        if self.is_asking { self.ask(words, screen) } else { self.show_result(words, screen) }
+    fn show(&self, texts: &LabTexts, screen: &mut Screen) {
+        if self.is_asking { self.show_first_question(texts, screen) } else { self.show_result(texts, screen) }
     }
 }

@@ -1,15 +1,15 @@
 //! Puzzles: the history with which each begins, and what solves it.
 
-use super::judge::{Bar, Model, guarantees, read_from_future};
+use super::judge::{Bar, Model, kept_guarantees, read_from_future};
 
 /// Number of puzzles; they count from 1.
-pub const PUZZLES: usize = 8;
+pub const PUZZLE_COUNT: usize = 8;
 
 const W: bool = true;
 const R: bool = false;
 
 /// History with which a puzzle begins; for 0, that of the first question.
-pub fn start(puzzle: usize) -> Vec<Bar> {
+pub fn initial_bars(puzzle: usize) -> Vec<Bar> {
     // Client, kind, value, call, answer.
     let bars: &[(u8, bool, u8, u8, u8)] = match puzzle {
         0 => &[(0, W, 1, 2, 22), (1, R, 1, 28, 44), (0, W, 2, 50, 74), (1, R, 1, 60, 82)],
@@ -54,7 +54,7 @@ pub fn solves(puzzle: usize, bars: &[Bar]) -> bool {
         4 => strictest() == Some(Model::Session),
         5 => bars.len() == 2 && strictest() == Some(Model::Eventual),
         6 => !Model::Linearizable.allows(bars) && reads().all(is_right_alone),
-        7 => guarantees(bars) == [true, false, true, true],
+        7 => kept_guarantees(bars) == [true, false, true, true],
         8 => {
             Model::Linearizable.allows(bars)
                 && reads().any(|read| bars.iter().any(|bar| bar.answer.is_none() && bar.value == read.value))

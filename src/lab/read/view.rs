@@ -1,262 +1,272 @@
 //! Screen of “What may a read return?”.
 
-use super::judge::{exists_for, guarantees, read_from_future};
-use super::puzzles::{self, PUZZLES};
-use super::{Bar, END, Editor, MAX_CLIENTS, MAX_VALUE, Model};
+use super::judge::{is_written_in_time, kept_guarantees, read_from_future};
+use super::puzzles::{self, PUZZLE_COUNT};
+use super::{Bar, END_TIME, Editor, MAX_CLIENTS, MAX_VALUE, Model};
 use crate::history::{ClientView, SessionGuarantees};
-use crate::lab::{Button, Group, LabKind, LabState, Move, Press, Screen, Verb, Words};
+use crate::lab::{Button, ButtonAction, ButtonGroup, LabKind, LabState, LabTexts, Move, MoveKind, Screen};
 
 /// How far a key or a button moves a bar.
-const NUDGE: usize = 4;
+const NUDGE_DISTANCE: usize = 4;
 
 impl Bar {
     /// Place of its words: a read, a write, a write without an answer.
-    pub(super) fn kind(&self) -> usize {
+    pub(super) fn label_index(&self) -> usize {
         usize::from(self.writes) + usize::from(self.answer.is_none())
     }
 
-    pub(super) fn name(&self, words: &Words) -> String {
-        format!("{} {}", words.nth("client", self.client), words.fill("does", self.kind(), &[&self.value]))
+    pub(super) fn name(&self, texts: &LabTexts) -> String {
+        format!("{} {}", texts.nth("client", self.client), texts.fill("does", self.label_index(), &[&self.value]))
     }
 }
 
-fn names(words: &Words, bars: &[Bar]) -> Vec<String> {
-    bars.iter().map(|bar| bar.name(words)).collect()
+fn names(texts: &LabTexts, bars: &[Bar]) -> Vec<String> {
+    bars.iter().map(|bar| bar.name(texts)).collect()
 }
 
-fn either(words: &Words, values: &[usize]) -> String {
+fn alternatives_text(texts: &LabTexts, values: &[usize]) -> String {
     let all: Vec<String> = values.iter().map(usize::to_string).collect();
-    words.fill("values", all.len().min(2), &[&all.join(" or ")])
+    texts.fill("values", all.len().min(2), &[&all.join(" or ")])
 }
 
 impl Editor {
     /// The first question: nothing is judged yet.
-    pub(super) fn ask(&self, words: &Words, screen: &mut Screen) {
-        (screen.line, screen.sentence, screen.task) =
-            (words.get("one-copy"), words.get("may-get"), words.get("several"));
-        screen.heard = words.get("first-bars");
+    pub(super) fn show_first_question(&self, texts: &LabTexts, screen: &mut Screen) {
+        (screen.context_line, screen.sentence, screen.task) =
+            (texts.get("one-copy"), texts.get("may-get"), texts.get("several"));
+        screen.announcement = texts.get("first-bars");
         let answer = |value: usize| {
-            Button::new(&value.to_string(), Verb::Answer.with(value))
-                .named(words.fill("name-answer", 0, &[&value]))
+            Button::new(&value.to_string(), MoveKind::Answer.with(value))
+                .search_name(texts.fill("name-answer", 0, &[&value]))
                 .pressed(self.guessed >> value & 1 == 1)
         };
         // Here a key is the value itself: “1” for the answer 0 would mislead.
         let mut answers: Vec<Button> =
             ["0", "1", "2"].into_iter().enumerate().map(|(value, key)| answer(value).key(key)).collect();
-        answers.push(words.button("check", self.possible(Verb::Next.with(0))).leading());
-        screen.side.push(Group::new("values", String::new(), answers));
-        screen.foot.push(words.button("puzzles", Verb::Puzzle.with(1)));
-        self.draw(words, &mut screen.figure, &[], &[]);
+        answers.push(texts.button("check", self.if_possible(MoveKind::Next.with(0))).primary());
+        screen.side_groups.push(ButtonGroup::new("values", String::new(), answers));
+        screen.footer_buttons.push(texts.button("puzzles", MoveKind::Puzzle.with(1)));
+        self.draw(texts, &mut screen.figure, &[], &[]);
     }
 
     /// The history with its verdicts.
-    pub(super) fn show_result(&self, words: &Words, screen: &mut Screen) {
+    pub(super) fn show_result(&self, texts: &LabTexts, screen: &mut Screen) {
         let views = self.model.explain(&self.bars);
-        let reason = if views.is_none() { self.model.reason(&self.bars) } else { Vec::new() };
-        self.edits(words, screen);
-        let order = self.order(words, screen, &views.unwrap_or_default());
-        self.draw(words, &mut screen.figure, &order, &reason);
-        screen.order = names(words, &order);
-        screen.sentence = self.sentence(words, &reason);
-        self.models(words, screen, &reason);
-        if self.puzzle == 0 { self.free_play(words, screen) } else { self.puzzle_list(words, screen) }
+        let violation = if views.is_none() { self.model.minimal_violation(&self.bars) } else { Vec::new() };
+        self.show_edit_buttons(texts, screen);
+        let order = self.choose_order(texts, screen, &views.unwrap_or_default());
+        self.draw(texts, &mut screen.figure, &order, &violation);
+        screen.operation_order = names(texts, &order);
+        screen.sentence = self.sentence(texts, &violation);
+        self.show_models(texts, screen, &violation);
+        if self.puzzle == 0 { self.show_free_play(texts, screen) } else { self.show_puzzle_list(texts, screen) }
     }
 
-    fn possible(&self, made: Move) -> Option<Move> {
-        self.after(made).map(|_| made)
+    fn if_possible(&self, lab_move: Move) -> Option<Move> {
+        self.after_move(lab_move).map(|_| lab_move)
     }
 
     /// A write that the selected read overlaps.
-    pub(super) fn overlapped(&self) -> Option<&Bar> {
-        self.bars.iter().find(|bar| !self.bar().writes && bar.writes && bar.overlaps(&self.bar()))
+    pub(super) fn overlapping_write(&self) -> Option<&Bar> {
+        self.bars.iter().find(|bar| !self.selected_bar().writes && bar.writes && bar.overlaps(&self.selected_bar()))
     }
 
     /// Values that the selected read can be given.
-    fn offered(&self) -> Vec<usize> {
-        let bar = self.bar();
+    fn offered_values(&self) -> Vec<usize> {
+        let bar = self.selected_bar();
         (0..=MAX_VALUE)
-            .filter(|value| !bar.writes && (*value == bar.value || exists_for(&self.bars, &bar, *value)))
+            .filter(|value| !bar.writes && (*value == bar.value || is_written_in_time(&self.bars, &bar, *value)))
             .collect()
     }
 
     /// Those of them that a model allows.
-    fn allowed(&self, model: Model) -> Vec<usize> {
-        let is_allowed =
-            |value: &usize| self.after(Verb::Value.with(*value)).is_some_and(|next| model.allows(&next.bars));
-        self.offered().into_iter().filter(is_allowed).collect()
+    fn allowed_values(&self, model: Model) -> Vec<usize> {
+        let is_allowed = |value: &usize| {
+            self.after_move(MoveKind::SetValue.with(*value)).is_some_and(|next| model.allows(&next.bars))
+        };
+        self.offered_values().into_iter().filter(is_allowed).collect()
     }
 
     /// The order to draw. Where each client has its own, the learner chooses whose.
-    fn order(&self, words: &Words, screen: &mut Screen, views: &[ClientView]) -> Vec<Bar> {
+    fn choose_order(&self, texts: &LabTexts, screen: &mut Screen, views: &[ClientView]) -> Vec<Bar> {
         let Some(shown) = views.iter().find(|view| view.client == Some(self.viewer as u32)).or(views.last()) else {
             return Vec::new();
         };
         if shown.client.is_some() {
-            let whose = views.iter().filter_map(|view| {
+            let client_buttons = views.iter().filter_map(|view| {
                 let client = view.client? as usize;
                 Some(
-                    Button::new(words.nth("client", client), Verb::View.with(client))
-                        .named(words.fill("name-order", 0, &[&words.nth("client", client)]))
+                    Button::new(texts.nth("client", client), MoveKind::View.with(client))
+                        .search_name(texts.fill("name-order", 0, &[&texts.nth("client", client)]))
                         .pressed(view == shown),
                 )
             });
-            screen.under.push(Group::new("switch", words.get("whose"), whose.collect()));
+            screen.groups_below.push(ButtonGroup::new("switch", texts.get("whose"), client_buttons.collect()));
         }
-        shown.order.iter().filter_map(|place| self.bars.get(*place as usize).copied()).collect()
+        shown.order.iter().filter_map(|index| self.bars.get(*index as usize).copied()).collect()
     }
 
-    fn sentence(&self, words: &Words, reason: &[Bar]) -> String {
+    fn sentence(&self, texts: &LabTexts, violation: &[Bar]) -> String {
         if let Some(read) = read_from_future(&self.bars) {
-            return words.fill("premature", 0, &[&read.name(words)]);
+            return texts.fill("premature", 0, &[&read.name(texts)]);
         }
         if self.puzzle > 0 {
-            return words.fill(if self.earned() == 0 { "goal" } else { "solved" }, self.puzzle - 1, &[]);
+            return texts.fill(if self.earned_badges() == 0 { "goal" } else { "solved" }, self.puzzle - 1, &[]);
         }
-        if !reason.is_empty() {
-            return words.fill("forbids", self.model as usize, &[&reason.len()]);
+        if !violation.is_empty() {
+            return texts.fill("forbids", self.model as usize, &[&violation.len()]);
         }
-        if self.model != Model::Linearizable || self.bar().writes {
-            return words.fill("allows", self.model as usize, &[]);
+        if self.model != Model::Linearizable || self.selected_bar().writes {
+            return texts.fill("allows", self.model as usize, &[]);
         }
-        let (who, values) = (words.nth("client", self.bar().client), either(words, &self.allowed(self.model)));
-        let write = self.overlapped().map(|write| write.value);
-        words.fill("overlap", usize::from(write.is_some()), &[&who, &values, &write.unwrap_or(0)])
+        let (who, values) = (
+            texts.nth("client", self.selected_bar().client),
+            alternatives_text(texts, &self.allowed_values(self.model)),
+        );
+        let write = self.overlapping_write().map(|write| write.value);
+        texts.fill("overlap", usize::from(write.is_some()), &[&who, &values, &write.unwrap_or(0)])
     }
 
     /// A row for each model, and the line between those that forbid the history and those that allow it.
-    fn models(&self, words: &Words, screen: &mut Screen, reason: &[Bar]) {
-        let (bar, mut is_below, mut about) = (self.bar(), false, Vec::new());
+    fn show_models(&self, texts: &LabTexts, screen: &mut Screen, violation: &[Bar]) {
+        let (bar, mut is_below_edge, mut phone_notes) = (self.selected_bar(), false, Vec::new());
         let tone = |is_allowed| if is_allowed { "l-yes" } else { "l-no" };
-        let verdict = |is_allowed| words.fill("verdict", usize::from(is_allowed), &[]);
-        let title = words.fill("models", usize::from(bar.writes), &[&words.nth("client", bar.client)]);
-        screen.side.push(Group::new("title", title, Vec::new()));
-        for (place, model) in Model::ALL.into_iter().enumerate() {
-            let (allows, values, is_chosen) = (model.allows(&self.bars), self.allowed(model), model == self.model);
-            let mut name =
-                Button::new(words.nth("model", place), Verb::Model.with(place)).pressed(is_chosen).class(tone(allows));
+        let verdict = |is_allowed| texts.fill("verdict", usize::from(is_allowed), &[]);
+        let title = texts.fill("models", usize::from(bar.writes), &[&texts.nth("client", bar.client)]);
+        screen.side_groups.push(ButtonGroup::new("title", title, Vec::new()));
+        for (index, model) in Model::ALL.into_iter().enumerate() {
+            let (allows, values, is_chosen) =
+                (model.allows(&self.bars), self.allowed_values(model), model == self.model);
+            let mut name = Button::new(texts.nth("model", index), MoveKind::Model.with(index))
+                .pressed(is_chosen)
+                .class(tone(allows));
             if is_chosen {
-                screen.heard = words.fill(
+                screen.announcement = texts.fill(
                     "judged",
                     usize::from(bar.writes),
-                    &[&bar.name(words), &name.text, &verdict(allows), &either(words, &values)],
+                    &[&bar.name(texts), &name.text, &verdict(allows), &alternatives_text(texts, &values)],
                 );
                 if !allows {
-                    name.notes = vec![("", words.fill("because", 0, &[&names(words, reason).join(", ")]))];
+                    name.notes = vec![("", texts.fill("because", 0, &[&names(texts, violation).join(", ")]))];
                 }
-                about.extend(name.notes.iter().map(|(_, note)| note.clone()));
+                phone_notes.extend(name.notes.iter().map(|(_, note)| note.clone()));
                 if model == Model::Session {
                     for ((one, _, guarantee), is_kept) in
-                        SessionGuarantees::EACH.into_iter().zip(guarantees(&self.bars))
+                        SessionGuarantees::EACH.into_iter().zip(kept_guarantees(&self.bars))
                     {
-                        about.extend((!is_kept).then(|| words.fill("because", 1, &[&guarantee])));
+                        phone_notes.extend((!is_kept).then(|| texts.fill("because", 1, &[&guarantee])));
                         name = name
                             .note(
                                 tone(is_kept),
-                                words.fill("guarantee", SessionGuarantees::PRAM.has(one).into(), &[&guarantee]),
+                                texts.fill("guarantee", SessionGuarantees::PRAM.has(one).into(), &[&guarantee]),
                             )
                             .note("unseen", verdict(is_kept));
                     }
                 }
             }
-            let searched = words.fill("name-model", 0, &[&name.text]);
-            let mut row = vec![name.named(searched).note("unseen", verdict(allows))];
-            for value in self.offered() {
-                let button = Button::new(&value.to_string(), Verb::Value.with(value))
-                    .named(words.fill("name-value", 0, &[&value]))
+            let search_name = texts.fill("name-model", 0, &[&name.text]);
+            let mut row = vec![name.search_name(search_name).note("unseen", verdict(allows))];
+            for value in self.offered_values() {
+                let button = Button::new(&value.to_string(), MoveKind::SetValue.with(value))
+                    .search_name(texts.fill("name-value", 0, &[&value]))
                     .pressed(value == bar.value);
                 let is_allowed = values.contains(&value);
                 row.push(button.class(if is_allowed { "" } else { "l-out" }).note("unseen", verdict(is_allowed)));
             }
-            let edge = if allows && !is_below { words.get("edge") } else { String::new() };
-            is_below |= allows;
-            screen.side.push(Group::new("model", edge, row));
+            let edge = if allows && !is_below_edge { texts.get("edge") } else { String::new() };
+            is_below_edge |= allows;
+            screen.side_groups.push(ButtonGroup::new("model", edge, row));
         }
         // On a phone the rows have no room for their notes.
-        screen.side.push(Group::new("about", about.join("; "), Vec::new()));
-        screen.keys.push(("m", Verb::Model.with((self.model as usize + 1) % Model::ALL.len())));
+        screen.side_groups.push(ButtonGroup::new("about", phone_notes.join("; "), Vec::new()));
+        screen.keys.push(("m", MoveKind::Model.with((self.model as usize + 1) % Model::ALL.len())));
     }
 
     /// A step of the selected bar or of its answer, over whatever is in the way.
-    fn nudge(&self, verb: Verb, is_later: bool) -> Option<Move> {
-        let bar = self.bar();
-        let now = if verb == Verb::End { bar.answer? } else { bar.call };
-        let free = (0..=END)
-            .filter(|time| *time != now && (*time > now) == is_later && self.moved(bar, verb, *time).is_some());
-        free.min_by_key(|time| time.abs_diff(now).abs_diff(NUDGE)).map(|time| verb.with(time))
+    fn nudge(&self, kind: MoveKind, is_later: bool) -> Option<Move> {
+        let bar = self.selected_bar();
+        let now = if kind == MoveKind::MoveAnswer { bar.answer? } else { bar.call };
+        let free = (0..=END_TIME)
+            .filter(|time| *time != now && (*time > now) == is_later && self.try_move_bar(bar, kind, *time).is_some());
+        free.min_by_key(|time| time.abs_diff(now).abs_diff(NUDGE_DISTANCE)).map(|time| kind.with(time))
     }
 
     /// Everything that can be done to the selected bar, without dragging.
-    fn edits(&self, words: &Words, screen: &mut Screen) {
-        let (bar, offered) = (self.bar(), self.offered());
+    fn show_edit_buttons(&self, texts: &LabTexts, screen: &mut Screen) {
+        let (bar, offered) = (self.selected_bar(), self.offered_values());
         let edits = [
-            ("ArrowLeft", self.nudge(Verb::Place, false)),
-            ("ArrowRight", self.nudge(Verb::Place, true)),
-            ("Shift+ArrowLeft", self.nudge(Verb::End, false)),
-            ("Shift+ArrowRight", self.nudge(Verb::End, true)),
+            ("ArrowLeft", self.nudge(MoveKind::MoveBar, false)),
+            ("ArrowRight", self.nudge(MoveKind::MoveBar, true)),
+            ("Shift+ArrowLeft", self.nudge(MoveKind::MoveAnswer, false)),
+            ("Shift+ArrowRight", self.nudge(MoveKind::MoveAnswer, true)),
             (
                 "c",
-                (1..MAX_CLIENTS).find_map(|next| self.possible(Verb::Client.with((bar.client + next) % MAX_CLIENTS))),
+                (1..MAX_CLIENTS)
+                    .find_map(|next| self.if_possible(MoveKind::SetClient.with((bar.client + next) % MAX_CLIENTS))),
             ),
-            ("u", self.possible(Verb::Unanswered.with(0))),
-            ("Delete", self.possible(Verb::Remove.with(0))),
-            ("r", self.possible(Verb::Add.with(0))),
-            ("w", self.possible(Verb::Add.with(1))),
+            ("u", self.if_possible(MoveKind::ToggleAnswered.with(0))),
+            ("Delete", self.if_possible(MoveKind::Remove.with(0))),
+            ("r", self.if_possible(MoveKind::Add.with(0))),
+            ("w", self.if_possible(MoveKind::Add.with(1))),
         ];
-        let buttons = edits.into_iter().enumerate().map(|(place, (key, made))| {
-            let button = Button::new(words.nth("edit", place), made).key(key);
+        let buttons = edits.into_iter().enumerate().map(|(index, (key, lab_move))| {
+            let button = Button::new(texts.nth("edit", index), lab_move).key(key);
             if key == "u" { button.pressed(bar.answer.is_none()) } else { button }
         });
-        screen.under.push(Group::new("edits", String::new(), buttons.collect()));
+        screen.groups_below.push(ButtonGroup::new("edits", String::new(), buttons.collect()));
         let (up, down) =
             (offered.iter().find(|value| **value > bar.value), offered.iter().rfind(|value| **value < bar.value));
         for (key, value) in [("ArrowUp", up), ("ArrowDown", down)] {
-            screen.keys.extend(value.map(|value| (key, Verb::Value.with(*value))));
+            screen.keys.extend(value.map(|value| (key, MoveKind::SetValue.with(*value))));
         }
     }
 
-    fn free_play(&self, words: &Words, screen: &mut Screen) {
+    fn show_free_play(&self, texts: &LabTexts, screen: &mut Screen) {
         let guessed: Vec<usize> = (0..3).filter(|value| self.guessed >> value & 1 == 1).collect();
-        screen.line = if !guessed.is_empty() && self.bars == puzzles::start(0) {
-            let is_right = guessed == Editor::at(0).allowed(Model::Linearizable);
-            words.fill("said", usize::from(is_right), &[&either(words, &guessed)])
+        screen.context_line = if !guessed.is_empty() && self.bars == puzzles::initial_bars(0) {
+            let is_right = guessed == Editor::for_puzzle(0).allowed_values(Model::Linearizable);
+            texts.fill("said", usize::from(is_right), &[&alternatives_text(texts, &guessed)])
         } else {
-            words.get("register")
+            texts.get("register")
         };
-        let task = if guessed.is_empty() { 0 } else { 1 + usize::from(self.allowed(Model::Linearizable) == [2]) };
-        screen.task = words.fill("turn", task, &[]);
-        screen.foot.push(words.button("open", Press::Histories));
-        screen.foot.push(words.button("puzzles", Verb::Puzzle.with(1)).leading());
+        let task =
+            if guessed.is_empty() { 0 } else { 1 + usize::from(self.allowed_values(Model::Linearizable) == [2]) };
+        screen.task = texts.fill("turn", task, &[]);
+        screen.footer_buttons.push(texts.button("open", ButtonAction::OpenHistories));
+        screen.footer_buttons.push(texts.button("puzzles", MoveKind::Puzzle.with(1)).primary());
     }
 
-    fn puzzle_list(&self, words: &Words, screen: &mut Screen) {
-        let is_solved = self.earned() != 0;
-        screen.line =
-            words.fill("puzzle", usize::from(is_solved), &[&self.puzzle, &words.nth("goal", self.puzzle - 1)]);
-        let all = (1..=PUZZLES).map(|puzzle| {
-            let button = Button::new(&puzzle.to_string(), Verb::Puzzle.with(puzzle))
-                .named(words.fill("name-puzzle", 0, &[&puzzle]))
+    fn show_puzzle_list(&self, texts: &LabTexts, screen: &mut Screen) {
+        let is_solved = self.earned_badges() != 0;
+        screen.context_line =
+            texts.fill("puzzle", usize::from(is_solved), &[&self.puzzle, &texts.nth("goal", self.puzzle - 1)]);
+        let all = (1..=PUZZLE_COUNT).map(|puzzle| {
+            let button = Button::new(&puzzle.to_string(), MoveKind::Puzzle.with(puzzle))
+                .search_name(texts.fill("name-puzzle", 0, &[&puzzle]))
                 .pressed(puzzle == self.puzzle);
-            if screen.marks >> (puzzle - 1) & 1 == 1 {
-                button.class("l-yes").note("unseen", words.get("done"))
+            if screen.badges >> (puzzle - 1) & 1 == 1 {
+                button.class("l-yes").note("unseen", texts.get("done"))
             } else {
                 button
             }
         });
-        screen.under.push(Group::new("switch", words.get("puzzles"), all.collect()));
+        screen.groups_below.push(ButtonGroup::new("switch", texts.get("puzzles"), all.collect()));
         if !is_solved {
-            screen.task = words.fill("turn", 0, &[]);
+            screen.task = texts.fill("turn", 0, &[]);
             return;
         }
-        if LabKind::Read.is_understood(screen.marks)
-            || self.puzzle > LabKind::Read.required_marks().count_ones() as usize
+        if LabKind::Read.is_completed(screen.badges)
+            || self.puzzle > LabKind::Read.required_badges().count_ones() as usize
         {
-            screen.foot.extend([words.way_on("read-on", 0), words.button("open", Press::Histories)]);
+            screen
+                .footer_buttons
+                .extend([texts.link_button("read-on", 0), texts.button("open", ButtonAction::OpenHistories)]);
         }
-        let next = if self.puzzle < PUZZLES {
-            words.button("next", Verb::Puzzle.with(self.puzzle + 1))
+        let next = if self.puzzle < PUZZLE_COUNT {
+            texts.button("next", MoveKind::Puzzle.with(self.puzzle + 1))
         } else {
-            words.way_on("read-on", 1)
+            texts.link_button("read-on", 1)
         };
-        screen.foot.push(next.leading());
+        screen.footer_buttons.push(next.primary());
     }
 }

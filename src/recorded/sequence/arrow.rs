@@ -30,7 +30,7 @@ pub enum Direction {
 
 /// Line between the two ends.
 #[derive(Clone, Copy, Debug)]
-struct Sign {
+struct ArrowToken {
     length: usize,
     direction: Direction,
     is_lost: bool,
@@ -38,7 +38,7 @@ struct Sign {
 }
 
 /// Signs of Mermaid, each after those that begin with it.
-const MERMAID: [(&str, Direction); 34] = [
+const MERMAID_ARROWS: [(&str, Direction); 34] = [
     ("<<-->>", Direction::Both),
     ("<<->>", Direction::Both),
     ("<-->", Direction::Both),
@@ -76,10 +76,12 @@ const MERMAID: [(&str, Direction); 34] = [
 ];
 
 /// Whether an arrow begins here, so that what stands before it is a name.
-pub fn begins(text: &str, dialect: Dialect) -> bool {
+pub fn starts_with_arrow(text: &str, dialect: Dialect) -> bool {
     let text = text.trim_start();
     let delayed = text.strip_prefix('(').and_then(|rest| rest.split_once(')')).map_or(text, |(_, rest)| rest);
-    [text, delayed.trim_start()].iter().any(|text| sign(text, true, dialect).or_else(|| cross(text, dialect)).is_some())
+    [text, delayed.trim_start()]
+        .iter()
+        .any(|text| parse_token(text, true, dialect).or_else(|| parse_cross_token(text, dialect)).is_some())
 }
 
 /// Reads an arrow; `None` if the line has none.
@@ -98,26 +100,27 @@ pub fn read(line: &str, dialect: Dialect) -> Option<Arrow> {
     } else if let Some(rest) = ["wrap:", "nowrap:"].iter().find_map(|word| arrow.text.strip_prefix(word)) {
         arrow.text = rest.trim().to_owned();
     }
-    let places = || outside_quotes(ends);
-    let before = |at: usize| ends[..at].ends_with(char::is_whitespace);
-    let pointed = places().find_map(|at| Some((at, sign(&ends[at..], before(at), dialect)?)));
-    let (at, found) = pointed.or_else(|| places().find_map(|at| Some((at, cross(&ends[at..], dialect)?))))?;
+    let offsets = || unquoted_offsets(ends);
+    let follows_blank = |at: usize| ends[..at].ends_with(char::is_whitespace);
+    let pointed = offsets().find_map(|at| Some((at, parse_token(&ends[at..], follows_blank(at), dialect)?)));
+    let (at, found) =
+        pointed.or_else(|| offsets().find_map(|at| Some((at, parse_cross_token(&ends[at..], dialect)?))))?;
     (arrow.direction, arrow.is_lost, arrow.is_dotted) = (found.direction, found.is_lost, found.is_dotted);
     let (left, right) = (ends[..at].trim(), ends[at + found.length..].trim());
-    let (left, late) = match left.strip_suffix(')').and_then(|rest| rest.rsplit_once('(')) {
+    let (left, left_delay) = match left.strip_suffix(')').and_then(|rest| rest.rsplit_once('(')) {
         Some((name, delay)) if delay.trim().is_empty() => (name, 0),
         Some((name, delay)) => delay.trim().parse().map_or((left, 0), |delay| (name, delay)),
         None => (left, 0),
     };
-    arrow.delay = late;
+    arrow.delay = left_delay;
     arrow.left = left.trim().to_owned();
-    arrow.right = arrow.without_marks(right, dialect).to_owned();
+    arrow.right = arrow.strip_modifiers(right, dialect).to_owned();
     Some(arrow)
 }
 
 impl Arrow {
     /// The right end without what is said of it beside its name.
-    fn without_marks<'a>(&mut self, mut end: &'a str, dialect: Dialect) -> &'a str {
+    fn strip_modifiers<'a>(&mut self, mut end: &'a str, dialect: Dialect) -> &'a str {
         if let Some((delay, rest)) = end.strip_prefix('(').and_then(|rest| rest.split_once(')'))
             && let Some(delay) = if delay.trim().is_empty() { Some(0) } else { delay.trim().parse().ok() }
         {
@@ -140,10 +143,10 @@ impl Arrow {
             {
                 end = name.trim_end();
             }
-            for (mark, begins, ends) in
+            for (suffix, begins, ends) in
                 [("++", true, false), ("--", false, true), ("**", false, false), ("!!", false, false)]
             {
-                if let Some(name) = end.strip_suffix(mark).filter(|name| !name.is_empty()) {
+                if let Some(name) = end.strip_suffix(suffix).filter(|name| !name.is_empty()) {
                     end = name.trim_end();
                     self.begins_call |= begins;
                     self.ends_call |= ends;
@@ -173,7 +176,7 @@ pub fn split_at_colon(line: &str) -> (&str, &str) {
 }
 
 /// Places of a text outside double quotes.
-fn outside_quotes(text: &str) -> impl Iterator<Item = usize> {
+fn unquoted_offsets(text: &str) -> impl Iterator<Item = usize> {
     let mut is_quoted = false;
     let last = text.rfind('"').unwrap_or(0);
     text.char_indices().filter_map(move |(at, letter)| {
@@ -182,16 +185,16 @@ fn outside_quotes(text: &str) -> impl Iterator<Item = usize> {
     })
 }
 
-/// The arrow that begins here. `is_apart`: a blank stands before it.
-fn sign(text: &str, is_apart: bool, dialect: Dialect) -> Option<Sign> {
+/// The arrow that begins here. `follows_blank`: a blank stands before it.
+fn parse_token(text: &str, follows_blank: bool, dialect: Dialect) -> Option<ArrowToken> {
     for (arrow, direction) in [('→', Direction::Right), ('←', Direction::Left), ('↔', Direction::Both)] {
         if text.starts_with(arrow) {
-            return Some(Sign { length: arrow.len_utf8(), direction, is_lost: false, is_dotted: false });
+            return Some(ArrowToken { length: arrow.len_utf8(), direction, is_lost: false, is_dotted: false });
         }
     }
     if dialect == Dialect::Mermaid {
-        let (sign, direction) = *MERMAID.iter().find(|(sign, _)| text.starts_with(sign))?;
-        return Some(Sign { length: sign.len(), direction, is_lost: false, is_dotted: sign.contains("--") });
+        let (sign, direction) = *MERMAID_ARROWS.iter().find(|(sign, _)| text.starts_with(sign))?;
+        return Some(ArrowToken { length: sign.len(), direction, is_lost: false, is_dotted: sign.contains("--") });
     }
     let mut rest = text;
     let mut take = |signs: &[&str]| {
@@ -202,12 +205,12 @@ fn sign(text: &str, is_apart: bool, dialect: Dialect) -> Option<Sign> {
     let heads = |first: &'static str| if first == "<" { ["<<", "<"] } else { [">>", ">"] };
     let halves = ["//", "/", "\\\\", "\\"];
     // A cross or a ring stands apart from the name.
-    let is_marked = is_apart && text.starts_with(['x', 'o']) && text[1..].starts_with(['<', '-', '/', '\\']);
-    let is_crossed = is_marked && take(&["x"]);
-    let _ring = is_marked && take(&["o"]);
+    let has_decoration = follows_blank && text.starts_with(['x', 'o']) && text[1..].starts_with(['<', '-', '/', '\\']);
+    let is_crossed = has_decoration && take(&["x"]);
+    let _ring = has_decoration && take(&["o"]);
     let to_left = take(&heads("<")) || take(&halves);
-    let lines = |rest: &str| rest.len() - rest.trim_start_matches('-').len();
-    let mut count = lines(rest);
+    let count_dashes = |rest: &str| rest.len() - rest.trim_start_matches('-').len();
+    let mut count = count_dashes(rest);
     rest = &rest[count..];
     if count == 0 {
         return None;
@@ -220,7 +223,7 @@ fn sign(text: &str, is_apart: bool, dialect: Dialect) -> Option<Sign> {
     } else if let Some(colour) = rest.strip_prefix('#').filter(|_| dialect == Dialect::Web) {
         rest = colour.trim_start_matches(|letter: char| letter.is_ascii_alphanumeric() || letter == ';');
     }
-    let more = lines(rest);
+    let more = count_dashes(rest);
     (count, rest) = (count + more, &rest[more..]);
     let mut take = |signs: &[&str]| {
         let found = signs.iter().find_map(|sign| rest.strip_prefix(sign));
@@ -228,9 +231,10 @@ fn sign(text: &str, is_apart: bool, dialect: Dialect) -> Option<Sign> {
         found.is_some()
     };
     let to_right = take(&heads(">")) || take(&halves);
-    let is_marked = rest.starts_with(['x', 'o']) && rest[1..].chars().next().is_none_or(|next| " \t]".contains(next));
-    let is_lost = is_marked && rest.starts_with('x');
-    rest = &rest[usize::from(is_marked)..];
+    let has_decoration =
+        rest.starts_with(['x', 'o']) && rest[1..].chars().next().is_none_or(|next| " \t]".contains(next));
+    let is_lost = has_decoration && rest.starts_with('x');
+    rest = &rest[usize::from(has_decoration)..];
     let direction = match (to_left, to_right) {
         (true, true) => Direction::Both,
         (true, false) => Direction::Left,
@@ -240,15 +244,15 @@ fn sign(text: &str, is_apart: bool, dialect: Dialect) -> Option<Sign> {
         (false, false) => return None,
     };
     let length = text.len() - rest.len();
-    Some(Sign { length, direction, is_lost: is_lost || is_crossed, is_dotted: count > 1 })
+    Some(ArrowToken { length, direction, is_lost: is_lost || is_crossed, is_dotted: count > 1 })
 }
 
 /// An arrow whose only head is a cross, as in `A-xB`. Names may look like it, so that every other arrow is looked for first.
-fn cross(text: &str, dialect: Dialect) -> Option<Sign> {
+fn parse_cross_token(text: &str, dialect: Dialect) -> Option<ArrowToken> {
     let signs = ["--x", "-x"].iter().filter(|_| dialect != Dialect::PlantUml);
     let length = signs.map(|sign| sign.len()).find(|length| {
         text.get(..*length)
             .is_some_and(|begin| begin.starts_with('-') && begin.trim_start_matches('-').eq_ignore_ascii_case("x"))
     })?;
-    Some(Sign { length, direction: Direction::Right, is_lost: true, is_dotted: length > 2 })
+    Some(ArrowToken { length, direction: Direction::Right, is_lost: true, is_dotted: length > 2 })
 }

@@ -1,6 +1,6 @@
 //! Sequence diagrams in a text: a diagram alone, several one after the other, or those in the fences of Markdown.
 
-use super::statements::{after, script};
+use super::statements::{parse_script, strip_keyword};
 use super::{Dialect, arrow};
 
 /// Diagram in a text.
@@ -11,11 +11,11 @@ pub struct FoundDiagram<'a> {
     /// Number of its first line.
     pub line: u32,
     /// What it is, if it is no sequence diagram.
-    pub other: Option<&'static str>,
+    pub other_kind: Option<&'static str>,
 }
 
 /// Languages by the word behind a fence.
-const FENCES: [(&str, Dialect); 11] = [
+const FENCE_LANGUAGES: [(&str, Dialect); 11] = [
     ("mermaid", Dialect::Mermaid),
     ("plantuml", Dialect::PlantUml),
     ("puml", Dialect::PlantUml),
@@ -30,7 +30,7 @@ const FENCES: [(&str, Dialect); 11] = [
 ];
 
 /// Other diagrams of Mermaid, by their first words.
-const OTHERS: [(&str, &str); 20] = [
+const OTHER_MERMAID_KINDS: [(&str, &str); 20] = [
     ("flowchart", "a flowchart"),
     ("graph", "a flowchart"),
     ("stateDiagram", "a state diagram"),
@@ -54,7 +54,7 @@ const OTHERS: [(&str, &str); 20] = [
 ];
 
 /// Words with which lines of other diagrams of PlantUML begin.
-const OF_OTHERS: [(&str, &str); 22] = [
+const OTHER_PLANTUML_KINDS: [(&str, &str); 22] = [
     ("class", "a class diagram"),
     ("abstract", "a class diagram"),
     ("interface", "a class diagram"),
@@ -80,61 +80,64 @@ const OF_OTHERS: [(&str, &str); 22] = [
 ];
 
 /// The diagrams of a text, in their order.
-pub fn diagrams(text: &str) -> Vec<FoundDiagram<'_>> {
+pub fn find_diagrams(text: &str) -> Vec<FoundDiagram<'_>> {
     let mut found = Vec::new();
-    if !["sequenceDiagram", "@startuml", "```", "~~~", ":::"].iter().any(|sign| text.contains(sign)) {
+    if !["sequenceDiagram", "@startuml", "```", "~~~", ":::"].iter().any(|delimiter| text.contains(delimiter)) {
         return found;
     }
     // Text outside fences that is not looked at yet, and the fence that is open: its sign, its word, its first line.
     let mut open: Option<(&str, String, u32, usize)> = None;
-    let mut begin = (1, 0);
+    let mut unfenced_start = (1, 0);
     let mut at = 0;
     for (number, line) in (1..).zip(text.split_inclusive('\n')) {
         let (from, to) = (at, at + line.len());
         at = to;
         let line = line.trim();
-        let sign = line.len() - line.trim_start_matches(['`', '~', ':']).len();
-        let sign =
-            line.get(..sign).filter(|sign| sign.len() >= 3 && sign.bytes().all(|byte| byte == sign.as_bytes()[0]));
-        match (&open, sign) {
-            (Some((opened, word, first, start)), Some(sign)) if sign.starts_with(*opened) && sign == line => {
-                found.extend(fenced(&text[*start..from], *first, word));
-                (open, begin) = (None, (number + 1, to));
+        let delimiter = line.len() - line.trim_start_matches(['`', '~', ':']).len();
+        let delimiter = line
+            .get(..delimiter)
+            .filter(|delimiter| delimiter.len() >= 3 && delimiter.bytes().all(|byte| byte == delimiter.as_bytes()[0]));
+        match (&open, delimiter) {
+            (Some((opened, word, first, start)), Some(delimiter))
+                if delimiter.starts_with(*opened) && delimiter == line =>
+            {
+                found.extend(fenced_diagram(&text[*start..from], *first, word));
+                (open, unfenced_start) = (None, (number + 1, to));
             }
-            (None, Some(sign)) => {
-                bare(&text[begin.1..from], begin.0, &mut found);
-                let word = line[sign.len()..].trim_start_matches([' ', '{', '.']);
+            (None, Some(delimiter)) => {
+                collect_by_header(&text[unfenced_start.1..from], unfenced_start.0, &mut found);
+                let word = line[delimiter.len()..].trim_start_matches([' ', '{', '.']);
                 let word =
                     word.split(|letter: char| !letter.is_alphanumeric() && letter != '-').next().unwrap_or_default();
-                open = Some((sign, word.to_lowercase(), number + 1, to));
+                open = Some((delimiter, word.to_lowercase(), number + 1, to));
             }
             _ => {}
         }
     }
     match open {
-        Some((_, word, first, start)) => found.extend(fenced(&text[start..], first, &word)),
-        None => bare(&text[begin.1..], begin.0, &mut found),
+        Some((_, word, first, start)) => found.extend(fenced_diagram(&text[start..], first, &word)),
+        None => collect_by_header(&text[unfenced_start.1..], unfenced_start.0, &mut found),
     }
     found
 }
 
 /// Diagram between fences.
-fn fenced<'a>(text: &'a str, line: u32, word: &str) -> Option<FoundDiagram<'a>> {
+fn fenced_diagram<'a>(text: &'a str, line: u32, word: &str) -> Option<FoundDiagram<'a>> {
     let mut inside = Vec::new();
-    bare(text, line, &mut inside);
+    collect_by_header(text, line, &mut inside);
     if let Some(first) = inside.into_iter().next() {
         return Some(FoundDiagram { text, line, ..first });
     }
-    let dialect = FENCES.iter().find(|(name, _)| *name == word)?.1;
+    let dialect = FENCE_LANGUAGES.iter().find(|(name, _)| *name == word)?.1;
     let other = match dialect {
-        Dialect::Mermaid => Some(first_word(text).and_then(other_of_mermaid).unwrap_or("another diagram")),
-        _ => other_of_plantuml(text, line, dialect),
+        Dialect::Mermaid => Some(first_word(text).and_then(other_mermaid_kind).unwrap_or("another diagram")),
+        _ => other_plantuml_kind(text, line, dialect),
     };
-    Some(FoundDiagram { dialect, text, line, other })
+    Some(FoundDiagram { dialect, text, line, other_kind: other })
 }
 
 /// Diagrams that say themselves what they are.
-fn bare<'a>(text: &'a str, line: u32, found: &mut Vec<FoundDiagram<'a>>) {
+fn collect_by_header<'a>(text: &'a str, line: u32, found: &mut Vec<FoundDiagram<'a>>) {
     if !text.contains("sequenceDiagram") && !text.contains("@startuml") {
         return;
     }
@@ -142,8 +145,8 @@ fn bare<'a>(text: &'a str, line: u32, found: &mut Vec<FoundDiagram<'a>>) {
     let mut open: Option<Dialect> = None;
     let mut close = |dialect, (line, from): (u32, usize), to: usize| {
         let text = &text[from..to];
-        let other = if dialect == Dialect::PlantUml { other_of_plantuml(text, line, dialect) } else { None };
-        found.push(FoundDiagram { dialect, text, line, other });
+        let other = if dialect == Dialect::PlantUml { other_plantuml_kind(text, line, dialect) } else { None };
+        found.push(FoundDiagram { dialect, text, line, other_kind: other });
     };
     for (number, line) in (line..).zip(text.split_inclusive('\n')) {
         let (from, to) = (at, at + line.len());
@@ -191,12 +194,12 @@ fn first_word(text: &str) -> Option<&str> {
     line.and_then(|line| line.split_whitespace().next())
 }
 
-fn other_of_mermaid(word: &str) -> Option<&'static str> {
-    OTHERS.iter().find(|(begin, _)| word.starts_with(begin)).map(|(_, name)| *name)
+fn other_mermaid_kind(word: &str) -> Option<&'static str> {
+    OTHER_MERMAID_KINDS.iter().find(|(begin, _)| word.starts_with(begin)).map(|(_, name)| *name)
 }
 
 /// What a text is whose first line has the name of another diagram of Mermaid, or of Graphviz.
-pub fn other_diagram(text: &str) -> Option<&'static str> {
+pub fn other_diagram_kind(text: &str) -> Option<&'static str> {
     let word = first_word(text)?;
     let first = text.lines().map(str::trim).find(|line| line.starts_with(word))?;
     let rest = first[word.len()..].trim();
@@ -204,20 +207,21 @@ pub fn other_diagram(text: &str) -> Option<&'static str> {
         return Some("a graph of Graphviz");
     }
     // Names of lanes may be the same words.
-    let is_alone =
-        rest.is_empty() || ["TD", "TB", "BT", "LR", "RL"].iter().any(|way| rest.trim_end_matches(';') == *way);
-    let name = other_of_mermaid(word.trim_end_matches(';'))?;
-    let known =
-        OTHERS.iter().any(|(begin, _)| after(word, begin).is_some_and(|rest| rest.is_empty() || rest.starts_with('-')));
+    let is_alone = rest.is_empty()
+        || ["TD", "TB", "BT", "LR", "RL"].iter().any(|direction| rest.trim_end_matches(';') == *direction);
+    let name = other_mermaid_kind(word.trim_end_matches(';'))?;
+    let known = OTHER_MERMAID_KINDS
+        .iter()
+        .any(|(begin, _)| strip_keyword(word, begin).is_some_and(|rest| rest.is_empty() || rest.starts_with('-')));
     (known && (is_alone || !rest.starts_with([':', '-', '('])) && !rest.contains("->")).then_some(name)
 }
 
 /// What a diagram of PlantUML is that is no sequence diagram.
-fn other_of_plantuml(text: &str, line: u32, dialect: Dialect) -> Option<&'static str> {
+fn other_plantuml_kind(text: &str, line: u32, dialect: Dialect) -> Option<&'static str> {
     if dialect != Dialect::PlantUml {
         return None;
     }
-    script(text, line, dialect).statements.iter().take(1_000).find_map(|statement| {
+    parse_script(text, line, dialect).statements.iter().take(1_000).find_map(|statement| {
         let text = statement.text.as_str();
         let word = text.split(|letter: char| !letter.is_alphanumeric()).next().unwrap_or_default();
         let rest = &text[word.len()..];
@@ -232,8 +236,8 @@ fn other_of_plantuml(text: &str, line: u32, dialect: Dialect) -> Option<&'static
             () if text.starts_with('(') => Some("a use case diagram"),
             () if text.starts_with(':') => Some("an activity diagram"),
             () if rest.starts_with(char::is_whitespace) || rest.is_empty() || rest.starts_with('(') => {
-                let known = OF_OTHERS.iter().find(|(begin, _)| *begin == word)?;
-                (!arrow::begins(rest, dialect)).then_some(known.1)
+                let known = OTHER_PLANTUML_KINDS.iter().find(|(begin, _)| *begin == word)?;
+                (!arrow::starts_with_arrow(rest, dialect)).then_some(known.1)
             }
             () => None,
         }

@@ -7,15 +7,15 @@ use super::words::plain_text;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Lane {
     /// Name by which arrows call it.
-    pub short: String,
+    pub alias: String,
     /// Name that is shown.
-    pub long: String,
+    pub display_name: String,
     /// Its place from left to right, if that is said.
     pub order: Option<i32>,
 }
 
 /// Lane of a declaration without its first word: `A as Alice`, `"Alice" as A #red`, `Alice <<server>> order 20`.
-pub fn lane(text: &str, dialect: Dialect) -> Lane {
+pub fn parse_lane(text: &str, dialect: Dialect) -> Lane {
     let mut text = text.trim().to_owned();
     let mut alias = None;
     if let Some((before, after)) = text.split_once("@{") {
@@ -28,18 +28,22 @@ pub fn lane(text: &str, dialect: Dialect) -> Lane {
         (text, order) = without_styles(&text);
     }
     let name = |name: &str| plain_text(unquoted(name));
-    let Some((first, second)) = named_twice(&text) else {
+    let Some((first, second)) = split_alias(&text) else {
         let short = name(&text);
-        return Lane { long: alias.map_or_else(|| short.clone(), |alias| plain_text(&alias)), short, order };
+        return Lane {
+            display_name: alias.map_or_else(|| short.clone(), |alias| plain_text(&alias)),
+            alias: short,
+            order,
+        };
     };
     // Mermaid has the short name first. In PlantUML it is the one without quotes, or else the second.
     let is_short_first = dialect == Dialect::Mermaid || (second.starts_with('"') && !first.starts_with('"'));
     let (short, long) = if is_short_first { (first, second) } else { (second, first) };
-    Lane { short: name(short), long: name(long), order }
+    Lane { alias: name(short), display_name: name(long), order }
 }
 
 /// Both names in `A as B`.
-pub fn named_twice(text: &str) -> Option<(&str, &str)> {
+pub fn split_alias(text: &str) -> Option<(&str, &str)> {
     let mut at = 0;
     let is_quoted = |at: usize| text[..at].matches('"').count() % 2 == 1;
     while let Some(found) = text[at..].find("as").map(|found| at + found) {
@@ -86,9 +90,9 @@ fn without_styles(text: &str) -> (String, Option<i32>) {
         let was_quoted = is_quoted;
         is_quoted ^= word.matches('"').count() % 2 == 1;
         if std::mem::take(&mut is_order)
-            && let Ok(place) = word.parse()
+            && let Ok(position) = word.parse()
         {
-            order = Some(place);
+            order = Some(position);
             kept.pop();
         } else if was_quoted || !word.starts_with('#') {
             is_order = word == "order" && !kept.is_empty();

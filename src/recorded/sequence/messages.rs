@@ -8,7 +8,7 @@ use crate::model::ProcessId;
 use crate::recorded::run::{RecordedEvent, RecordedMessage};
 
 /// Message that waits for those that leave at the same height.
-pub struct Waiting {
+pub struct PendingMessage {
     pub arrow: Arrow,
     pub from: Option<ProcessId>,
     pub to: Option<ProcessId>,
@@ -19,21 +19,21 @@ pub struct Waiting {
 pub type Call = (Option<ProcessId>, Option<ProcessId>);
 
 impl Reader {
-    pub fn event(&mut self, process: ProcessId, words: &str, line: u32) -> u32 {
-        self.builder.event(RecordedEvent { process, words: words.into(), line, ..RecordedEvent::default() })
+    pub fn add_event(&mut self, process: ProcessId, words: &str, line: u32) -> u32 {
+        self.builder.add_event(RecordedEvent { process, words: words.into(), line, ..RecordedEvent::default() })
     }
 
     /// Reads an arrow. Returns whether there is one.
-    pub fn arrow(&mut self, line: &str) -> bool {
+    pub fn read_arrow(&mut self, line: &str) -> bool {
         let Some(arrow) = arrow::read(line, self.dialect) else { return false };
         if !arrow.is_parallel {
             self.flush_arrows();
         }
-        let left = self.end(&arrow.left);
+        let left = self.resolve_end(&arrow.left);
         // One message to several lanes.
-        let several =
+        let right_names =
             if self.dialect == Dialect::PlantUml { arrow.right.split(" & ").collect() } else { vec![&*arrow.right] };
-        let right: Vec<Option<ProcessId>> = several.into_iter().map(|name| self.end(name)).collect();
+        let right: Vec<Option<ProcessId>> = right_names.into_iter().map(|name| self.resolve_end(name)).collect();
         if left.is_none() && right.iter().all(Option::is_none) {
             return false;
         }
@@ -44,36 +44,38 @@ impl Reader {
             // The cross at a lane that ends is no loss.
             let name = to.map(|to| self.builder.run.processes[to.index()].name.as_str());
             arrow.is_lost &= destroyed_lane.is_none() || name != destroyed_lane.as_deref();
-            self.last = Some((from, to));
-            if arrow.begins_call || (self.calls_always && !arrow.is_dotted) {
-                self.calls.push((from, to));
+            self.last_message = Some((from, to));
+            if arrow.begins_call || (self.auto_activate && !arrow.is_dotted) {
+                self.open_calls.push((from, to));
             }
-            if arrow.ends_call || (self.calls_always && arrow.is_dotted) {
-                self.calls.pop();
+            if arrow.ends_call || (self.auto_activate && arrow.is_dotted) {
+                self.open_calls.pop();
             }
             let line = self.line;
             if arrow.direction == Direction::Both {
-                self.waiting.push(Waiting { arrow: arrow.clone(), from, to, line });
-                self.waiting.push(Waiting { arrow, from: to, to: from, line });
+                self.pending.push(PendingMessage { arrow: arrow.clone(), from, to, line });
+                self.pending.push(PendingMessage { arrow, from: to, to: from, line });
             } else {
-                self.waiting.push(Waiting { arrow, from, to, line });
+                self.pending.push(PendingMessage { arrow, from, to, line });
             }
         }
         true
     }
 
     /// Answers the last call that is open, or else the last message.
-    pub fn answer(&mut self, text: &str) {
+    pub fn read_return(&mut self, text: &str) {
         self.flush_arrows();
-        let Some((from, to)) = self.calls.pop().or(self.last) else { return self.unread_lines.push(self.line) };
+        let Some((from, to)) = self.open_calls.pop().or(self.last_message) else {
+            return self.unread_lines.push(self.line);
+        };
         let arrow = Arrow { text: text.to_owned(), ..Arrow::default() };
-        self.waiting.push(Waiting { arrow, from: to, to: from, line: self.line });
+        self.pending.push(PendingMessage { arrow, from: to, to: from, line: self.line });
         self.flush_arrows();
     }
 
     /// Makes events and messages of the arrows that leave at one height. Each arrives as much later as it takes.
     pub fn flush_arrows(&mut self) {
-        let waiting = std::mem::take(&mut self.waiting);
+        let waiting = std::mem::take(&mut self.pending);
         let mut ends: Vec<(u32, usize, bool)> = Vec::new();
         for (number, message) in waiting.iter().enumerate() {
             ends.push((0, number, false));
@@ -82,18 +84,18 @@ impl Reader {
         ends.sort_unstable();
         let mut events: Vec<[Option<u32>; 2]> = vec![[None; 2]; waiting.len()];
         for (_, number, is_receipt) in ends {
-            let Waiting { arrow, from, to, line } = &waiting[number];
+            let PendingMessage { arrow, from, to, line } = &waiting[number];
             let process = if is_receipt { to.filter(|_| !arrow.is_lost) } else { *from };
             // A message to oneself is an event, whose words it has.
-            let is_own = from == to;
-            if let Some(process) = process.filter(|_| !(is_own && is_receipt)) {
-                let words = if is_own { plain_text(&arrow.text) } else { String::new() };
-                events[number][usize::from(is_receipt)] = Some(self.event(process, &words, *line));
+            let is_to_self = from == to;
+            if let Some(process) = process.filter(|_| !(is_to_self && is_receipt)) {
+                let description = if is_to_self { plain_text(&arrow.text) } else { String::new() };
+                events[number][usize::from(is_receipt)] = Some(self.add_event(process, &description, *line));
             }
         }
-        for (Waiting { arrow, from, to, line }, [sent, received]) in waiting.into_iter().zip(events) {
+        for (PendingMessage { arrow, from, to, line }, [sent, received]) in waiting.into_iter().zip(events) {
             if from != to {
-                self.builder.message(RecordedMessage {
+                self.builder.add_message(RecordedMessage {
                     text: plain_text(&arrow.text).into(),
                     sent,
                     from,

@@ -15,9 +15,9 @@ use super::arrange::RecordedError;
 use super::code;
 use super::run::{RecordedRun, Remark};
 use super::text::read_text;
-pub use found::{diagrams, other_diagram};
+pub use found::{find_diagrams, other_diagram_kind};
 use reader::Reader;
-use statements::script;
+use statements::parse_script;
 
 /// Language in which a diagram can be written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -36,16 +36,16 @@ pub enum Dialect {
 }
 
 /// Reads the first sequence diagram of a text. A remark names the others.
-pub fn read_diagrams(text: &str) -> Result<RecordedRun, RecordedError> {
-    let found = diagrams(text);
-    let Some(first) = found.iter().find(|diagram| diagram.other.is_none()) else {
-        let what = found.iter().find_map(|diagram| diagram.other).unwrap_or("none");
+pub fn read_first_diagram(text: &str) -> Result<RecordedRun, RecordedError> {
+    let found = find_diagrams(text);
+    let Some(first) = found.iter().find(|diagram| diagram.other_kind.is_none()) else {
+        let what = found.iter().find_map(|diagram| diagram.other_kind).unwrap_or("none");
         return Err(RecordedError::Form(format!(
             "of such diagrams only sequence diagrams can be read, and this is {what}"
         )));
     };
     let mut run = read_sequence(first.text, first.line, first.dialect)?;
-    let others = found.iter().filter(|other| other.other.is_none() && other.line != first.line);
+    let others = found.iter().filter(|other| other.other_kind.is_none() && other.line != first.line);
     let others: Vec<String> = others.map(|other| other.line.to_string()).collect();
     if !others.is_empty() {
         let (lines, one) = if others.len() == 1 { ("line", "it") } else { ("lines", "one of them") };
@@ -62,29 +62,29 @@ pub fn read_diagrams(text: &str) -> Result<RecordedRun, RecordedError> {
 }
 
 /// Reads a diagram whose first line has this number.
-pub fn read_sequence(text: &str, first: u32, dialect: Dialect) -> Result<RecordedRun, RecordedError> {
-    if let Some(own) = code::unpacked(text) {
-        return read_text(&own);
+pub fn read_sequence(text: &str, first_line: u32, dialect: Dialect) -> Result<RecordedRun, RecordedError> {
+    if let Some(source) = code::extract_source(text) {
+        return read_text(&source);
     }
-    let script = script(text, first, dialect);
-    let read = Reader::read(&script, dialect, &[]);
+    let script = parse_script(text, first_line, dialect);
+    let reader = Reader::read(&script, dialect, &[]);
     let mut lanes: Vec<(i32, String)> = Vec::new();
-    for process in &read.builder.run.processes {
-        lanes.push((read.orders.get(&process.name).copied().unwrap_or(0), process.name.clone()));
+    for process in &reader.builder.run.processes {
+        lanes.push((reader.lane_orders.get(&process.name).copied().unwrap_or(0), process.name.clone()));
     }
     // Lanes may say their places only after others have come.
-    let read = if read.orders.is_empty() {
-        read
+    let reader = if reader.lane_orders.is_empty() {
+        reader
     } else {
         lanes.sort_by_key(|(order, _)| *order);
         Reader::read(&script, dialect, &lanes.into_iter().map(|(_, name)| name).collect::<Vec<_>>())
     };
-    read.finished()
+    reader.finish()
 }
 
 /// Number of lines that are no part of a diagram of this language; `None` if these are more than a quarter, or no message is in it.
 pub fn count_unread_lines(text: &str, dialect: Dialect) -> Option<usize> {
-    let read = Reader::read(&script(text, 1, dialect), dialect, &[]);
-    (!read.builder.run.messages.is_empty() && 4 * read.unread_lines.len() <= read.count)
-        .then_some(read.unread_lines.len())
+    let reader = Reader::read(&parse_script(text, 1, dialect), dialect, &[]);
+    (!reader.builder.run.messages.is_empty() && 4 * reader.unread_lines.len() <= reader.statement_count)
+        .then_some(reader.unread_lines.len())
 }

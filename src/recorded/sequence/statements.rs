@@ -17,34 +17,34 @@ pub struct Script {
 }
 
 /// Statements of a text whose first line has this number.
-pub fn script(text: &str, first: u32, dialect: Dialect) -> Script {
-    let lines = (first..).zip(text.lines().map(str::trim));
+pub fn parse_script(text: &str, first_line: u32, dialect: Dialect) -> Script {
+    let lines = (first_line..).zip(text.lines().map(str::trim));
     match dialect {
-        Dialect::Mermaid => mermaid(lines),
-        Dialect::PlantUml | Dialect::Web => plain(text, first, dialect),
+        Dialect::Mermaid => parse_mermaid(lines),
+        Dialect::PlantUml | Dialect::Web => parse_plantuml(text, first_line, dialect),
     }
 }
 
 /// Rest of a line that begins with this word, whatever its case.
-pub fn after<'a>(line: &'a str, word: &str) -> Option<&'a str> {
+pub fn strip_keyword<'a>(line: &'a str, word: &str) -> Option<&'a str> {
     let begin = line.get(..word.len()).filter(|begin| begin.eq_ignore_ascii_case(word));
     begin.map(|_| &line[word.len()..])
 }
 
-fn mermaid<'a>(lines: impl Iterator<Item = (u32, &'a str)>) -> Script {
+fn parse_mermaid<'a>(lines: impl Iterator<Item = (u32, &'a str)>) -> Script {
     let mut script = Script::default();
     let (mut in_front_matter, mut is_begun) = (false, false);
     // Sign that ends what was begun on an earlier line and means no message.
-    let mut ending: Option<&str> = None;
+    let mut skip_until: Option<&str> = None;
     // Statement with a configuration that goes on.
     let mut open: Option<Statement> = None;
     for (line, mut text) in lines {
-        if let Some(end) = ending {
-            ending = ending.filter(|_| !text.contains(end));
+        if let Some(end) = skip_until {
+            skip_until = skip_until.filter(|_| !text.contains(end));
             continue;
         }
         if text.starts_with("%%{") {
-            ending = Some("}%%").filter(|end| !text.contains(end));
+            skip_until = Some("}%%").filter(|end| !text.contains(end));
             continue;
         }
         if text.is_empty() || text.starts_with("%%") {
@@ -72,15 +72,15 @@ fn mermaid<'a>(lines: impl Iterator<Item = (u32, &'a str)>) -> Script {
             }
             continue;
         }
-        if after(text, "accDescr").is_some_and(|rest| rest.trim_start().starts_with('{')) {
-            ending = Some("}").filter(|end| !text.contains(end));
+        if strip_keyword(text, "accDescr").is_some_and(|rest| rest.trim_start().starts_with('{')) {
+            skip_until = Some("}").filter(|end| !text.contains(end));
             continue;
         }
         if text.split_once("@{").is_some_and(|(_, rest)| !rest.contains('}')) {
             open = Some(Statement { line, text: text.to_owned() });
             continue;
         }
-        let parts = parts(text).into_iter().map(str::trim).filter(|part| !part.is_empty());
+        let parts = split_statements(text).into_iter().map(str::trim).filter(|part| !part.is_empty());
         script.statements.extend(parts.map(|part| Statement { line, text: part.to_owned() }));
     }
     script.statements.extend(open);
@@ -88,7 +88,7 @@ fn mermaid<'a>(lines: impl Iterator<Item = (u32, &'a str)>) -> Script {
 }
 
 /// Parts of a line of Mermaid: `;` ends a statement and `#` begins a comment, unless they belong to a sign such as `#9829;`.
-fn parts(line: &str) -> Vec<&str> {
+fn split_statements(line: &str) -> Vec<&str> {
     let (mut parts, mut from, mut at) = (Vec::new(), 0, 0);
     while let Some(found) = line[at..].find(['#', ';']).map(|found| at + found) {
         if line[found..].starts_with(';') {
@@ -109,7 +109,7 @@ fn parts(line: &str) -> Vec<&str> {
 }
 
 /// Things of several lines that mean no message, by their beginnings and their ends.
-const BLOCKS: [(&str, &str); 6] = [
+const SKIPPED_BLOCKS: [(&str, &str); 6] = [
     ("<style>", "</style>"),
     ("!procedure", "!endprocedure"),
     ("!unquoted procedure", "!endprocedure"),
@@ -119,15 +119,15 @@ const BLOCKS: [(&str, &str); 6] = [
 ];
 
 /// Statements of PlantUML, and of the languages like it that sites for sequence diagrams have.
-fn plain(text: &str, first: u32, dialect: Dialect) -> Script {
+fn parse_plantuml(text: &str, first_line: u32, dialect: Dialect) -> Script {
     let mut script = Script::default();
     let text = without_comments(text);
-    let mut ending: Option<&str> = None;
-    let is_whole = text.lines().any(|line| line.trim().starts_with("@startuml"));
-    let mut is_begun = !is_whole;
-    for (line, text) in (first..).zip(text.lines().map(str::trim)) {
-        if let Some(end) = ending {
-            ending = ending.filter(|_| !text.starts_with(end));
+    let mut skip_until: Option<&str> = None;
+    let has_header = text.lines().any(|line| line.trim().starts_with("@startuml"));
+    let mut is_begun = !has_header;
+    for (line, text) in (first_line..).zip(text.lines().map(str::trim)) {
+        if let Some(end) = skip_until {
+            skip_until = skip_until.filter(|_| !text.starts_with(end));
             continue;
         }
         if text.starts_with("@startuml") {
@@ -142,18 +142,18 @@ fn plain(text: &str, first: u32, dialect: Dialect) -> Script {
         if !is_begun || text.is_empty() || is_comment {
             continue;
         }
-        if let Some((begin, end)) = BLOCKS.iter().find(|(begin, _)| after(text, begin).is_some()) {
+        if let Some((begin, end)) = SKIPPED_BLOCKS.iter().find(|(begin, _)| strip_keyword(text, begin).is_some()) {
             // A picture of one line has its end there.
-            ending = Some(*end).filter(|end| !text[begin.len()..].contains(end));
+            skip_until = Some(*end).filter(|end| !text[begin.len()..].contains(end));
             continue;
         }
         // The lines that follow say how a lane looks, or set several colours.
-        let opens = |word: &str, sign: char| after(text, word).is_some() && text.ends_with(sign);
+        let opens = |word: &str, sign: char| strip_keyword(text, word).is_some() && text.ends_with(sign);
         let declares = ["participant", "actor", "boundary", "control", "entity", "database", "collections", "queue"];
         if declares.iter().any(|word| opens(word, '[')) {
-            ending = Some("]");
+            skip_until = Some("]");
         } else if opens("skinparam", '{') {
-            ending = Some("}");
+            skip_until = Some("}");
             continue;
         }
         let text = text.trim_end_matches('[').trim_end();

@@ -3,7 +3,7 @@
 use crate::recorded::source::one_line;
 
 /// Signs that have a name in HTML and that diagrams use.
-const NAMED: [(&str, char); 18] = [
+const HTML_ENTITIES: [(&str, char); 18] = [
     ("quot", '"'),
     ("amp", '&'),
     ("apos", '\''),
@@ -36,7 +36,7 @@ pub fn plain_text(text: &str) -> String {
     while let Some(at) = rest.find(['<', '#', '&']) {
         out.push_str(&rest[..at]);
         rest = &rest[at..];
-        if let Some((letter, length)) = sign(rest).or_else(|| element(rest)) {
+        if let Some((letter, length)) = parse_entity(rest).or_else(|| parse_tag(rest)) {
             out.extend(letter);
             rest = &rest[length..];
         } else {
@@ -50,7 +50,7 @@ pub fn plain_text(text: &str) -> String {
 }
 
 /// Element such as `<br/>` or `<color:red>`: what stands for it, and its length.
-fn element(text: &str) -> Option<(Option<char>, usize)> {
+fn parse_tag(text: &str) -> Option<(Option<char>, usize)> {
     let inside = text.strip_prefix('<')?;
     let end = inside.find(['>', '<']).filter(|end| inside[*end..].starts_with('>'))?;
     let name =
@@ -64,7 +64,7 @@ fn element(text: &str) -> Option<(Option<char>, usize)> {
 }
 
 /// Sign by its number or its name: `#9829;`, `&#9829;`, `&infin;`, `<U+221E>`.
-fn sign(text: &str) -> Option<(Option<char>, usize)> {
+fn parse_entity(text: &str) -> Option<(Option<char>, usize)> {
     if let Some(code) = text.strip_prefix("<U+").or_else(|| text.strip_prefix("<u+")) {
         let end = code.find('>')?;
         return Some((char::from_u32(u32::from_str_radix(&code[..end], 16).ok()?), end + 4));
@@ -73,7 +73,7 @@ fn sign(text: &str) -> Option<(Option<char>, usize)> {
     let begin = text.len() - name.len();
     let end = name.find(';').filter(|end| (1..=2).contains(&begin) && (1..10).contains(end))?;
     let name = &name[..end];
-    let by_name = || NAMED.iter().find(|(known, _)| *known == name).map(|(_, letter)| *letter);
+    let by_name = || HTML_ENTITIES.iter().find(|(known, _)| *known == name).map(|(_, letter)| *letter);
     let letter = name.parse().ok().and_then(char::from_u32).or_else(by_name)?;
     Some((Some(letter), begin + end + 1))
 }

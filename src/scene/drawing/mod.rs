@@ -18,7 +18,7 @@ pub use sheet::DrawingSheet;
 use serde::{Deserialize, Serialize};
 
 use crate::model::{Map, ProcessId};
-use crate::recorded::{ClockRule, Mark, RecordedRun};
+use crate::recorded::{ClockRule, RecordedRun, StampGrade};
 use crate::scene::draw::display_list::DisplayList;
 use crate::scene::draw::text::TextMeasure;
 
@@ -57,7 +57,7 @@ pub struct DrawingOptions {
     pub stamps: Option<ClockRule>,
     pub blanks: Blanks,
     /// What a person has written into blanks, with its mark.
-    pub answers: Map<u32, (String, Option<Mark>)>,
+    pub answers: Map<u32, (String, Option<StampGrade>)>,
     /// Whether events without names have letters, so that questions can name them.
     pub letters: bool,
     /// Whether cuts are drawn, and whether it is said which are consistent.

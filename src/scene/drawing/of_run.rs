@@ -40,7 +40,7 @@ pub fn record_without(
     let count = recording.plan().processes;
     let start = recording.world_at(from);
     for process in ProcessId::all(count) {
-        builder.process(&process.to_string());
+        builder.intern_process(&process.to_string());
         let role = start.role(process).map_or("", |role| role.name);
         builder.run.processes[process.index()].role = role.to_owned();
     }
@@ -56,8 +56,11 @@ pub fn record_without(
         }
         if drawn.has(event, row) {
             let words = words(recording, event, row);
-            let number =
-                builder.event(RecordedEvent { process: row.process, words: words.into(), ..RecordedEvent::default() });
+            let number = builder.add_event(RecordedEvent {
+                process: row.process,
+                words: words.into(),
+                ..RecordedEvent::default()
+            });
             events.insert(event, number);
             lanes[row.process.index()] += 1;
         }
@@ -72,7 +75,7 @@ pub fn record_without(
             let arrived = matches!(row.fate, DeliveryStatus::Delivered | DeliveryStatus::Ignored);
             let received = events.get(&row.ended).copied().filter(|_| arrived).into_iter().collect();
             let lost = !arrived && row.fate != DeliveryStatus::InFlight;
-            builder.message(RecordedMessage {
+            builder.add_message(RecordedMessage {
                 text: sentence::titled(recording, row).into(),
                 sent: Some(*number),
                 from: Some(row.id.from),
@@ -88,10 +91,16 @@ pub fn record_without(
         if let Some(row) = row.filter(|row| !events.contains_key(&row.sent) && !drawn.leaves_out(row)) {
             let text = sentence::titled(recording, row).into();
             let (from, to) = (Some(row.id.from), Some(row.id.to));
-            builder.message(RecordedMessage { text, from, to, received: vec![*number], ..RecordedMessage::default() });
+            builder.add_message(RecordedMessage {
+                text,
+                from,
+                to,
+                received: vec![*number],
+                ..RecordedMessage::default()
+            });
         }
     }
-    builder.arranged(false)
+    builder.build(false)
 }
 
 /// Events that a drawing has.

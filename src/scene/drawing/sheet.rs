@@ -43,7 +43,7 @@ impl DrawingSheet {
         let blanks = if self.is_solution { Blanks::None } else { self.blanks };
         let written = |rule: ClockRule| {
             let stamps = rule.stamps(run);
-            let written = stamps.iter().map(|stamp| rule.written(stamp, run.processes.len()));
+            let written = stamps.iter().map(|stamp| rule.format_stamp(stamp, run.processes.len()));
             let blank = |event: u32, written: String| match blanks.has(run, event) {
                 true => " ".repeat(written.len()),
                 false => written,

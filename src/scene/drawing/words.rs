@@ -3,7 +3,7 @@
 use super::DrawingOptions;
 use super::layout::{DrawingLayout, STAMP, WORD};
 use super::marks::EVENT;
-use crate::recorded::{Mark, Numbers, RecordedRun};
+use crate::recorded::{RecordedRun, StampEntries, StampGrade};
 use crate::scene::draw::display_list::{DisplayList, Fill, HitShape, HitTarget, Stroke, Text};
 use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::text::{Font, FontWeight, LabelPlacer, TextMeasure, fit};
@@ -132,10 +132,10 @@ impl<'a> Words<'a> {
         run: &RecordedRun,
         options: &DrawingOptions,
         event: u32,
-        stamp: &Numbers,
+        stamp: &StampEntries,
     ) {
         let Some(rule) = options.stamps else { return };
-        let (at, right) = (self.layout.event(run, event), rule.written(stamp, run.processes.len()));
+        let (at, right) = (self.layout.event(run, event), rule.format_stamp(stamp, run.processes.len()));
         if !options.blanks.has(run, event) {
             self.beside(list, &right, at, STAMP, Tone::Ink0);
             return;
@@ -146,9 +146,9 @@ impl<'a> Words<'a> {
         let Some(area) = self.free(at, widest, 22.0) else { return };
         let (tone, sign) = match answer.and_then(|(_, mark)| mark.as_ref()) {
             None => (Tone::Ink2, None),
-            Some(Mark::Right) => (Tone::Hue(Hue::Green), Some("✓")),
-            Some(Mark::Follows(_)) => (Tone::Hue(Hue::Green), Some("✓ →")),
-            Some(Mark::Wrong(_) | Mark::Unread(_)) => (Tone::Hue(Hue::Red), Some("✗")),
+            Some(StampGrade::Right) => (Tone::Hue(Hue::Green), Some("✓")),
+            Some(StampGrade::Follows(_)) => (Tone::Hue(Hue::Green), Some("✓ →")),
+            Some(StampGrade::Wrong(_) | StampGrade::Unread(_)) => (Tone::Hue(Hue::Red), Some("✗")),
         };
         let chosen = options.chosen == Some(event);
         let fill = if chosen { Tone::Selection } else { Tone::Canvas };

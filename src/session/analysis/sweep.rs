@@ -1,6 +1,6 @@
 //! A sweep as the person sees it: how many seeds, how far it has come, what came out, and the way into one of its runs.
 
-use crate::document::{Document, USUAL_EVENTS};
+use crate::document::{DEFAULT_EVENT_LIMIT, Document};
 use crate::session::response::{Response, SessionChange};
 use crate::session::session::RECORDED_AHEAD;
 use crate::session::shown::Shown;
@@ -160,7 +160,7 @@ impl SweepPanel {
 
     fn start(&mut self, shown: &Shown) -> Response {
         let plan = (**shown.recording().plan()).clone();
-        let events = shown.run.shipped.as_ref().map_or(USUAL_EVENTS, |shipped| shipped.events);
+        let events = shown.run.shipped.as_ref().map_or(DEFAULT_EVENT_LIMIT, |shipped| shipped.events);
         let document = Document::of_plan(shown.run.entry.card.id, &shown.run.title, plan);
         let job = match SweepPlan::new(&document, events, FOREVER) {
             Ok(job) => job,

@@ -1,6 +1,6 @@
 //! Judging a challenge: after every act, as far ahead as it takes.
 
-use crate::lesson::{Standing, Task, Work};
+use crate::lesson::{Task, TaskStatus, Work};
 use crate::session::Phase;
 use crate::session::challenge::opening::OpenChallenge;
 use crate::session::message::SessionMessage;
@@ -13,7 +13,7 @@ const ENOUGH_FAILURES: usize = 3;
 impl OpenChallenge {
     /// Keeps an attempt that has failed. One that goes on from another takes its place.
     fn note_failure(&mut self) {
-        let acts = &self.attempt.acts;
+        let acts = &self.attempt.decisions;
         if let Some(earlier) = self.tries.iter_mut().find(|earlier| acts.starts_with(earlier)) {
             earlier.clone_from(acts);
         } else if !self.tries.iter().any(|other| other.starts_with(acts)) {
@@ -23,7 +23,7 @@ impl OpenChallenge {
 
     /// Number of attempts that have failed. The last one is still under way until no act is left.
     fn failures(&self, task: &Task) -> usize {
-        let is_over = self.tries.last().is_some_and(|last| task.is_spent(last.len()));
+        let is_over = self.tries.last().is_some_and(|last| task.is_out_of_actions(last.len()));
         self.tries.len() - usize::from(!is_over && !self.tries.is_empty())
     }
 }
@@ -45,7 +45,7 @@ impl Session {
         let is_other_run = message.changes_run() && !is_act;
         self.with_challenge(|session, open| {
             // What was refused, or would have happened anyway, is no act.
-            if is_other_run || is_act && session.recording().decisions() != open.attempt.acts {
+            if is_other_run || is_act && session.recording().decisions() != open.attempt.decisions {
                 open.is_shown &= !is_act;
                 session.judge_challenge(open, is_act);
             }
@@ -59,26 +59,26 @@ impl Session {
         else {
             return;
         };
-        open.attempt.acts = self.recording().decisions().to_vec();
+        open.attempt.decisions = self.recording().decisions().to_vec();
         open.link = open.attempt.to_link().unwrap_or_default();
         (open.remark, open.phase) = (None, Phase::Open);
         match task.judge(self.recording(), &open.plan, open.start) {
-            Standing::Beside(why) => open.remark = Some(why),
-            Standing::Open if plays => {
+            TaskStatus::Beside(why) => open.remark = Some(why),
+            TaskStatus::Open if plays => {
                 open.note_failure();
-                if task.is_spent(open.attempt.acts.len()) {
+                if task.is_out_of_actions(open.attempt.decisions.len()) {
                     let end = self.story_end().max(self.playback.event + 1);
                     self.play_until(end);
                 }
             }
-            Standing::Open => {}
-            Standing::Done(shown) => {
-                let last = shown.event.unwrap_or_else(|| task.last(open.start));
+            TaskStatus::Open => {}
+            TaskStatus::Done(shown) => {
+                let last = shown.event.unwrap_or_else(|| task.horizon(open.start));
                 self.recording_mut().record_to(last.saturating_add(1));
                 open.outcome = last.min(self.recording().last());
                 open.phase = Phase::Running;
                 if plays {
-                    self.note_solved(open, open.attempt.acts.clone());
+                    self.note_solved(open, open.attempt.decisions.clone());
                     self.play_until(open.outcome);
                 }
             }
@@ -103,7 +103,7 @@ impl Session {
             }
         }
         let Some(challenge) = self.workspace.challenges.list().get(open.place) else { return };
-        let is_impossible = challenge.impossible.is_some() && !open.attempt.without && open.phase == Phase::Open;
+        let is_impossible = challenge.impossible.is_some() && !open.attempt.is_rule_off && open.phase == Phase::Open;
         if is_impossible
             && !open.is_refuted
             && !self.playback.playing
@@ -122,14 +122,14 @@ impl Session {
 
     fn note_solved(&mut self, open: &OpenChallenge, acts: Vec<Decision>) {
         let learning = &mut self.workspace.learning;
-        learning.progress.note(&open.attempt.challenge, 0, Work::Acts(acts));
+        learning.progress.record_work(&open.attempt.challenge, 0, Work::Acts(acts));
         learning.noted += 1;
     }
 
     /// Does in the run what somebody has done. If it is a solution, the run stands where the challenge begins, ready to be played.
     pub(in crate::session) fn show_attempt(&mut self, acts: &[Decision]) {
         let Some(open) = self.workspace.challenges.open.clone().filter(|_| !acts.is_empty()) else { return };
-        let last = self.workspace.challenges.list()[open.place].task.last(open.start);
+        let last = self.workspace.challenges.list()[open.place].task.horizon(open.start);
         if acts.iter().any(|act| act.after < open.start || act.after > last) {
             return self.refuse("What was done in this challenge cannot be done there any more.".to_owned());
         }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use crate::document::Density;
 use crate::lesson::{
-    Attempt, Begun, CHALLENGES, Challenge, LessonError, goals_of, read_challenges, shipped_challenges,
+    Attempt, CHALLENGES_FILE_ID, Challenge, LessonError, StartedRun, goals_of, read_challenges, shipped_challenges,
 };
 use crate::session::session::{RECORDED_AHEAD, Session};
 use crate::session::shown::Shown;
@@ -99,7 +99,7 @@ impl Session {
             ChallengeMessage::List(is_listed) => {
                 self.workspace.challenges.is_listed = is_listed;
                 // Whoever asks for the list again may be connected by now.
-                self.workspace.learning.missing.remove(CHALLENGES);
+                self.workspace.learning.missing.remove(CHALLENGES_FILE_ID);
                 (self.view.panel, self.playback.playing) = (Panel::Learn, false);
             }
             ChallengeMessage::Open(place) => self.begin_challenge(usize::from(place), false),
@@ -110,7 +110,7 @@ impl Session {
                     return self.refuse("No challenge is open.".to_owned());
                 };
                 match message {
-                    ChallengeMessage::Again => self.begin_challenge(open.place, open.attempt.without),
+                    ChallengeMessage::Again => self.begin_challenge(open.place, open.attempt.is_rule_off),
                     ChallengeMessage::WithoutRule => self.begin_challenge(open.place, true),
                     ChallengeMessage::Solve => self.solve_challenge(open.place),
                     ChallengeMessage::GiveUp => self.give_up_challenge(&open),
@@ -141,8 +141,8 @@ impl Session {
         if self.workspace.challenges.list().is_empty() {
             // It is fetched like a lesson, and waited for like one.
             let learning = &mut self.workspace.learning;
-            learning.missing.remove(CHALLENGES);
-            learning.awaited = Some((CHALLENGES.to_owned(), None));
+            learning.missing.remove(CHALLENGES_FILE_ID);
+            learning.awaited = Some((CHALLENGES_FILE_ID.to_owned(), None));
             self.workspace.challenges.awaited = Some(link);
             return;
         }
@@ -153,8 +153,8 @@ impl Session {
         let all = self.workspace.challenges.list().clone();
         match all.iter().position(|challenge| challenge.id == attempt.challenge) {
             Some(place) => {
-                self.begin_challenge(place, attempt.without);
-                self.show_attempt(&attempt.acts);
+                self.begin_challenge(place, attempt.is_rule_off);
+                self.show_attempt(&attempt.decisions);
             }
             None => self.refuse("Not opened: there is no such challenge.".to_owned()),
         }
@@ -170,18 +170,18 @@ impl Session {
         let all = self.workspace.challenges.list().clone();
         let challenge = all.get(place).ok_or("there is no such challenge")?;
         let without = without && challenge.impossible.is_some();
-        let Begun { entry, plan, mut run } = challenge.setup(without).begin()?;
+        let StartedRun { entry, plan, mut run } = challenge.setup(without).begin()?;
         let start = challenge.task.start.reach(&mut run).ok_or("the run does not get there")?;
         run.record_to(start + RECORDED_AHEAD);
         let mut next = Shown::from_branches(entry, BranchTree::new(run), 0, start);
         next.run.title.clone_from(&challenge.task.ask);
         // What was tried before the rule was left out says nothing of what can be done now.
         let before = self.workspace.challenges.open.take();
-        let before = before.filter(|open| open.place == place && open.attempt.without == without);
+        let before = before.filter(|open| open.place == place && open.attempt.is_rule_off == without);
         self.open_run(next);
         self.workspace.learning.open = None;
         (self.view.density, self.view.panel) = (Density::Simple, Panel::None);
-        let attempt = Attempt { challenge: challenge.id.clone(), without, acts: Vec::new() };
+        let attempt = Attempt { challenge: challenge.id.clone(), is_rule_off: without, decisions: Vec::new() };
         self.workspace.challenges.open = Some(OpenChallenge {
             place,
             opened: self.run.opened,
@@ -211,7 +211,7 @@ impl Session {
 
     fn give_up_challenge(&mut self, open: &OpenChallenge) {
         let is_impossible = self.workspace.challenges.list()[open.place].impossible.is_some();
-        if is_impossible && !open.attempt.without {
+        if is_impossible && !open.attempt.is_rule_off {
             self.with_challenge(Session::refute_challenge);
         } else {
             self.solve_challenge(open.place);

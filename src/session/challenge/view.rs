@@ -1,7 +1,7 @@
 //! Challenges as the page shows them: the list, and the one that is open.
 
 use crate::faults::Fault;
-use crate::lesson::{Challenge, Verb};
+use crate::lesson::{ActionKind, Challenge};
 use crate::model::ProcessId;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::input::scene_input::Selection;
@@ -39,7 +39,7 @@ pub struct ChallengeView {
     /// Open until the goal is reached, then running to the event that shows it.
     pub phase: Phase,
     /// Acts that count.
-    pub allow: Vec<Verb>,
+    pub allow: Vec<ActionKind>,
     /// Number of acts so far, and the most that are allowed.
     pub done: usize,
     pub most: u16,
@@ -65,7 +65,7 @@ fn process_of(action: &Action) -> Option<ProcessId> {
 impl Shown {
     /// Acts that count and are possible now. A message that is late is held back, until somebody lets it go on; a request
     /// comes with its usual number, and with one that nobody has used.
-    fn acts_that_count(&self, allow: &[Verb]) -> Vec<ActGroup> {
+    fn acts_that_count(&self, allow: &[ActionKind]) -> Vec<ActGroup> {
         let algorithm = self.recording().algorithm();
         let each = |(name, action): (String, Action)| match action {
             Action::Fault(Fault::Delay { message, .. }) => vec![(name, Action::Fault(Fault::Hold { message }))],
@@ -81,11 +81,11 @@ impl Shown {
     }
 
     /// The choices for what is touched, as far as they count.
-    fn touched_that_counts(&self, allow: &[Verb]) -> Option<TouchView> {
+    fn touched_that_counts(&self, allow: &[ActionKind]) -> Option<TouchView> {
         let mut touched = self.touched()?;
         let counts = |choice: &TouchChoice| match &choice.message {
             SessionMessage::Act(ActMessage::Action(action)) => {
-                Verb::of(action).is_some_and(|verb| allow.contains(&verb))
+                ActionKind::of(action).is_some_and(|verb| allow.contains(&verb))
             }
             _ => false,
         };
@@ -139,13 +139,13 @@ impl Session {
         let task = &challenge.task;
         let (event, acts) = (self.playback.event, self.recording().decisions());
         let is_told = open.phase == Phase::Told;
-        let impossible = challenge.impossible.as_ref().filter(|_| open.is_refuted && !open.attempt.without);
+        let impossible = challenge.impossible.as_ref().filter(|_| open.is_refuted && !open.attempt.is_rule_off);
         let told = match impossible {
             _ if is_told => Some(task.told.clone()),
             Some(impossible) if open.phase == Phase::Open => Some(format!("It can’t be done. {}", impossible.because)),
             _ => None,
         };
-        let is_spent = task.is_spent(acts.len()) && open.phase == Phase::Open && !self.playback.playing;
+        let is_spent = task.is_out_of_actions(acts.len()) && open.phase == Phase::Open && !self.playback.playing;
         let waits = open.is_shown && open.phase == Phase::Running && !self.playback.playing;
         let remark = open.remark.clone().or_else(|| match (is_spent && told.is_none(), waits) {
             (true, _) => Some("That did not do it. Undo it, and try another way.".to_owned()),
@@ -153,7 +153,7 @@ impl Session {
             _ => None,
         });
         let has_begun = event != open.start && event > 0;
-        let groups = match open.phase == Phase::Open && !task.is_spent(acts.len()) && event >= open.start {
+        let groups = match open.phase == Phase::Open && !task.is_out_of_actions(acts.len()) && event >= open.start {
             true => self.visible().acts_that_count(&task.allow),
             false => Vec::new(),
         };

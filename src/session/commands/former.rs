@@ -69,7 +69,7 @@ pub fn todays_name(name: &str) -> &str {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::explore::Thing;
+    use crate::explore::SearchTarget;
     use crate::session::{ExploreMessage, Session, commands};
 
     #[test]
@@ -79,7 +79,8 @@ mod tests {
             assert!(all.iter().any(|command| command.name == today), "there is no command “{today}”");
             session.update(ExploreMessage::Search(former.to_owned()));
             let found = session.found_groups().into_iter().flat_map(|group| group.answers);
-            let first = found.filter(|found| matches!(found.thing, Thing::Command(_))).map(|found| found.title).next();
+            let first =
+                found.filter(|found| matches!(found.thing, SearchTarget::Command(_))).map(|found| found.title).next();
             assert_eq!(first, Some(today), "{former}");
             assert!(!all.iter().any(|command| command.name == former), "“{former}” is a name of today");
         }

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use crate::document::Density;
 use crate::model::{Map, ProcessId};
-use crate::recorded::{ClockRule, CountingRule, Edit, LogicalClock, RecordedRun, edited, read_text};
+use crate::recorded::{ClockRule, CountingRule, Edit, LogicalClock, RecordedRun, apply_edit, read_text};
 use crate::scene::draw::display_list::DisplayList;
 use crate::scene::draw::text::FontTable;
 use crate::scene::drawing::{Blanks, DrawingLayout, DrawingOptions, drawing, record_of};
@@ -307,7 +307,7 @@ impl DrawingPanel {
     }
 
     fn edit(&mut self, edit: &Edit) -> Response {
-        match edited(&self.run, edit) {
+        match apply_edit(&self.run, edit) {
             Ok(text) => self.replace(text),
             Err(why) => return Response::refuse(why),
         }

@@ -2,37 +2,37 @@
 
 use super::draw::DrawingPanel;
 use crate::model::Map;
-use crate::recorded::Mark;
+use crate::recorded::StampGrade;
 use crate::session::response::Response;
 
 impl DrawingPanel {
     /// The person's answers with their marks.
-    pub(super) fn marked(&self) -> Map<u32, (String, Option<Mark>)> {
+    pub(super) fn marked(&self) -> Map<u32, (String, Option<StampGrade>)> {
         self.answers.iter().map(|(event, text)| (*event, (text.clone(), self.mark(*event)))).collect()
     }
 
     /// Mark of the answer at an event.
-    pub fn mark(&self, event: u32) -> Option<Mark> {
+    pub fn mark(&self, event: u32) -> Option<StampGrade> {
         let answer = self.answers.get(&event)?;
-        Some(self.rule()?.mark(&self.run, event, answer, |other| self.answers.get(&other).cloned()))
+        Some(self.rule()?.grade(&self.run, event, answer, |other| self.answers.get(&other).cloned()))
     }
 
     /// What is to be said of the answer at an event.
     pub fn verdict(&self, event: u32) -> Option<String> {
         let name = self.run.label(event);
         Some(match self.mark(event)? {
-            Mark::Right => format!("{name} is right."),
-            Mark::Follows(cause) => format!("{name} is right after your timestamp at {}.", self.run.label(cause)),
-            Mark::Wrong(why) => format!("{name}: {why}"),
-            Mark::Unread(1) => format!("{name}: write one number."),
-            Mark::Unread(wanted) => format!("{name}: write {wanted} numbers, such as 2,1,0."),
+            StampGrade::Right => format!("{name} is right."),
+            StampGrade::Follows(cause) => format!("{name} is right after your timestamp at {}.", self.run.label(cause)),
+            StampGrade::Wrong(why) => format!("{name}: {why}"),
+            StampGrade::Unread(1) => format!("{name}: write one number."),
+            StampGrade::Unread(wanted) => format!("{name}: write {wanted} numbers, such as 2,1,0."),
         })
     }
 
     /// Number of right answers, and of blanks.
     pub fn score(&self) -> (usize, usize) {
         let blanks = (0..self.run.events.len() as u32).filter(|event| self.blanks.has(&self.run, *event));
-        let right = |event: &u32| matches!(self.mark(*event), Some(Mark::Right | Mark::Follows(_)));
+        let right = |event: &u32| matches!(self.mark(*event), Some(StampGrade::Right | StampGrade::Follows(_)));
         let blanks: Vec<u32> = blanks.collect();
         (blanks.iter().filter(|event| right(event)).count(), blanks.len())
     }
@@ -56,7 +56,7 @@ impl DrawingPanel {
         }
         self.answers.insert(event, text.trim().chars().take(200).collect());
         let said = self.verdict(event).unwrap_or_default();
-        if !matches!(self.mark(event), Some(Mark::Right | Mark::Follows(_))) {
+        if !matches!(self.mark(event), Some(StampGrade::Right | StampGrade::Follows(_))) {
             return Response::refuse(said);
         }
         self.choose_next_blank(Some(event));

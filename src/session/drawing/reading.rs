@@ -1,6 +1,6 @@
 //! Opening a run that a program has recorded: what was understood of its files, before they are opened.
 
-use crate::document::{Exercise, OpenedDocument, UNTITLED, open_inputs, open_own_input};
+use crate::document::{Exercise, OpenedDocument, UNTITLED, open_inputs, open_native_input};
 use crate::history::{self, counted};
 use crate::program::is_program;
 use crate::recorded::{FieldNames, RecordInput, RecordedForm, Source, field_names};
@@ -66,14 +66,14 @@ impl ReadingPanel {
         };
         // A link or a file of ours has no fields to name.
         if self.files.len() == 1
-            && let Some(Ok(own)) = open_own_input(first)
+            && let Some(Ok(own)) = open_native_input(first)
         {
             let title = &own.0.document.title;
             self.preview = Some(Ok(vec![format!("A run of Orrery: {title}.")]));
             self.opened = Some(own);
             return;
         }
-        let form = first.form().with_names(first.source.text, &self.names);
+        let form = first.form().refine_by_fields(first.source.text, &self.names);
         let may_be_history = matches!(form, RecordedForm::Lines | RecordedForm::Log | RecordedForm::Text);
         if self.files.len() == 1
             && may_be_history

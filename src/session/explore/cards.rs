@@ -58,13 +58,13 @@ pub struct CardView {
 impl Shown {
     /// Duration of a first walk through a run, in minutes.
     fn minutes(&self, entry: &CatalogEntry, scenario: &BuiltinScenario) -> usize {
-        let questions = self.view.questions.of(entry.card.id, scenario.id).count();
+        let questions = self.view.questions.of_scenario(entry.card.id, scenario.id).count();
         let end = explore::story(entry.card.id, scenario.id).map_or(scenario.events, |story| story.ends_at);
         (questions * QUESTION_S + end.min(MOST_EVENTS) as usize * EVENT_S).div_ceil(60)
     }
 
     fn question_of<'a>(&'a self, entry: &CatalogEntry, scenario: &'a BuiltinScenario) -> Option<&'a Question> {
-        self.view.questions.of(entry.card.id, scenario.id).next()
+        self.view.questions.of_scenario(entry.card.id, scenario.id).next()
     }
 
     /// The algorithms whose runs Explore has on its cards, by id; none while it is closed.

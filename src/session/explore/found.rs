@@ -1,9 +1,9 @@
 //! Search results of Explore, in groups, and the messages that open them.
 
 use crate::catalog;
-use crate::explore::{self, CommandNames, Found, Thing};
+use crate::explore::{self, CommandNames, SearchHit, SearchTarget};
 use crate::lesson;
-use crate::question::Next;
+use crate::question::QuestionRef;
 use crate::session::commands::former::other_names;
 use crate::session::explore::page::{ExploreMessage, ExplorePage};
 use crate::session::message::SessionMessage;
@@ -29,7 +29,7 @@ pub struct FoundGroupView {
 /// Answer of the search.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FoundView {
-    pub thing: Thing,
+    pub thing: SearchTarget,
     pub title: &'static str,
     /// Text beside the result; for a command its key.
     pub about: String,
@@ -39,27 +39,27 @@ pub struct FoundView {
 
 impl Session {
     /// Messages that open a result, in this order.
-    pub fn opening_of(&self, thing: Thing) -> Vec<SessionMessage> {
+    pub fn opening_of(&self, thing: SearchTarget) -> Vec<SessionMessage> {
         match thing {
-            Thing::Algorithm(id) => vec![ExploreMessage::Show(ExplorePage::Algorithm(id)).into()],
-            Thing::Concept(concept) => vec![ExploreMessage::Show(ExplorePage::Concept(concept)).into()],
-            Thing::Property(name) => vec![ExploreMessage::Show(ExplorePage::Property(name)).into()],
-            Thing::Scenario(algorithm, id) => {
+            SearchTarget::Algorithm(id) => vec![ExploreMessage::Show(ExplorePage::Algorithm(id)).into()],
+            SearchTarget::Concept(concept) => vec![ExploreMessage::Show(ExplorePage::Concept(concept)).into()],
+            SearchTarget::Property(name) => vec![ExploreMessage::Show(ExplorePage::Property(name)).into()],
+            SearchTarget::Scenario(algorithm, id) => {
                 let (algorithm, scenario) = (algorithm.to_owned(), id.to_owned());
                 vec![match self.view.density {
                     Density::Simple => {
-                        QuestionMessage::Open(Next { algorithm: Some(algorithm), scenario, index: 0 }).into()
+                        QuestionMessage::Open(QuestionRef { algorithm: Some(algorithm), scenario, index: 0 }).into()
                     }
                     // Among all tools a run is opened as it is; its question is asked by a command.
                     Density::Tools => RunMessage::Load { algorithm, scenario: Some(scenario) }.into(),
                 }]
             }
-            Thing::Command(number @ FIRST_MOVE..) => {
+            SearchTarget::Command(number @ FIRST_MOVE..) => {
                 let found = self.workspace.explore.moves.get(usize::from(number - FIRST_MOVE));
                 // A move on a page shows that page again; one under a run needs the search out of the way.
                 found.map_or_else(Vec::new, |(_, made)| vec![PanelMessage::Show(Panel::None).into(), made.clone()])
             }
-            Thing::Command(number) => {
+            SearchTarget::Command(number) => {
                 let command = commands().into_iter().nth(usize::from(number)).map(|command| command.message);
                 let lesson = || match lesson_at(number) {
                     Some(id) => LessonMessage::Open(id.to_owned()).into(),
@@ -77,14 +77,14 @@ impl Session {
         let mut groups: Vec<FoundGroupView> = Vec::new();
         for found in self.workspace.explore.search(&self.workspace.explore.query) {
             let title = match found.thing {
-                Thing::Algorithm(_) => "Algorithms",
-                Thing::Scenario(..) => "Runs",
-                Thing::Concept(_) => "Concepts",
-                Thing::Property(_) => "Properties",
-                Thing::Command(FIRST_MOVE..) => "In this laboratory",
-                Thing::Command(number) if lesson_at(number).is_some() => "Lessons",
-                Thing::Command(number) if usize::from(number) >= commands().len() => "Challenges",
-                Thing::Command(_) => "Commands",
+                SearchTarget::Algorithm(_) => "Algorithms",
+                SearchTarget::Scenario(..) => "Runs",
+                SearchTarget::Concept(_) => "Concepts",
+                SearchTarget::Property(_) => "Properties",
+                SearchTarget::Command(FIRST_MOVE..) => "In this laboratory",
+                SearchTarget::Command(number) if lesson_at(number).is_some() => "Lessons",
+                SearchTarget::Command(number) if usize::from(number) >= commands().len() => "Challenges",
+                SearchTarget::Command(_) => "Commands",
             };
             let place = groups.iter().position(|group| group.title == title).unwrap_or_else(|| {
                 groups.push(FoundGroupView { title, answers: Vec::new(), more: 0 });
@@ -107,7 +107,7 @@ impl Session {
 
     /// Result that Enter opens for the typed text: the chosen one, or the likeliest if the list is still behind the
     /// typing.
-    pub fn chosen(&self, typed: &str) -> Option<Thing> {
+    pub fn chosen(&self, typed: &str) -> Option<SearchTarget> {
         if typed != self.workspace.explore.query {
             return self.workspace.explore.search(typed).first().map(|found| found.thing);
         }
@@ -116,25 +116,26 @@ impl Session {
     }
 
     /// Text beside a result.
-    fn beside(&self, found: &Found) -> String {
+    fn beside(&self, found: &SearchHit) -> String {
         match found.thing {
-            Thing::Scenario(algorithm, id) => {
+            SearchTarget::Scenario(algorithm, id) => {
                 let name = catalog::find(algorithm).map_or(algorithm, |entry| entry.card.name);
-                let question = self.view.questions.of(algorithm, id).next().map(|question| question.ask.as_str());
+                let question =
+                    self.view.questions.of_scenario(algorithm, id).next().map(|question| question.ask.as_str());
                 let story = || explore::story(algorithm, id).map(|story| story.question);
                 format!("{name} · {}", question.or_else(story).unwrap_or(found.about))
             }
-            Thing::Command(number) => commands().get(usize::from(number)).map_or_else(String::new, |command| {
+            SearchTarget::Command(number) => commands().get(usize::from(number)).map_or_else(String::new, |command| {
                 self.view.keymap.keys(command).first().map_or_else(String::new, |key| key_name(key))
             }),
-            Thing::Property(name) => {
+            SearchTarget::Property(name) => {
                 let runs = self.workspace.explore.unkept(name);
                 let mut algorithms: Vec<&str> = runs.iter().map(|(entry, _)| entry.card.name).collect();
                 algorithms.dedup();
                 let runs = if runs.len() == 1 { "1 run does".to_owned() } else { format!("{} runs do", runs.len()) };
                 format!("{runs} not keep it: {}", algorithms.join(", "))
             }
-            Thing::Algorithm(_) | Thing::Concept(_) => found.about.to_owned(),
+            SearchTarget::Algorithm(_) | SearchTarget::Concept(_) => found.about.to_owned(),
         }
     }
 }
@@ -142,12 +143,12 @@ impl Session {
 /// The id of the lesson that has this number: lessons are counted on from the last command.
 fn lesson_at(number: u16) -> Option<&'static str> {
     let place = usize::from(number).checked_sub(commands().len())?;
-    lesson::IDS.get(place).copied()
+    lesson::LESSON_IDS.get(place).copied()
 }
 
 /// The place of the challenge that has this number: challenges are counted on from the last lesson.
 fn challenge_at(number: u16) -> u16 {
-    number.saturating_sub((commands().len() + lesson::IDS.len()) as u16)
+    number.saturating_sub((commands().len() + lesson::LESSON_IDS.len()) as u16)
 }
 
 /// All commands, numbered as they stand in their list, and then the lessons, the challenges and the moves.
@@ -161,7 +162,7 @@ pub(super) fn command_names(
         others: other_names(command.name).collect(),
     };
     let mut all: Vec<CommandNames> = (0..).zip(commands()).map(names).collect();
-    let lessons = (all.len() as u16..).zip(lesson::TITLES);
+    let lessons = (all.len() as u16..).zip(lesson::LESSON_TITLES);
     all.extend(lessons.map(|(number, name)| CommandNames { number, name, others: vec!["lesson", "course"] }));
     let challenges = (all.len() as u16..).zip(challenges.iter().copied());
     all.extend(challenges.map(|(number, name)| CommandNames { number, name, others: vec!["challenge", "puzzle"] }));

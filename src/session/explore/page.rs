@@ -3,7 +3,7 @@
 use std::cell::OnceCell;
 
 use crate::catalog::{self, CatalogEntry};
-use crate::explore::{Concept, Finder, Found, Glossary, chapters};
+use crate::explore::{Concept, Finder, Glossary, SearchHit, chapters};
 use crate::lesson::shipped_goals;
 use crate::session::explore::found::command_names;
 use crate::session::session::Session;
@@ -107,7 +107,7 @@ impl Explore {
     }
 
     /// Search results for these words, the likeliest first.
-    pub(in crate::session) fn search(&self, words: &str) -> Vec<Found> {
+    pub(in crate::session) fn search(&self, words: &str) -> Vec<SearchHit> {
         let goals = || match &self.goals {
             Some(goals) => goals,
             None => shipped_goals(),

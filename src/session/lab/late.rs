@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use super::LabMessage;
 use crate::catalog;
-use crate::lab::LATE_MARK;
+use crate::lab::TOO_LATE_BADGE;
 use crate::links::{DelayDistribution, Network};
 use crate::scene::words::telling;
 use crate::session::session::Session;
@@ -130,7 +130,7 @@ impl Session {
                     TooLateCurve::sample(|event| run.world_at(event), question.property, run.first(), question.last);
                 (question.guess, question.curve) = (guess, Some(curve));
                 if question.is_flat() {
-                    tools.labs.marks |= LATE_MARK;
+                    tools.labs.marks |= TOO_LATE_BADGE;
                 }
             }
             LateMessage::VaryDelays => match self.plan_with_varying_delays() {

@@ -4,7 +4,7 @@ mod late;
 
 pub use late::{LateMessage, LateView};
 
-use crate::lab::{LATE_LINK, Lab, LabKind, Marks, Move};
+use crate::lab::{Badges, Lab, LabKind, Move, TOO_LATE_LINK};
 use crate::session::session::Session;
 use crate::session::{Panel, PresentMessage, SessionMessage};
 
@@ -30,7 +30,7 @@ pub enum LabMessage {
 pub struct Labs {
     pub open: Option<Lab>,
     /// Marks that were earned in this session.
-    pub marks: Marks,
+    pub marks: Badges,
     /// Address of the open one. It is kept so that the code which writes it stays out of the first download.
     link: String,
     pub(in crate::session) late: Option<late::LateQuestion>,
@@ -41,7 +41,7 @@ impl Session {
         let labs = &mut self.workspace.labs;
         match (message, &mut labs.open) {
             (LabMessage::Late(message), _) => return self.update_late(message),
-            (LabMessage::Open(link), _) if link == LATE_LINK => return self.update_late(LateMessage::Example),
+            (LabMessage::Open(link), _) if link == TOO_LATE_LINK => return self.update_late(LateMessage::Example),
             (LabMessage::Search(moves), _) => return self.search_with_moves(moves),
             (LabMessage::Show(kind), Some(lab)) if lab.kind == kind => {}
             (LabMessage::Show(kind), open) => *open = Some(Lab::new(kind)),

@@ -1,6 +1,6 @@
 //! Putting a lecture together: its steps, their order, and what the speaker writes beside them.
 
-use crate::lesson::{Lecture, LectureItem, LectureStep, RunStretch};
+use crate::lesson::{Lecture, LectureItem, LectureStep, RunExcerpt};
 use crate::session::lecture::desk::{LectureMessage, LectureName};
 use crate::session::session::Session;
 
@@ -128,7 +128,7 @@ impl Session {
             return Ok(LectureItem::Change(format!("{algorithm}/{scenario}/{}", asked.index + 1)));
         }
         if let Some(place) = self.named_question() {
-            return Ok(LectureItem::Question(place.name()));
+            return Ok(LectureItem::Question(place.to_path()));
         }
         let (title, link) = match (self.question_view(), &self.run.shipped) {
             (Some(question), _) => (question.ask, self.question_fragment().unwrap_or_default()),
@@ -136,7 +136,7 @@ impl Session {
                 let of = format!("{}/{}", self.run.entry.card.id, shipped.id);
                 // Whoever has watched it to its end means all of it.
                 let from = Some(self.playback.event).filter(|event| *event < self.story_end()).unwrap_or(0);
-                return Ok(LectureItem::Run(RunStretch { of, from, to: None }));
+                return Ok(LectureItem::Run(RunExcerpt { of, from, to: None }));
             }
             (None, _) => (self.run.title.clone(), self.given_fragment()),
         };

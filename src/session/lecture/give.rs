@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use crate::catalog;
-use crate::lesson::{LectureItem, LectureStep, RunStretch, lesson_part};
-use crate::question::Next;
+use crate::lesson::{LectureItem, LectureStep, RunExcerpt, parse_lesson_step};
+use crate::question::QuestionRef;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::session::{Density, DrawingPanel, LessonMessage, Phase};
@@ -46,7 +46,7 @@ impl Session {
     /// The question that belongs to a run of a lecture, until it plays.
     pub(in crate::session) fn lecture_question(&self) -> Option<String> {
         let step = self.lecture_step().filter(|step| !step.ask.is_empty())?;
-        let LectureItem::Run(RunStretch { from, .. }) = &step.show else { return None };
+        let LectureItem::Run(RunExcerpt { from, .. }) = &step.show else { return None };
         (self.playback.event == *from && !self.playback.playing).then(|| step.ask.clone())
     }
 
@@ -80,7 +80,7 @@ impl Session {
             LectureItem::Change(place) => self.with_question(place, Session::show_change),
             LectureItem::Run(stretch) => self.show_stretch(stretch),
             LectureItem::Lesson(place) => {
-                let (id, part) = lesson_part(place);
+                let (id, part) = parse_lesson_step(place);
                 self.update_lesson(LessonMessage::OpenAt(id.to_owned(), part));
                 true
             }
@@ -101,8 +101,8 @@ impl Session {
         }
     }
 
-    fn with_question(&mut self, place: &str, show: fn(&mut Session, Next)) -> bool {
-        let Some(next) = Next::named(place) else {
+    fn with_question(&mut self, place: &str, show: fn(&mut Session, QuestionRef)) -> bool {
+        let Some(next) = QuestionRef::parse(place) else {
             self.refuse(format!("There is no question “{place}”."));
             return false;
         };
@@ -115,7 +115,7 @@ impl Session {
     }
 
     /// Makes the change that a question names. If it is not open, the run first goes to where it is answered.
-    fn show_change(&mut self, place: Next) {
+    fn show_change(&mut self, place: QuestionRef) {
         let is_open = self.question_view().and_then(|asked| asked.place).as_ref() == Some(&place);
         if !is_open || self.questions.asked.as_ref().is_some_and(|asked| asked.turned.is_some()) {
             self.open_question(place);
@@ -128,8 +128,8 @@ impl Session {
         self.turn_outcome(false);
     }
 
-    fn show_stretch(&mut self, stretch: &RunStretch) -> bool {
-        let place = Next::named(&stretch.of);
+    fn show_stretch(&mut self, stretch: &RunExcerpt) -> bool {
+        let place = QuestionRef::parse(&stretch.of);
         let entry = place.as_ref().and_then(|place| catalog::find(place.algorithm.as_deref()?));
         let shipped = entry.zip(place).and_then(|(entry, place)| Some((entry, entry.scenario(&place.scenario)?)));
         let Some((entry, shipped)) = shipped else {
@@ -152,7 +152,7 @@ impl Session {
             return true;
         };
         let end = match &step.show {
-            LectureItem::Run(RunStretch { to: Some(to), .. }) => *to,
+            LectureItem::Run(RunExcerpt { to: Some(to), .. }) => *to,
             _ => self.story_end(),
         };
         let asked = self.questions.asked.as_ref().map(|asked| (asked.phase, asked.stop));

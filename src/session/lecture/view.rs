@@ -1,8 +1,8 @@
 //! Lectures as the page shows them.
 
 use crate::catalog;
-use crate::lesson::{Lecture, LectureItem, LectureStep, lesson_part};
-use crate::question::Next;
+use crate::lesson::{Lecture, LectureItem, LectureStep, parse_lesson_step};
+use crate::question::QuestionRef;
 use crate::session::lecture::desk::LectureName;
 use crate::session::session::Session;
 
@@ -99,12 +99,12 @@ impl Session {
     /// Title of a step. The words of a question are known once its file is here.
     pub(in crate::session) fn step_title(&self, step: &LectureStep) -> String {
         let scenario = |of: &str| {
-            let place = Next::named(of)?;
+            let place = QuestionRef::parse(of)?;
             let entry = catalog::find(place.algorithm.as_deref()?)?;
             Some(format!("{}: {}", entry.card.name, entry.scenario(&place.scenario)?.title))
         };
         let question = |of: &str| {
-            let place = Next::named(of)?;
+            let place = QuestionRef::parse(of)?;
             self.view.questions.next(place.algorithm.as_deref()?, &place).cloned()
         };
         let named = match &step.show {
@@ -115,7 +115,7 @@ impl Session {
             }
             LectureItem::Run(stretch) => scenario(&stretch.of),
             LectureItem::Lesson(place) => {
-                let (id, part) = lesson_part(place);
+                let (id, part) = parse_lesson_step(place);
                 let lesson = self.workspace.learning.lessons().get(id);
                 let beat = lesson.and_then(|lesson| lesson.beats.get(usize::from(part)));
                 beat.map(|beat| self.asked_in(beat)).filter(|ask| !ask.is_empty())

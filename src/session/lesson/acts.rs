@@ -1,7 +1,7 @@
 //! The acts that a task offers, as buttons: what can be done at the playhead, and nothing else.
 
 use crate::faults::Fault;
-use crate::lesson::Verb;
+use crate::lesson::ActionKind;
 use crate::model::{MILLISECOND, ProcessId};
 use crate::scene::words::sentence;
 use crate::session::lookup::messages_in_flight;
@@ -16,16 +16,16 @@ const MOST_OFFERED: usize = 16;
 /// Possible acts of one verb.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ActGroup {
-    pub verb: Verb,
+    pub verb: ActionKind,
     /// To what, and the act.
     pub acts: Vec<(String, Action)>,
 }
 
 impl Shown {
     /// Acts that are possible now, for these verbs.
-    pub(in crate::session) fn acts_for(&self, verbs: &[Verb]) -> Vec<ActGroup> {
+    pub(in crate::session) fn acts_for(&self, verbs: &[ActionKind]) -> Vec<ActGroup> {
         let world = self.world();
-        let group = |verb: &Verb| {
+        let group = |verb: &ActionKind| {
             let acts = offered(&world, *verb).into_iter().filter(|(_, action)| world.refusal(action).is_none());
             ActGroup { verb: *verb, acts: acts.take(MOST_OFFERED).collect() }
         };
@@ -33,17 +33,17 @@ impl Shown {
     }
 }
 
-fn offered(world: &World, verb: Verb) -> Vec<(String, Action)> {
+fn offered(world: &World, verb: ActionKind) -> Vec<(String, Action)> {
     let processes = || ProcessId::all(world.plan().processes);
     let each = |fault: fn(ProcessId) -> Fault| {
         processes().map(|process| (process.to_string(), Action::Fault(fault(process)))).collect()
     };
     match verb {
-        Verb::Crash => each(|process| Fault::Crash { process }),
-        Verb::Recover => each(|process| Fault::Recover { process }),
-        Verb::Pause => each(|process| Fault::Pause { process }),
-        Verb::Resume => each(|process| Fault::Resume { process }),
-        Verb::Isolate => {
+        ActionKind::Crash => each(|process| Fault::Crash { process }),
+        ActionKind::Recover => each(|process| Fault::Recover { process }),
+        ActionKind::Pause => each(|process| Fault::Pause { process }),
+        ActionKind::Resume => each(|process| Fault::Resume { process }),
+        ActionKind::Isolate => {
             let all: Vec<ProcessId> = processes().collect();
             let alone = all.iter().map(|process| vec![*process]);
             // Of groups, those that stand side by side from the first lane on.
@@ -51,18 +51,18 @@ fn offered(world: &World, verb: Verb) -> Vec<(String, Action)> {
             let isolate = |group: Vec<ProcessId>| (sentence::names(&group), Action::Fault(Fault::Isolate { group }));
             alone.chain(together).map(isolate).collect()
         }
-        Verb::Heal => vec![("every link".to_owned(), Action::Fault(Fault::HealAll))],
-        Verb::Cut => {
+        ActionKind::Heal => vec![("every link".to_owned(), Action::Fault(Fault::HealAll))],
+        ActionKind::Cut => {
             let links =
                 processes().flat_map(|from| processes().map(move |to| (from, to))).filter(|(from, to)| from != to);
             let cut = |(from, to)| (format!("{from}→{to}"), Action::Fault(Fault::Cut { from, to, both: false }));
             links.map(cut).collect()
         }
-        Verb::Request => {
+        ActionKind::Request => {
             let requests = world.requests_up_to(MOST_OFFERED, 0).into_iter();
             requests.map(|choice| (sentence::action(&**world.algorithm(), &choice.action), choice.action)).collect()
         }
-        Verb::Fire => {
+        ActionKind::Fire => {
             let timers = world.pending().iter().filter_map(|pending| match pending.what {
                 PendingEvent::Timer { process, timer } => Some((process, timer)),
                 PendingEvent::Message(_) => None,
@@ -72,13 +72,13 @@ fn offered(world: &World, verb: Verb) -> Vec<(String, Action)> {
             };
             timers.map(named).collect()
         }
-        Verb::Deliver | Verb::Delay | Verb::Drop => {
+        ActionKind::Deliver | ActionKind::Delay | ActionKind::Drop => {
             let named = |message: &crate::sim::InFlight| {
                 let kind = world.algorithm().kinds().get(usize::from(message.kind)).map_or("message", |kind| kind.name);
                 let id = message.id;
                 let action = match verb {
-                    Verb::Deliver => Action::Deliver { message: id },
-                    Verb::Delay => Action::Fault(Fault::Delay { message: id, micros: DELAY }),
+                    ActionKind::Deliver => Action::Deliver { message: id },
+                    ActionKind::Delay => Action::Fault(Fault::Delay { message: id, micros: DELAY }),
                     _ => Action::Fault(Fault::Drop { message: id }),
                 };
                 (format!("{kind} {}→{}", id.from, id.to), action)

@@ -1,7 +1,7 @@
 //! Marking a beat: after every act, or when the person asks for it.
 
 use crate::causality::Frontier;
-use crate::lesson::{Exercise, Goal, Lesson, Standing, Work};
+use crate::lesson::{Exercise, Goal, Lesson, TaskStatus, Work};
 use crate::question::notes_in;
 use crate::session::Phase;
 use crate::session::lesson::learning::OpenBeat;
@@ -47,7 +47,7 @@ impl Session {
             Some(Exercise::Fill(_, blanks)) => blanks.notes(run, open.phase == Phase::Told),
             Some(Exercise::Do(_, task)) if matches!(task.until, Goal::Apart(_)) => {
                 let row = |event: u32| run.row(event).filter(|row| row.at_process().is_some());
-                let events = 1..=run.last().min(task.last(open.start));
+                let events = 1..=run.last().min(task.horizon(open.start));
                 events.filter_map(|event| Some((event, row(event)?.lamport.to_string()))).collect()
             }
             _ => Vec::new(),
@@ -91,10 +91,10 @@ impl Session {
         let Some(Exercise::Do(_, task)) = beat.and_then(|beat| beat.exercise()) else { return };
         open.remark = None;
         match task.judge(self.recording(), &open.plan, open.start) {
-            Standing::Open => {}
-            Standing::Beside(why) => open.remark = Some(why),
-            Standing::Done(mut shown) => {
-                let last = task.last(open.start);
+            TaskStatus::Open => {}
+            TaskStatus::Beside(why) => open.remark = Some(why),
+            TaskStatus::Done(mut shown) => {
+                let last = task.horizon(open.start);
                 self.recording_mut().record_to(shown.event.unwrap_or(last).saturating_add(1));
                 let event = shown.event.unwrap_or(last).min(self.recording().last()).max(self.playback.event);
                 shown.event = Some(event);
@@ -123,7 +123,7 @@ impl Session {
         let Some(beat) = self.lesson_of(open).and_then(|lesson| lesson.beats.get(open.beat)).cloned() else { return };
         match beat.exercise() {
             Some(Exercise::Fill(_, blanks)) => {
-                let marks = blanks.mark(&self.run.branches.get(0).recording, &open.filled);
+                let marks = blanks.grade(&self.run.branches.get(0).recording, &open.filled);
                 if marks.iter().all(|right| *right) {
                     open.phase = Phase::Told;
                     let filled = Work::Filled(open.filled.clone());

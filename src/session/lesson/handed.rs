@@ -1,6 +1,6 @@
 //! Submitted solutions: the link that a learner makes, and the view of the teacher who opens one or a whole class.
 
-use crate::lesson::{Beat, Handed, HandedReport, Mark, Submission, links_in, table};
+use crate::lesson::{Beat, Grade, LessonWork, Submission, SubmissionReport, reports_csv, submission_links};
 use crate::session::Panel;
 use crate::session::lesson::learning::NOT_LOADED;
 use crate::session::session::Session;
@@ -11,14 +11,14 @@ pub struct HandedView {
     /// The lesson's title.
     pub title: String,
     /// For each beat what was asked, and how the run marks it. `None` while files are being fetched.
-    pub beats: Option<Vec<(String, Mark)>>,
+    pub beats: Option<Vec<(String, Grade)>>,
 }
 
 /// Submitted solutions, as the teacher sees them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClassView {
     /// Those that are marked.
-    pub reports: Vec<HandedReport>,
+    pub reports: Vec<SubmissionReport>,
     /// Number of those whose files are still being fetched.
     pub waiting: usize,
     /// All of them as comma-separated values.
@@ -29,11 +29,11 @@ impl Session {
     /// The link by which a lesson is handed in, from `#` on. `None`: nothing was done in it, or too much for a link.
     pub fn handed_link(&self, lesson: &str) -> Option<String> {
         let learning = &self.workspace.learning;
-        let work = learning.progress.of(lesson).to_vec();
+        let work = learning.progress.work_in(lesson).to_vec();
         if work.is_empty() {
             return None;
         }
-        Submission { work: Handed { lesson: lesson.to_owned(), work }, name: learning.name.clone() }.to_link()
+        Submission { work: LessonWork { lesson: lesson.to_owned(), work }, name: learning.name.clone() }.to_link()
     }
 
     /// The first solution that was handed in. [`Session::class_view`] has all, with names and answers.
@@ -52,16 +52,16 @@ impl Session {
         if handed.is_empty() {
             return None;
         }
-        let reports: Vec<HandedReport> = handed.iter().filter_map(|(_, report)| report.clone()).collect();
-        Some(ClassView { waiting: handed.len() - reports.len(), table: table(&reports), reports })
+        let reports: Vec<SubmissionReport> = handed.iter().filter_map(|(_, report)| report.clone()).collect();
+        Some(ClassView { waiting: handed.len() - reports.len(), table: reports_csv(&reports), reports })
     }
 
     /// Takes all links in a text.
     pub(in crate::session) fn receive(&mut self, text: &str) {
         let (mut handed, mut problems) = (Vec::new(), Vec::new());
-        for (number, link) in (1..).zip(links_in(text)) {
+        for (number, link) in (1..).zip(submission_links(text)) {
             match Submission::from_link(link) {
-                Ok(one) if crate::lesson::IDS.contains(&one.work.lesson.as_str()) => handed.push((one, None)),
+                Ok(one) if crate::lesson::LESSON_IDS.contains(&one.work.lesson.as_str()) => handed.push((one, None)),
                 Ok(_) => problems.push(format!("link {number}: there is no such lesson")),
                 Err(error) => problems.push(format!("link {number}: {error}")),
             }

@@ -5,7 +5,8 @@ use std::rc::Rc;
 
 use crate::catalog;
 use crate::lesson::{
-    Begun, CHALLENGES, Exercise, Handed, HandedReport, IDS, Lesson, Lessons, Progress, Submission, Work, name_in,
+    CHALLENGES_FILE_ID, Exercise, LESSON_IDS, Lesson, LessonWork, Lessons, Progress, StartedRun, Submission,
+    SubmissionReport, Work, clean_name,
 };
 use crate::model::{ProcessId, Set};
 use crate::question::{self, Question};
@@ -74,7 +75,7 @@ pub struct Learning {
 }
 
 /// Submitted solution, and its marks as soon as all files are loaded.
-pub(in crate::session) type MarkedWork = (Submission, Option<HandedReport>);
+pub(in crate::session) type MarkedWork = (Submission, Option<SubmissionReport>);
 
 /// Refusal when a file could not be loaded.
 pub(in crate::session) const NOT_LOADED: &str = "The lesson could not be loaded. Try again when you are connected.";
@@ -90,7 +91,7 @@ impl Learning {
     }
 
     pub(in crate::session) fn note(&mut self, open: &OpenBeat, work: Work) {
-        self.progress.note(&open.lesson, open.beat, work);
+        self.progress.record_work(&open.lesson, open.beat, work);
         self.noted += 1;
     }
 
@@ -114,7 +115,7 @@ pub(in crate::session) struct OpenBeat {
     pub start: u32,
     pub phase: Phase,
     /// The events that show that the task is done.
-    pub shown: Option<question::Shown>,
+    pub shown: Option<question::ConditionResult>,
     pub hint: bool,
     pub filled: Vec<String>,
     /// Correctness of each blank, once they were checked.
@@ -156,22 +157,22 @@ impl Session {
             LessonMessage::Loaded(id, text) => self.learn_lesson(&id, text.as_deref()),
             LessonMessage::Recall(text) => self.workspace.learning.progress = Progress::read(&text),
             LessonMessage::Receive(link) => self.receive(&link),
-            LessonMessage::Sign(name) => self.workspace.learning.name = name_in(&name),
+            LessonMessage::Sign(name) => self.workspace.learning.name = clean_name(&name),
             LessonMessage::PutAway => {
                 (self.workspace.learning.handed, self.workspace.learning.ended) = Default::default()
             }
         }
     }
 
-    /// The lessons whose files the page is to fetch now, by id; [`CHALLENGES`] is the file of the challenges.
+    /// The lessons whose files the page is to fetch now, by id; [`CHALLENGES_FILE_ID`] is the file of the challenges.
     pub fn wanted_lessons(&self) -> Vec<&'static str> {
         let learning = &self.workspace.learning;
         let learns = self.view.panel == Panel::Learn || learning.awaited.is_some() || !learning.handed.is_empty();
         // The search knows challenges by their goals.
         let searches = matches!(self.view.panel, Panel::Explore | Panel::Search);
         let lacks_challenges = (learns || searches) && self.workspace.challenges.list().is_empty();
-        let lessons = IDS.into_iter().filter(|id| learns && learning.lessons().get(id).is_none());
-        let wanted = lessons.chain(lacks_challenges.then_some(CHALLENGES));
+        let lessons = LESSON_IDS.into_iter().filter(|id| learns && learning.lessons().get(id).is_none());
+        let wanted = lessons.chain(lacks_challenges.then_some(CHALLENGES_FILE_ID));
         wanted.filter(|id| !learning.missing.contains(*id)).collect()
     }
 
@@ -190,7 +191,7 @@ impl Session {
     fn learn_lesson(&mut self, id: &str, text: Option<&str>) {
         let had_failed = self.has_failed();
         let is_read = match id {
-            CHALLENGES => self.learn_challenges(text),
+            CHALLENGES_FILE_ID => self.learn_challenges(text),
             _ => text.is_some_and(|text| self.workspace.learning.add(id, text).is_ok()),
         };
         if !is_read {
@@ -207,7 +208,7 @@ impl Session {
             && let Some((lesson, beat)) = self.workspace.learning.awaited.take()
         {
             match lesson.as_str() {
-                CHALLENGES => self.open_awaited_challenge(),
+                CHALLENGES_FILE_ID => self.open_awaited_challenge(),
                 _ => self.open_lesson(lesson, beat),
             }
         }
@@ -227,7 +228,7 @@ impl Session {
         let Some(open) = &self.workspace.learning.open else {
             return self.refuse("No lesson is open.".to_owned());
         };
-        let order = self.workspace.learning.lessons().get(&open.lesson).map(Lesson::order).unwrap_or_default();
+        let order = self.workspace.learning.lessons().get(&open.lesson).map(Lesson::beat_order).unwrap_or_default();
         let here = order.iter().position(|beat| *beat == open.beat).unwrap_or(0);
         let beat = order.get(place(here)).copied().unwrap_or(order.len());
         self.open_lesson(open.lesson.clone(), Some(beat));
@@ -237,18 +238,18 @@ impl Session {
     fn open_lesson(&mut self, id: String, beat: Option<usize>) {
         let learning = &self.workspace.learning;
         let Some(lesson) = learning.lessons().get(&id) else {
-            if !IDS.contains(&id.as_str()) {
+            if !LESSON_IDS.contains(&id.as_str()) {
                 return self.refuse(format!("There is no lesson “{id}”."));
             }
             self.workspace.learning.missing.remove(&id);
             self.workspace.learning.awaited = Some((id, beat));
             return;
         };
-        let is_open = |place: &usize| learning.progress.of(&id).get(*place).is_none_or(Option::is_none);
-        let order = lesson.order();
+        let is_open = |place: &usize| learning.progress.work_in(&id).get(*place).is_none_or(Option::is_none);
+        let order = lesson.beat_order();
         let place = beat.or_else(|| order.iter().copied().find(is_open)).or(order.first().copied()).unwrap_or(0);
         if place >= lesson.beats.len() {
-            let work = Handed { work: learning.progress.of(&id).to_vec(), lesson: id };
+            let work = LessonWork { work: learning.progress.work_in(&id).to_vec(), lesson: id };
             let ended = (Submission { work, name: String::new() }, None);
             (self.workspace.learning.open, self.workspace.learning.ended) = (None, Some(ended));
             self.view.panel = Panel::Learn;
@@ -276,7 +277,7 @@ impl Session {
             Some(Exercise::Fill(setup, blanks)) => (setup.clone(), Some(&blanks.stop), blanks.blanks.len()),
             _ => (question.as_ref().map(|question| question.0.clone()).ok_or("its question is missing")?, None, 0),
         };
-        let Begun { entry, plan, mut run } = setup.begin()?;
+        let StartedRun { entry, plan, mut run } = setup.begin()?;
         let nowhere = || "the run does not get there".to_owned();
         let start = match start {
             Some(start) => start.reach(&mut run).ok_or_else(nowhere)?,

@@ -1,6 +1,6 @@
 //! A lesson as the page shows it.
 
-use crate::lesson::{Beat, Exercise, Goal, HandedReport, Task};
+use crate::lesson::{Beat, Exercise, Goal, SubmissionReport, Task};
 use crate::model::ProcessId;
 use crate::scene::words::sentence;
 use crate::session::Phase;
@@ -28,7 +28,7 @@ pub struct EndView {
     pub lesson: String,
     pub title: String,
     pub learns: Vec<String>,
-    pub report: HandedReport,
+    pub report: SubmissionReport,
     /// The lesson that follows: its id and title.
     pub next: Option<(String, String)>,
 }
@@ -167,8 +167,8 @@ impl Session {
         let open = learning.open.as_ref()?;
         let lesson = learning.lessons().get(&open.lesson)?;
         let beat = lesson.beats.get(open.beat)?;
-        let work = learning.progress.of(&lesson.id);
-        let order = lesson.order();
+        let work = learning.progress.work_in(&lesson.id);
+        let order = lesson.beat_order();
         let mut view = BeatView {
             lesson: lesson.id.clone(),
             title: lesson.title.clone(),

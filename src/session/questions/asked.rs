@@ -7,7 +7,9 @@ use crate::causality::Frontier;
 pub use crate::document::Density;
 use crate::document::Exercise;
 use crate::model::ProcessId;
-use crate::question::{Given, Judged, MOST_ANSWERS, Next, Question, Questions, Thing, notes_in};
+use crate::question::{
+    AnswerTarget, GivenAnswer, GradedAnswer, MAX_ANSWERS, Question, QuestionRef, Questions, notes_in,
+};
 use crate::session::message::SessionMessage;
 use crate::session::questions::draft::QuestionDraft;
 use crate::session::session::Session;
@@ -20,10 +22,10 @@ use crate::sim::BuiltinScenario;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum QuestionMessage {
     /// Opens the scenario of a question of those that ship, and asks it there. A scenario without questions is opened as it is.
-    Open(Next),
+    Open(QuestionRef),
     /// Asks the first question of the scenario that is shown.
     Ask,
-    Answer(Given),
+    Answer(GivenAnswer),
     /// Votes for an answer in front of others, by its place, without being told what happens; or takes that back.
     Vote(Option<u16>),
     /// Sets the number of this process's events that lie inside the drawn cut, its start included.
@@ -89,16 +91,16 @@ pub(in crate::session) struct Asked {
     /// The event after which the run stops for it.
     pub stop: u32,
     pub phase: Phase,
-    pub given: Option<Given>,
+    pub given: Option<GivenAnswer>,
     /// Answer that was held up, by its place.
     pub vote: Option<u16>,
-    pub judged: Option<Judged>,
+    pub judged: Option<GradedAnswer>,
     /// Result of the run after the change that turned its outcome.
     pub turned: Option<String>,
     /// Words beside events.
     pub notes: Vec<(u32, String)>,
     /// Things in the picture that the answers stand for.
-    pub things: Vec<Option<Thing>>,
+    pub things: Vec<Option<AnswerTarget>>,
     /// The cut that the person draws, once it was moved.
     pub cut: Option<Frontier>,
 }
@@ -142,11 +144,11 @@ pub(in crate::session) fn shipped_questions() -> Rc<Questions> {
 impl Shown {
     /// The question that follows the one that is asked: the one that it names, else the next of its algorithm that was not
     /// answered yet.
-    pub(in crate::session) fn next_question(&self) -> Option<Next> {
+    pub(in crate::session) fn next_question(&self) -> Option<QuestionRef> {
         let asked = self.questions.asked.as_ref()?;
         let id = self.run.entry.card.id;
         // Who has begun with an algorithm stays with it.
-        let is_new = |next: &Next| {
+        let is_new = |next: &QuestionRef| {
             next.algorithm.as_deref().is_none_or(|algorithm| algorithm == id) && !self.view.seen.has_question(id, next)
         };
         if let Some(next) = asked.question.next.as_ref().filter(|next| is_new(next)) {
@@ -155,14 +157,14 @@ impl Shown {
         if asked.question.scenario.is_empty() {
             let next = asked.index + 1;
             let is_there = usize::from(next) < self.questions.exercise.questions.len();
-            return is_there.then(|| Next { algorithm: None, scenario: String::new(), index: next });
+            return is_there.then(|| QuestionRef { algorithm: None, scenario: String::new(), index: next });
         }
         let all = self.view.questions.of_algorithm(id);
         let own = all.iter().position(|question| *question == *asked.question)?;
         let others = (own + 1..all.len()).chain(0..own).map(|place| {
             let scenario = all[place].scenario.clone();
             let index = all[..place].iter().filter(|question| question.scenario == scenario).count();
-            Next { algorithm: None, scenario, index: index as u16 }
+            QuestionRef { algorithm: None, scenario, index: index as u16 }
         });
         others.into_iter().find(is_new)
     }
@@ -245,7 +247,7 @@ impl Session {
     }
 
     /// Opens the scenario of a question anew.
-    pub(in crate::session) fn open_question(&mut self, next: Next) {
+    pub(in crate::session) fn open_question(&mut self, next: QuestionRef) {
         let id = next.algorithm.clone().unwrap_or_else(|| self.run.entry.card.id.to_owned());
         let Some(entry) = catalog::find(&id) else {
             return self.refuse(format!("There is no algorithm “{id}”."));
@@ -255,7 +257,7 @@ impl Session {
         };
         if !self.view.questions.has(&id) {
             self.workspace.missing.remove(&id);
-            self.workspace.awaited = Some(Next { algorithm: Some(id), ..next });
+            self.workspace.awaited = Some(QuestionRef { algorithm: Some(id), ..next });
             return;
         }
         self.begin_question(entry, shipped, &next);
@@ -266,11 +268,11 @@ impl Session {
         &mut self,
         entry: &'static CatalogEntry,
         shipped: BuiltinScenario,
-        next: &Next,
+        next: &QuestionRef,
     ) {
         let id = entry.card.id;
         let questions = self.view.questions.clone();
-        let mut all = questions.of(id, &next.scenario);
+        let mut all = questions.of_scenario(id, &next.scenario);
         let mut opened = Shown::shipped(entry, shipped);
         let earlier: Vec<&Question> = all.by_ref().take(usize::from(next.index)).collect();
         let question = all.next();
@@ -291,7 +293,7 @@ impl Session {
     }
 
     /// The question that follows, in the run as it is where it can be asked there.
-    pub(in crate::session) fn go_to_question(&mut self, next: Next) {
+    pub(in crate::session) fn go_to_question(&mut self, next: QuestionRef) {
         if next.scenario.is_empty() {
             return self.go_to_own(next.index);
         }
@@ -303,13 +305,13 @@ impl Session {
 
     /// A question that can still be asked in the run as it is: it is one of its scenario, its stop is not past, and the run has an
     /// answer to it.
-    pub(in crate::session) fn question_ahead(&mut self, next: &Next) -> Option<Asked> {
+    pub(in crate::session) fn question_ahead(&mut self, next: &QuestionRef) -> Option<Asked> {
         if !self.is_of_this_run(next) {
             return None;
         }
         let question = self.view.questions.next(self.run.entry.card.id, next)?.clone();
         let stop = question.reach(self.recording_mut()).filter(|stop| *stop >= self.playback.event)?;
-        let is_marked = question.judge(self.recording(), stop, &Given::Choice(0)).is_right.is_some();
+        let is_marked = question.judge(self.recording(), stop, &GivenAnswer::Choice(0)).is_right.is_some();
         is_marked.then(|| Asked::new(Rc::new(question), next.index, stop))
     }
 
@@ -326,7 +328,7 @@ impl Session {
             return self.ask_question(Rc::new(question), 0);
         }
         let (id, scenario) = (self.run.entry.card.id, self.run.shipped.as_ref().map_or("", |shipped| shipped.id));
-        let question = self.view.questions.of(id, scenario).next().cloned();
+        let question = self.view.questions.of_scenario(id, scenario).next().cloned();
         match question {
             Some(question) => self.ask_question(Rc::new(question), 0),
             None => self.refuse("This run has no question. Explore has scenarios that ask.".to_owned()),
@@ -354,11 +356,11 @@ impl Session {
         self.ask_question(question, index);
     }
 
-    fn answer(&mut self, given: Given) {
+    fn answer(&mut self, given: GivenAnswer) {
         let Some(asked) = self.questions.asked.as_ref().filter(|asked| asked.phase == Phase::Open) else {
             return self.refuse("There is no open question.".to_owned());
         };
-        if matches!(given, Given::Choice(place) if usize::from(place) >= asked.question.answers.len().min(MOST_ANSWERS))
+        if matches!(given, GivenAnswer::Choice(place) if usize::from(place) >= asked.question.answers.len().min(MAX_ANSWERS))
         {
             return self.refuse(format!("There are {} answers.", asked.question.answers.len()));
         }
@@ -372,8 +374,8 @@ impl Session {
     pub(in crate::session) fn play_on_without_answer(&mut self) {
         let open = self.questions.asked.clone().filter(|asked| asked.phase == Phase::Open);
         let Some(asked) = open else { return };
-        let nothing = Given::Choice(u16::MAX);
-        let judged = Judged { is_right: None, ..asked.question.judge(self.recording(), asked.stop, &nothing) };
+        let nothing = GivenAnswer::Choice(u16::MAX);
+        let judged = GradedAnswer { is_right: None, ..asked.question.judge(self.recording(), asked.stop, &nothing) };
         self.run_to(Asked { phase: Phase::Running, judged: Some(judged), ..asked });
     }
 
@@ -404,7 +406,7 @@ impl Session {
         let Some(mut asked) = self.questions.asked.take() else { return };
         let notes = asked.question.notes_in(self.recording());
         asked.notes = notes.into_iter().chain(self.questions.notes.iter().cloned()).collect();
-        asked.things = asked.question.things_in(self.recording(), asked.stop);
+        asked.things = asked.question.answer_targets(self.recording(), asked.stop);
         self.questions.asked = Some(asked);
     }
 

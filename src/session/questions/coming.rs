@@ -1,8 +1,8 @@
 //! The run that a link or a card names, while its files are on the way, and after they could not be had.
 
 use crate::catalog;
-use crate::lesson::CHALLENGES;
-use crate::question::Next;
+use crate::lesson::CHALLENGES_FILE_ID;
+use crate::question::QuestionRef;
 use crate::session::Panel;
 use crate::session::session::Session;
 
@@ -51,7 +51,7 @@ impl Session {
             let (line, title) = (String::new(), "Opening a run".to_owned());
             return Some(ComingView { line, title, has_failed: false, has_run: false });
         };
-        if id == CHALLENGES {
+        if id == CHALLENGES_FILE_ID {
             let (line, title) = ("Challenge".to_owned(), "Opening a challenge".to_owned());
             return Some(ComingView { line, title, has_failed: self.lacks_lesson(), has_run: false });
         }
@@ -62,7 +62,7 @@ impl Session {
     }
 
     /// The question that is awaited with its run.
-    pub fn awaited_question(&self) -> Option<&Next> {
+    pub fn awaited_question(&self) -> Option<&QuestionRef> {
         self.workspace.awaited.as_ref().filter(|_| !self.awaits_question())
     }
 

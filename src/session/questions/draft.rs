@@ -1,7 +1,10 @@
 //! A question that somebody is writing: where it asks, its answers, and when each is right. The run marks it at once.
 
 use crate::model::{ProcessId, Set};
-use crate::question::{Answer, Condition, Event, Given, Is, Pattern, Question, State, Variable, sayings, sayings_in};
+use crate::question::{
+    Answer, Condition, Event, ExpectedStatus, GivenAnswer, Pattern, PropertyCondition, Question, Variable,
+    indication_names, indication_names_in,
+};
 use crate::scene::words::telling;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
@@ -23,7 +26,7 @@ pub enum Claim {
     /// After the next step of the process its variable has this value.
     Variable(ProcessId, String),
     /// State of a property at the end of the run.
-    Property(String, Is),
+    Property(String, ExpectedStatus),
     /// Right whatever the run does: for a question about a concept.
     Marked,
 }
@@ -43,10 +46,10 @@ impl Claim {
             Claim::Variable(process, name) => format!("{process}'s variable “{name}” has a value after its next step"),
             Claim::Property(name, is) => {
                 let is = match is {
-                    Is::Holds => "holds",
-                    Is::Violated => "is violated",
-                    Is::Reached => "comes about",
-                    Is::Waits => "does not come about",
+                    ExpectedStatus::Holds => "holds",
+                    ExpectedStatus::Violated => "is violated",
+                    ExpectedStatus::Reached => "comes about",
+                    ExpectedStatus::Waits => "does not come about",
                 };
                 format!("“{name}” {is}")
             }
@@ -168,7 +171,7 @@ impl AnswerDraft {
                 Some(Condition::Shows { of, text: word })
             }
             Claim::Property(property, is) => {
-                Some(Condition::State(State { property: property.clone(), is: *is, at: None }))
+                Some(Condition::State(PropertyCondition { property: property.clone(), is: *is, at: None }))
             }
         }
     }
@@ -192,8 +195,8 @@ impl Shown {
         claims.extend(processes().map(Claim::Says));
         for property in run.algorithm().properties() {
             let ends = match property.kind {
-                PropertyKind::Always => [Is::Holds, Is::Violated],
-                _ => [Is::Reached, Is::Waits],
+                PropertyKind::Always => [ExpectedStatus::Holds, ExpectedStatus::Violated],
+                _ => [ExpectedStatus::Reached, ExpectedStatus::Waits],
             };
             claims.extend(ends.map(|is| Claim::Property(property.name.to_owned(), is)));
         }
@@ -222,7 +225,7 @@ impl Shown {
         match claim {
             Claim::Says(process) => {
                 let said: Vec<String> =
-                    sayings_in(run, later(*process)).iter().map(|word| format!("“{word}”")).collect();
+                    indication_names_in(run, later(*process)).iter().map(|word| format!("“{word}”")).collect();
                 let said = if said.is_empty() { "nothing".to_owned() } else { said.join(", ") };
                 Some(format!("After step {stop}, {process} says {said} in this run."))
             }
@@ -276,7 +279,7 @@ impl Shown {
         };
         let answers = (0..).zip(&draft.answers).map(answer).collect();
         let missing = self.drafted(&draft).err();
-        let said: Set<&str> = sayings(self.recording());
+        let said: Set<&str> = indication_names(self.recording());
         let words = said.iter().map(ToString::to_string).collect();
         let claims = claims.into_iter().map(|claim| ClaimView { words: claim.words(), claim }).collect();
         Some(DraftView { draft, answers, claims, words, missing })
@@ -288,7 +291,7 @@ impl Session {
     pub(in crate::session) fn mark_draft(&mut self) {
         let Some(mut draft) = self.questions.draft.take() else { return };
         let question = draft.question(self);
-        draft.right = question.judge(self.recording(), draft.stop, &Given::Choice(0)).right;
+        draft.right = question.judge(self.recording(), draft.stop, &GivenAnswer::Choice(0)).right;
         self.questions.draft = Some(draft);
     }
 }

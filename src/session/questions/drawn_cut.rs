@@ -2,7 +2,7 @@
 
 use crate::causality::Frontier;
 use crate::model::ProcessId;
-use crate::question::{Given, Right};
+use crate::question::{AnswerRule, GivenAnswer};
 use crate::session::lookup::last_in_cut;
 use crate::session::questions::asked::{Asked, Phase};
 use crate::session::session::Session;
@@ -24,7 +24,7 @@ pub struct DrawnCut {
 impl Asked {
     /// Is a cut to be drawn?
     fn wants_cut(&self) -> bool {
-        matches!(self.question.right, Some(Right::Cut(_)))
+        matches!(self.question.right, Some(AnswerRule::Cut(_)))
     }
 }
 
@@ -36,7 +36,7 @@ impl Shown {
         let cut = match &asked.given {
             // Under a lens there is no whole run to cut.
             _ if !asked.wants_cut() || self.lens.viewpoint().is_some() => return None,
-            Some(Given::Cut(lanes)) => Frontier(lanes.clone()),
+            Some(GivenAnswer::Cut(lanes)) => Frontier(lanes.clone()),
             // Who chose one of those on offer has drawn none.
             Some(_) => return None,
             None => asked.cut.clone().unwrap_or_else(|| all.clone()),

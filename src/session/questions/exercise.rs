@@ -3,8 +3,8 @@
 
 use std::rc::Rc;
 
-use crate::document::{Density, Exercise, MAX_NAME, MAX_NOTE, MAX_NOTES, MAX_TITLE};
-use crate::question::{Event, Next, Note, Question, notes_in};
+use crate::document::{Density, Exercise, MAX_NAME, MAX_NOTE_CHARS, MAX_NOTES, MAX_TITLE};
+use crate::question::{Event, Note, Question, QuestionRef, notes_in};
 use crate::session::Panel;
 use crate::session::questions::asked::{Asked, Phase};
 use crate::session::questions::draft::{AnswerDraft, MOST_DRAFTED};
@@ -69,7 +69,7 @@ impl Shown {
         let exercise = self.questions.exercise.clone();
         let open = self.questions.asked.as_ref().filter(|asked| asked.phase != Phase::Told);
         let shipped = open.filter(|asked| !asked.question.scenario.is_empty());
-        let asks = shipped.map(|asked| Next {
+        let asks = shipped.map(|asked| QuestionRef {
             algorithm: None,
             scenario: asked.question.scenario.clone(),
             index: asked.index,
@@ -138,7 +138,7 @@ impl Session {
 
     fn write_note(&mut self, text: &str) {
         let event = self.playback.event;
-        let text = one_line(text, MAX_NOTE);
+        let text = one_line(text, MAX_NOTE_CHARS);
         let mut notes = std::mem::take(&mut self.questions.exercise.notes);
         // In a run that was changed since, a note stands where its event is now.
         notes.retain(|note| notes_in(std::slice::from_ref(note), self.recording()).iter().all(|(at, _)| *at != event));
@@ -216,15 +216,15 @@ impl Session {
     }
 
     /// Asks a question that ships in the run as it is, as soon as it is known.
-    fn ask_here(&mut self, next: Next) {
+    fn ask_here(&mut self, next: QuestionRef) {
         let id = self.run.entry.card.id;
         if !self.view.questions.has(id) {
             self.workspace.missing.remove(&id.to_owned());
             self.questions.exercise.asks = Some(next.clone());
-            self.workspace.awaited = Some(Next { algorithm: Some(id.to_owned()), ..next });
+            self.workspace.awaited = Some(QuestionRef { algorithm: Some(id.to_owned()), ..next });
             return;
         }
-        let question = self.view.questions.next(id, &Next { algorithm: None, ..next.clone() }).cloned();
+        let question = self.view.questions.next(id, &QuestionRef { algorithm: None, ..next.clone() }).cloned();
         if let Some(question) = question
             && let Some(stop) = question.reach(self.recording_mut())
         {
@@ -233,7 +233,7 @@ impl Session {
     }
 
     /// The file that a question waited for has arrived.
-    pub(in crate::session) fn open_awaited(&mut self, next: Next) {
+    pub(in crate::session) fn open_awaited(&mut self, next: QuestionRef) {
         match self.questions.exercise.asks.take() {
             Some(asks) => self.ask_here(asks),
             None => self.open_question(next),

@@ -2,7 +2,7 @@
 //!
 //! So nothing on the page, be it a picture, a sentence or an exported file, has anything else to draw upon.
 
-use crate::question::Given;
+use crate::question::GivenAnswer;
 use crate::session::lookup::first_interesting;
 use crate::session::message::SessionMessage;
 use crate::session::questions::asked::{Phase, QuestionMessage, QuestionState};
@@ -40,12 +40,12 @@ impl Shown {
         };
         let place = match message {
             SessionMessage::Act(ActMessage::Choose(number)) if number > 0 => u16::from(number - 1),
-            SessionMessage::Question(QuestionMessage::Answer(Given::Choice(place))) => place,
+            SessionMessage::Question(QuestionMessage::Answer(GivenAnswer::Choice(place))) => place,
             other => return other,
         };
         match self.view.votes && asked.vote != Some(place) {
             true => QuestionMessage::Vote(Some(place)).into(),
-            false => QuestionMessage::Answer(Given::Choice(place)).into(),
+            false => QuestionMessage::Answer(GivenAnswer::Choice(place)).into(),
         }
     }
 }

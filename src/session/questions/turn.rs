@@ -1,6 +1,6 @@
 //! The change after which the run ends otherwise.
 
-use crate::question::{Change, Given, Next, Question, Turn};
+use crate::question::{Change, GivenAnswer, Question, QuestionRef, Turn};
 use crate::session::questions::asked::{Asked, Phase};
 use crate::session::run::branches::fork_name;
 use crate::session::session::Session;
@@ -8,7 +8,7 @@ use crate::session::shown::Shown;
 use crate::trace::{BranchTree, Recording};
 
 impl Shown {
-    pub(in crate::session) fn is_of_this_run(&self, next: &Next) -> bool {
+    pub(in crate::session) fn is_of_this_run(&self, next: &QuestionRef) -> bool {
         let is_this = |id: &String| id == self.run.entry.card.id;
         next.algorithm.as_ref().is_none_or(is_this)
             && self.run.shipped.as_ref().is_some_and(|shipped| shipped.id == next.scenario)
@@ -41,7 +41,7 @@ impl Session {
         if let Some(next) = follows.and_then(|next| self.question_ahead(next)) {
             return self.come_to(next);
         }
-        let given = asked.given.clone().unwrap_or(Given::Choice(0));
+        let given = asked.given.clone().unwrap_or(GivenAnswer::Choice(0));
         let stop = asked.question.reach(self.recording_mut());
         let mut judged = asked.question.judge(self.recording(), stop.unwrap_or(self.playback.event), &given);
         judged.is_right = judged.is_right.filter(|_| asked.given.is_some());
@@ -69,7 +69,7 @@ impl Session {
 
     /// Applies the change, as a new run or as a fork. Returns whether that was possible.
     fn apply_turn(&mut self, turn: &Turn) -> bool {
-        let Some(turned) = turn.change.made_in(self.recording()) else { return false };
+        let Some(turned) = turn.change.apply_to(self.recording()) else { return false };
         if turn.change.is_new_run() {
             let next = self.changed(&turn.change, turned);
             self.set_up(next);
@@ -90,7 +90,7 @@ impl Session {
     /// Makes the first of these changes after which the run gets to the question.
     pub(in crate::session) fn turn_by<'a>(&mut self, turns: impl Iterator<Item = &'a Turn>, question: &Question) {
         for turn in turns {
-            let turned = turn.change.made_in(self.recording());
+            let turned = turn.change.apply_to(self.recording());
             if turned.is_some_and(|mut run| question.reach(&mut run).is_some()) {
                 _ = self.apply_turn(turn);
                 return;

@@ -1,7 +1,7 @@
 //! A question as the page shows it.
 
 use crate::model::ProcessId;
-use crate::question::{Given, Next, Right, Thing};
+use crate::question::{AnswerRule, AnswerTarget, GivenAnswer, QuestionRef};
 use crate::session::questions::asked::Phase;
 use crate::session::questions::drawn_cut::DrawnCut;
 use crate::session::shown::Shown;
@@ -24,7 +24,7 @@ pub enum AnswerKind {
 pub struct QuestionView {
     pub phase: Phase,
     /// Place of the question among those that ship.
-    pub place: Option<Next>,
+    pub place: Option<QuestionRef>,
     pub kind: AnswerKind,
     /// The small line: what has happened.
     pub situation: String,
@@ -34,7 +34,7 @@ pub struct QuestionView {
     /// The event after which the run stops.
     pub stop: u32,
     pub answers: Vec<AnswerView>,
-    pub given: Option<Given>,
+    pub given: Option<GivenAnswer>,
     /// Answer that is held up in front of others, by its place.
     pub vote: Option<u16>,
     /// The cut that the person draws, where one is asked for.
@@ -74,7 +74,7 @@ pub struct AnswerView {
     /// Reason why the answer is wrong, once the run has decided as it was written.
     pub why: Option<String>,
     /// Thing in the picture that the answer stands for.
-    pub thing: Option<Thing>,
+    pub thing: Option<AnswerTarget>,
 }
 
 fn acted_on(action: &Action) -> Option<ProcessId> {
@@ -92,7 +92,7 @@ impl Shown {
         let scenario = &asked.question.scenario;
         let all = match scenario.is_empty() {
             true => self.questions.exercise.questions.len(),
-            false => self.view.questions.of(self.run.entry.card.id, scenario).count(),
+            false => self.view.questions.of_scenario(self.run.entry.card.id, scenario).count(),
         };
         (usize::from(asked.index) + 1, all)
     }
@@ -104,17 +104,17 @@ impl Shown {
         let told = asked.judged.as_ref().filter(|_| asked.phase == Phase::Told);
         let kind = match &question.right {
             None => AnswerKind::Choice,
-            Some(Right::Number(_)) => AnswerKind::Number,
-            Some(Right::Processes(_) | Right::First(_) | Right::Unaware(_)) => AnswerKind::Process,
-            Some(Right::Order(_)) => AnswerKind::Order,
-            Some(Right::Event(_) | Right::Since(_)) => AnswerKind::Event,
-            Some(Right::Message { .. } | Right::Sent(_)) => AnswerKind::Message,
-            Some(Right::Cut(_)) => AnswerKind::Cut,
+            Some(AnswerRule::Number(_)) => AnswerKind::Number,
+            Some(AnswerRule::Processes(_) | AnswerRule::First(_) | AnswerRule::Unaware(_)) => AnswerKind::Process,
+            Some(AnswerRule::Order(_)) => AnswerKind::Order,
+            Some(AnswerRule::Event(_) | AnswerRule::Since(_)) => AnswerKind::Event,
+            Some(AnswerRule::Message { .. } | AnswerRule::Sent(_)) => AnswerKind::Message,
+            Some(AnswerRule::Cut(_)) => AnswerKind::Cut,
         };
         let as_written = told.is_some_and(|judged| judged.sentence == question.consequence) && asked.turned.is_none();
         let answers = (0..).zip(&question.answers).map(|(place, answer)| AnswerView {
             text: answer.text.clone(),
-            chosen: asked.given == Some(Given::Choice(place)),
+            chosen: asked.given == Some(GivenAnswer::Choice(place)),
             happened: told.is_some_and(|judged| judged.right.contains(&place)),
             why: answer.why.clone().filter(|_| as_written),
             thing: asked.things.get(usize::from(place)).copied().flatten(),
@@ -122,7 +122,7 @@ impl Shown {
         let event = self.playback.event;
         Some(QuestionView {
             phase: asked.phase,
-            place: self.run.shipped.as_ref().filter(|_| !question.scenario.is_empty()).map(|shipped| Next {
+            place: self.run.shipped.as_ref().filter(|_| !question.scenario.is_empty()).map(|shipped| QuestionRef {
                 algorithm: Some(self.run.entry.card.id.to_owned()),
                 scenario: shipped.id.to_owned(),
                 index: asked.index,

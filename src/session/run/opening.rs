@@ -4,7 +4,7 @@
 use std::time::Duration;
 
 use crate::document::{self, Density, DocumentError, DocumentReplay, Exercise, OpenedDocument, Warning};
-use crate::lesson::{Handed, Lecture};
+use crate::lesson::{Lecture, LessonWork};
 use crate::model::ProcessId;
 use crate::session::run::document::word;
 use crate::session::session::{RECORDED_AHEAD, Session};
@@ -69,7 +69,7 @@ impl Session {
     }
 
     fn begin_opening(&mut self, text: &str) {
-        if Handed::is_link(text) {
+        if LessonWork::is_link(text) {
             return self.receive(text);
         }
         if Lecture::is_link(text) || Lecture::is_file(text) {
@@ -98,7 +98,7 @@ impl Session {
 
     fn replay_slice(&mut self, spent: u32) {
         let Some(mut opening) = self.run.opening.take() else { return };
-        match opening.replay.go(SLICE, Duration::from_millis(spent.into())) {
+        match opening.replay.advance(SLICE, Duration::from_millis(spent.into())) {
             Ok(false) => self.run.opening = Some(opening),
             Ok(true) => self.finish_opening(opening),
             Err(error) => self.not_opened(&error),

@@ -2,7 +2,7 @@
 
 use crate::document::{Density, Document, DocumentBranch, Exercise};
 use crate::model::{Map, Set};
-use crate::question::Next;
+use crate::question::QuestionRef;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::sim::BuiltinScenario;
@@ -46,7 +46,7 @@ impl Shown {
 
 impl Session {
     /// The question that is asked, if its name alone opens what is shown: a name holds nothing that somebody has changed.
-    pub fn named_question(&self) -> Option<Next> {
+    pub fn named_question(&self) -> Option<QuestionRef> {
         let is_left_out = |branch: usize| self.undo.undone.contains(&branch) && !self.workspace.shares_undone;
         let is_plain = self.run.branch == 0 && (1..self.run.branches.list().len()).all(is_left_out);
         self.question_view()?.place.filter(|_| is_plain && self.begins_as_shipped())
@@ -59,7 +59,7 @@ impl Session {
         let scenario = asked.question.scenario.clone();
         let (questions, asks) = match scenario.is_empty() {
             true => (vec![(*asked.question).clone()], None),
-            false => (Vec::new(), Some(Next { algorithm: None, scenario, index: asked.index })),
+            false => (Vec::new(), Some(QuestionRef { algorithm: None, scenario, index: asked.index })),
         };
         let mut document = without(self.document(), &(1..self.run.branches.list().len()).collect());
         document.view.event = asked.stop;

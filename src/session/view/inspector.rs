@@ -209,7 +209,7 @@ impl Shown {
     /// What the program of a recorded run has logged beside an event.
     fn logged(&self, row: &EventRow) -> Vec<VariableView> {
         let run = self.recording().algorithm().recorded().filter(|_| !row.has(flags::JOINED));
-        let logged = run.map_or(Vec::new(), |run| run.logged(row.timer));
+        let logged = run.map_or(Vec::new(), |run| run.logged_fields(row.timer));
         let field = |(name, value): (String, String)| VariableView {
             name: interned(&name),
             value,

@@ -1,7 +1,7 @@
 //! Options of the calm picture: for a question, a lesson, and a run that is watched.
 
 use crate::explore;
-use crate::question::Thing;
+use crate::question::AnswerTarget;
 use crate::scene::draw::display_list::HitTarget;
 use crate::scene::simple::{Cut, CutKind, Now, Options, Screen};
 use crate::session::session::Session;
@@ -100,9 +100,9 @@ fn cut((last, is_consistent): (Vec<u32>, bool)) -> Cut {
 /// The mark of what an answer stands for. A process has a lane, and the way to its answer begins there.
 fn mark(answer: &AnswerView) -> Option<HitTarget> {
     match answer.thing? {
-        Thing::Event(event) => Some(HitTarget::Event(event)),
-        Thing::Message(serial) => Some(HitTarget::Message(serial)),
-        Thing::Process(_) => None,
+        AnswerTarget::Event(event) => Some(HitTarget::Event(event)),
+        AnswerTarget::Message(serial) => Some(HitTarget::Message(serial)),
+        AnswerTarget::Process(_) => None,
     }
 }
 

@@ -2,7 +2,7 @@
 
 use crate::catalog;
 use crate::lab::LabKind;
-use crate::question::Next;
+use crate::question::QuestionRef;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::session::{Phase, QuestionMessage, SessionMessage};
@@ -37,7 +37,7 @@ impl Seen {
     }
 
     /// Was this question of an algorithm answered already?
-    pub(in crate::session) fn has_question(&self, algorithm: &str, next: &Next) -> bool {
+    pub(in crate::session) fn has_question(&self, algorithm: &str, next: &QuestionRef) -> bool {
         let algorithm = next.algorithm.as_deref().unwrap_or(algorithm);
         self.of(algorithm).any(|thing| thing.scenario == next.scenario && thing.question == Some(next.index))
     }
@@ -80,7 +80,7 @@ impl Shown {
             self.view.seen.of(card.id).map(|thing| (thing.sentence.clone(), thing.was_wrong)).collect();
         let next = catalog::find(algorithm.next_algorithm()).and_then(|entry| {
             let first = (entry.scenarios)().first()?.id.to_owned();
-            let next = Next { algorithm: Some(entry.card.id.to_owned()), scenario: first, index: 0 };
+            let next = QuestionRef { algorithm: Some(entry.card.id.to_owned()), scenario: first, index: 0 };
             Some((entry.card.name.to_owned(), QuestionMessage::Open(next).into()))
         });
         Some(SummaryView {
@@ -88,7 +88,7 @@ impl Shown {
             learnt: algorithm.takeaway().to_owned(),
             seen: seen[seen.len().saturating_sub(MOST_SENTENCES)..].to_vec(),
             next,
-            laboratory: LabKind::behind(card.id),
+            laboratory: LabKind::for_algorithm(card.id),
         })
     }
 

@@ -3,7 +3,7 @@
 use crate::explore;
 use crate::faults::Fault;
 use crate::model::{ProcessId, RoleStyle};
-use crate::question::Next;
+use crate::question::QuestionRef;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::text::FontTable;
 use crate::scene::input::scene_input::SceneInput;
@@ -204,7 +204,7 @@ impl Shown {
         let place = all.iter().position(|other| other.id == shipped.id)?;
         let next = all.get(place + 1)?;
         let (algorithm, scenario) = (Some(entry.card.id.to_owned()), next.id.to_owned());
-        let message: SessionMessage = QuestionMessage::Open(Next { algorithm, scenario, index: 0 }).into();
+        let message: SessionMessage = QuestionMessage::Open(QuestionRef { algorithm, scenario, index: 0 }).into();
         let choice = TouchChoice::new(next.title.to_owned(), GlyphKind::IconPlay, message);
         Some(WayView { choice, about: format!("next run of {}", entry.card.name), process: None })
     }

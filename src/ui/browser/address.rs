@@ -7,7 +7,7 @@ use yew::html::Scope;
 use super::browser;
 use crate::lab;
 use crate::lesson::Attempt;
-use crate::question::Next;
+use crate::question::QuestionRef;
 use crate::session::{
     ChallengeMessage, DrawingPanel, LabMessage, LessonMessage, OpenMessage, Panel, QuestionMessage, RunMessage,
     Session, SessionMessage, WriteMessage,
@@ -46,16 +46,16 @@ pub fn of_task(session: &Session) -> Option<String> {
 
 /// Whether an address must say `view=watch` for this fragment to open calmly. The name of a question, a lesson or a laboratory need not.
 pub fn needs_view(fragment: &str) -> bool {
-    ![QUESTION, LESSON, lab::LINK].iter().any(|sign| fragment.starts_with(sign))
+    ![QUESTION, LESSON, lab::LAB_LINK_PREFIX].iter().any(|sign| fragment.starts_with(sign))
 }
 
 /// The question that a fragment names, of those that ship.
-pub fn question(fragment: &str) -> Option<Next> {
-    Next::named(fragment.strip_prefix(QUESTION)?)
+pub fn question(fragment: &str) -> Option<QuestionRef> {
+    QuestionRef::parse(fragment.strip_prefix(QUESTION)?)
 }
 
-pub fn of_question(place: &Next) -> String {
-    format!("{QUESTION}{}", place.name())
+pub fn of_question(place: &QuestionRef) -> String {
+    format!("{QUESTION}{}", place.to_path())
 }
 
 /// Records of more events than this take a while to write.
@@ -69,7 +69,7 @@ const WRITE_DELAY_MS: u32 = 350;
 pub fn opened(run: String) -> SessionMessage {
     match (question(&run), lesson(&run)) {
         _ if run == WRITE => WriteMessage::Show.into(),
-        _ if run.starts_with(lab::LINK) => LabMessage::Open(run).into(),
+        _ if run.starts_with(lab::LAB_LINK_PREFIX) => LabMessage::Open(run).into(),
         _ if Attempt::is_link(&run) => ChallengeMessage::Receive(run).into(),
         (Some(place), _) => QuestionMessage::Open(place).into(),
         (_, Some(lesson)) => lesson.into(),

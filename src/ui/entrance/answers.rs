@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use super::picture::{CUT_ID, TURN_ID, answer_id, handle_id};
 use crate::model::ProcessId;
-use crate::question::Given;
+use crate::question::GivenAnswer;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{AnswerView, DrawnCut, Phase, QuestionMessage, QuestionView, SessionMessage};
 use crate::ui::browser::browser;
@@ -21,7 +21,7 @@ pub fn answers(question: &QuestionView, votes: bool, act: &Callback<SessionMessa
         let id = answer_id(place);
         let given = match votes {
             true => QuestionMessage::Vote(Some(place as u16)),
-            false => QuestionMessage::Answer(Given::Choice(place as u16)),
+            false => QuestionMessage::Answer(GivenAnswer::Choice(place as u16)),
         };
         let inside = if question.phase == Phase::Open {
             open_answer(&id, place, answer, emit(act, given))
@@ -86,7 +86,7 @@ fn own_cut(cut: &DrawnCut, question: &QuestionView, act: &Callback<SessionMessag
                 aria-label={format!("The cut at process {process}")} aria-valuetext={after} oninput={moved} />
         }
     };
-    let given = QuestionMessage::Answer(Given::Cut(cut.lanes.clone()));
+    let given = QuestionMessage::Answer(GivenAnswer::Cut(cut.lanes.clone()));
     html! {
         <>
             { for (0..cut.lanes.len()).map(handle) }

@@ -17,7 +17,7 @@ use yew::html::Scope;
 use yew::prelude::*;
 
 use crate::model::ProcessId;
-use crate::question::Next;
+use crate::question::QuestionRef;
 use crate::scene::draw::display_list::HitTarget;
 use crate::scene::input::scene_input::Selection;
 use crate::session::{
@@ -30,7 +30,7 @@ use crate::ui::browser::browser;
 /// The first question of a first visit.
 pub fn first_question() -> QuestionMessage {
     let (algorithm, scenario) = (Some("two-phase-commit".to_owned()), "both-voted-yes".to_owned());
-    QuestionMessage::Open(Next { algorithm, scenario, index: 0 })
+    QuestionMessage::Open(QuestionRef { algorithm, scenario, index: 0 })
 }
 
 /// Parts of the page for a run that is watched.

@@ -1,6 +1,6 @@
 //! Places of the buttons in the picture of a question.
 
-use crate::question::{Given, Thing};
+use crate::question::{AnswerTarget, GivenAnswer};
 use crate::scene::draw::display_list::HitTarget;
 use crate::scene::draw::path::Rect;
 use crate::scene::simple::{Layout, Line, Way};
@@ -37,7 +37,7 @@ pub fn looks_back(session: &Shown, question: &QuestionView) -> bool {
 pub fn answer_of(question: &QuestionView, hit: HitTarget) -> Option<QuestionMessage> {
     let is_open = question.phase == Phase::Open;
     let (_, number) = question.choices().into_iter().find(|(choice, _)| is_open && *choice == hit)?;
-    Some(QuestionMessage::Answer(Given::Choice(number - 1)))
+    Some(QuestionMessage::Answer(GivenAnswer::Choice(number - 1)))
 }
 
 /// Finds the places of the buttons, and adds the lines that lead to them to `ways`.
@@ -68,7 +68,7 @@ pub fn button_places(layout: &Layout, ways: &mut Vec<Way>, question: &QuestionVi
             _ => continue,
         };
         let own = match answer.thing {
-            Some(Thing::Process(process)) => Some(process),
+            Some(AnswerTarget::Process(process)) => Some(process),
             _ => None,
         };
         if let Some(from) = own.or(question.about) {

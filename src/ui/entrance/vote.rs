@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::question::Given;
+use crate::question::GivenAnswer;
 use crate::session::{QuestionMessage, QuestionView, SessionMessage};
 use crate::ui::layout::header::emit;
 
@@ -20,7 +20,7 @@ pub fn vote(question: &QuestionView, act: &Callback<SessionMessage>) -> Option<H
             <p role="status">{ answer.text.clone() }</p>
             <div>
                 <button type="button" class="boxed" onclick={emit(act, QuestionMessage::Vote(None))}>{ "Another answer" }</button>
-                <button type="button" class="primary" onclick={emit(act, QuestionMessage::Answer(Given::Choice(place)))}>{ "It was shown" }</button>
+                <button type="button" class="primary" onclick={emit(act, QuestionMessage::Answer(GivenAnswer::Choice(place)))}>{ "It was shown" }</button>
             </div>
         </section>
     })

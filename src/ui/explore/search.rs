@@ -4,7 +4,7 @@ use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 use super::keys;
-use crate::explore::Thing;
+use crate::explore::SearchTarget;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{ExploreMessage, FoundView, Panel, Session, SessionMessage};
 use crate::ui::app::SharedSession;
@@ -72,15 +72,15 @@ pub fn field(session: &Session, shared: &SharedSession, act: &Callback<SessionMe
 
 fn row(answer: FoundView, shared: &SharedSession, act: &Callback<SessionMessage>) -> Html {
     let kind = match answer.thing {
-        Thing::Algorithm(_) => GlyphKind::IconOrrery,
-        Thing::Scenario(..) => GlyphKind::IconPlay,
-        Thing::Concept(_) => GlyphKind::IconHelp,
-        Thing::Property(_) => GlyphKind::LampOk,
-        Thing::Command(_) => GlyphKind::IconTurn,
+        SearchTarget::Algorithm(_) => GlyphKind::IconOrrery,
+        SearchTarget::Scenario(..) => GlyphKind::IconPlay,
+        SearchTarget::Concept(_) => GlyphKind::IconHelp,
+        SearchTarget::Property(_) => GlyphKind::LampOk,
+        SearchTarget::Command(_) => GlyphKind::IconTurn,
     };
     let (shared, act, thing) = (shared.clone(), act.clone(), answer.thing);
     let onclick = Callback::from(move |_: MouseEvent| open(&shared, &act, thing));
-    let is_command = matches!(thing, Thing::Command(_));
+    let is_command = matches!(thing, SearchTarget::Command(_));
     html! {
         <div role="option" id={answer.chosen.then_some(CHOSEN)} aria-selected={answer.chosen.to_string()} {onclick}>
             { icon(kind) }<b>{ answer.title }</b>
@@ -90,7 +90,7 @@ fn row(answer: FoundView, shared: &SharedSession, act: &Callback<SessionMessage>
 }
 
 /// Does what opens a thing, one act after the other.
-pub fn open(shared: &SharedSession, act: &Callback<SessionMessage>, thing: Thing) {
+pub fn open(shared: &SharedSession, act: &Callback<SessionMessage>, thing: SearchTarget) {
     let acts = shared.borrow().opening_of(thing);
     for message in acts {
         act.emit(message);

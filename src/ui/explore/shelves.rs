@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::search;
 use super::thumbnail::Thumbnail;
-use crate::explore::Thing;
+use crate::explore::SearchTarget;
 use crate::question::Questions;
 use crate::session::{
     CardView, ExploreMessage, ExplorePage, RunMessage, Session, SessionMessage, ShelfView, Shown, commands,
@@ -82,7 +82,7 @@ fn draw(shelf: ShelfView, shared: &SharedSession, act: &Callback<SessionMessage>
 fn draw_card(card: CardView, shared: &SharedSession, act: &Callback<SessionMessage>) -> Html {
     let onclick = match card.scenario {
         Some(scenario) => {
-            let (shared, act, thing) = (shared.clone(), act.clone(), Thing::Scenario(card.algorithm, scenario));
+            let (shared, act, thing) = (shared.clone(), act.clone(), SearchTarget::Scenario(card.algorithm, scenario));
             Callback::from(move |_: MouseEvent| search::open(&shared, &act, thing))
         }
         None => emit(act, RunMessage::Load { algorithm: card.algorithm.to_owned(), scenario: None }),
@@ -120,7 +120,7 @@ fn concepts(session: &Session, act: &Callback<SessionMessage>) -> Html {
 fn all_commands(session: &Shown, shared: &SharedSession, act: &Callback<SessionMessage>) -> Html {
     let row = |(number, command): (u16, crate::session::Command)| {
         let (shared, act) = (shared.clone(), act.clone());
-        let onclick = Callback::from(move |_: MouseEvent| search::open(&shared, &act, Thing::Command(number)));
+        let onclick = Callback::from(move |_: MouseEvent| search::open(&shared, &act, SearchTarget::Command(number)));
         html! {
             <li key={command.name}><button type="button" class="stop" {onclick}>
                 <span>{ command.name }</span>{ keys::cap(session, &command) }

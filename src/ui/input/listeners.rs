@@ -6,7 +6,7 @@ use web_sys::HtmlCanvasElement;
 use yew::html::Scope;
 use yew::prelude::*;
 
-use crate::recorded::MAX_FILES;
+use crate::recorded::MAX_RECORD_BYTES;
 use crate::session::{PanelMessage, PlaybackMessage, QuestionMessage, ReadMessage, RunMessage, SessionMessage};
 use crate::ui::app::{App, AppMessage, SharedSession};
 use crate::ui::browser::browser;
@@ -153,9 +153,12 @@ impl App {
     /// Reads the files of one run that the person chose.
     pub(in crate::ui) fn open_files(&mut self, ctx: &Context<Self>, files: Vec<web_sys::File>) {
         let size: f64 = files.iter().map(|file| file.size()).sum();
-        if size > MAX_FILES as f64 {
-            let said =
-                format!("Not opened: {} MB are more than the limit of {} MB.", size as u64 >> 20, MAX_FILES >> 20);
+        if size > MAX_RECORD_BYTES as f64 {
+            let said = format!(
+                "Not opened: {} MB are more than the limit of {} MB.",
+                size as u64 >> 20,
+                MAX_RECORD_BYTES >> 20
+            );
             return self.perform(ctx, SessionMessage::Panel(PanelMessage::Say(said)));
         }
         let act = ctx.link().callback(AppMessage::Do);
@@ -177,9 +180,11 @@ impl App {
 
     /// Reads a file that the person chose, unless it is too large to be one of ours.
     pub(in crate::ui) fn open_file(&mut self, ctx: &Context<Self>, file: web_sys::File) {
-        if file.size() as u64 > MAX_FILES as u64 {
-            let said =
-                format!("Not opened: a file of {} bytes is larger than the limit of {MAX_FILES}.", file.size() as u64);
+        if file.size() as u64 > MAX_RECORD_BYTES as u64 {
+            let said = format!(
+                "Not opened: a file of {} bytes is larger than the limit of {MAX_RECORD_BYTES}.",
+                file.size() as u64
+            );
             return self.perform(ctx, SessionMessage::Panel(PanelMessage::Say(said)));
         }
         let act = ctx.link().callback(AppMessage::Do);

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::lab::{Figure, Handle, Move, Shape, Verb};
+use crate::lab::{Figure, Handle, Move, MoveKind, Shape};
 use crate::session::{LabMessage, SessionMessage};
 use crate::ui::layout::header::emit;
 
@@ -23,7 +23,7 @@ fn shapes(figure: &Figure, act: &Callback<SessionMessage>) -> Html {
         Shape::Path { class, outline, press } => {
             html! { <path class={*class} d={outline.clone()} onclick={press.map(|made| emit(act, LabMessage::Play(made)))} /> }
         }
-        Shape::Text { class, at, text } => {
+        Shape::Text { class, position: at, text } => {
             html! { <text class={*class} x={at.0.to_string()} y={at.1.to_string()} aria-hidden="true">{ text.clone() }</text> }
         }
     };
@@ -42,7 +42,7 @@ pub fn thumbnail(figure: &Figure, act: &Callback<SessionMessage>) -> Html {
 /// The figure on the page.
 pub fn figure(figure: &Figure, label: String, drag: &Rc<Drag>, act: &Callback<SessionMessage>) -> Html {
     let onpointermove = {
-        let (drag, act, Figure { width, height, step, .. }) = (drag.clone(), act.clone(), figure);
+        let (drag, act, Figure { width, height, drag_step: step, .. }) = (drag.clone(), act.clone(), figure);
         let (width, height, step) = (*width, *height, *step);
         Callback::from(move |event: PointerEvent| {
             let (Some((made, start, last)), Some(element)) = (drag.held.get(), drag.figure.cast::<Element>()) else {
@@ -53,7 +53,7 @@ pub fn figure(figure: &Figure, label: String, drag: &Rc<Drag>, act: &Callback<Se
             let number = made.number.saturating_add_signed(((event.client_x() - start) as f32 / scale / step) as isize);
             if number != last {
                 drag.held.set(Some((made, start, number)));
-                act.emit(LabMessage::Play(made.verb.with(number)).into());
+                act.emit(LabMessage::Play(made.kind.with(number)).into());
             }
         })
     };
@@ -69,7 +69,7 @@ pub fn figure(figure: &Figure, label: String, drag: &Rc<Drag>, act: &Callback<Se
 }
 
 fn handle(place: usize, handle: &Handle, drag: &Rc<Drag>, act: &Callback<SessionMessage>) -> Html {
-    let select = move || SessionMessage::from(LabMessage::Play(Verb::Select.with(place)));
+    let select = move || SessionMessage::from(LabMessage::Play(MoveKind::Select.with(place)));
     let grip = |(outline, made): &(String, Move)| {
         let (drag, act, made) = (drag.clone(), act.clone(), *made);
         let onpointerdown = Callback::from(move |event: PointerEvent| {

@@ -13,12 +13,12 @@ use yew::prelude::*;
 use super::app::SharedSession;
 use super::browser::{browser, sheets, texts};
 use super::layout::header::emit;
-use crate::lab::{LATE_MARK, Lab, LabKind, Words};
+use crate::lab::{Lab, LabKind, LabTexts, TOO_LATE_BADGE};
 use crate::session::{LabMessage, LateMessage, Panel, PanelMessage, SessionMessage};
 
 thread_local! {
     /// The words, once they and the styles have arrived.
-    static WORDS: Cell<Option<&'static Words>> = const { Cell::new(None) };
+    static WORDS: Cell<Option<&'static LabTexts>> = const { Cell::new(None) };
 }
 
 /// Windows in which figures are drawn for a phone, as in `lab.css`.
@@ -58,7 +58,7 @@ async fn fetch() -> Option<()> {
     let (words, styles) = (texts::text("labs/words.txt").await?, texts::text("labs/lab.css").await?);
     // Both are kept as long as the page.
     sheets::adopt(styles.leak());
-    WORDS.set(Some(Box::leak(Box::new(Words::new(words.leak())))));
+    WORDS.set(Some(Box::leak(Box::new(LabTexts::new(words.leak())))));
     Some(())
 }
 
@@ -111,12 +111,12 @@ impl Component for Laboratories {
     }
 }
 
-fn understood(words: &Words, is_understood: bool) -> Html {
+fn understood(words: &LabTexts, is_understood: bool) -> Html {
     html! { if is_understood { <span class="l-yes">{ words.get("understood") }</span> } }
 }
 
 /// Cards that stop at the first question.
-fn list(words: &Words, act: &Callback<SessionMessage>) -> Html {
+fn list(words: &LabTexts, act: &Callback<SessionMessage>) -> Html {
     let marks = browser::lab_marks();
     let card = |id: &str, picture: Html, open: LabMessage, is_understood: bool| {
         let text = |place| words.nth(id, place);
@@ -130,14 +130,14 @@ fn list(words: &Words, act: &Callback<SessionMessage>) -> Html {
     };
     let pages = LabKind::ALL.map(|kind| {
         let picture = figure::thumbnail(&Lab::new(kind).screen(words, 0, false).figure, act);
-        card(kind.id(), picture, LabMessage::Show(kind), kind.is_understood(marks))
+        card(kind.id(), picture, LabMessage::Show(kind), kind.is_completed(marks))
     });
     let rising_curve = html! {
         <svg class="lab-figure" viewBox="0 0 220 100" aria-hidden="true">
             <path class="l-due" d="M10 50H210" /><path class="l-flow" d="M10 85H60C110 85 100 15 150 15H210" />
         </svg>
     };
-    let late = card("late", rising_curve, LabMessage::Late(LateMessage::Example), marks & LATE_MARK != 0);
+    let late = card("late", rising_curve, LabMessage::Late(LateMessage::Example), marks & TOO_LATE_BADGE != 0);
     html! {
         <section class="lab-cards" aria-label="Laboratories">
             <div class="shelf-head"><h2>{ "Laboratories" }</h2><p>{ words.get("about") }</p></div>

@@ -7,14 +7,14 @@ use yew::prelude::*;
 
 use super::figure::{Drag, figure};
 use super::{NARROW, understood};
-use crate::lab::{Button, Group, Press, Screen, Slider, Words};
+use crate::lab::{Button, ButtonAction, ButtonGroup, LabTexts, Screen, Slider};
 use crate::session::{HistoryMessage, LabMessage, Panel, PanelMessage, Session, SessionMessage};
 use crate::ui::browser::{address, browser};
 use crate::ui::draw;
 use crate::ui::layout::header::{emit, theme};
 
 /// The open laboratory.
-pub fn page(session: &Session, words: &Words, drag: &Rc<Drag>, act: &Callback<SessionMessage>) -> Html {
+pub fn page(session: &Session, words: &LabTexts, drag: &Rc<Drag>, act: &Callback<SessionMessage>) -> Html {
     let Some(lab) = &session.workspace.labs.open else { return html! {} };
     let marks = browser::lab_marks() | session.workspace.labs.marks;
     let screen = Rc::new(lab.screen(words, marks, browser::matches(NARROW)));
@@ -29,12 +29,12 @@ pub fn page(session: &Session, words: &Words, drag: &Rc<Drag>, act: &Callback<Se
         })
     };
     let groups =
-        |groups: &[Group]| groups.iter().enumerate().map(|(place, one)| group(place, one, act)).collect::<Html>();
+        |groups: &[ButtonGroup]| groups.iter().enumerate().map(|(place, one)| group(place, one, act)).collect::<Html>();
     html! {
         <div id="panel-first" class={classes!("lab", is_room.then_some("is-room"))} role="dialog" aria-modal="true" aria-label={title} tabindex="-1" {onkeydown}>
             { draw::places(act, Panel::Lab) }
             <div class="lab-head">
-                <p><b>{ title }</b>{ understood(words, lab.kind.is_understood(marks)) }{ " " }{ screen.line.clone() }</p>
+                <p><b>{ title }</b>{ understood(words, lab.kind.is_completed(marks)) }{ " " }{ screen.context_line.clone() }</p>
                 <h1>{ screen.sentence.clone() }</h1>
                 <div>
                     <button type="button" onclick={copy(lab.link(), words, act)}>{ words.get("copy") }</button>
@@ -43,20 +43,20 @@ pub fn page(session: &Session, words: &Words, drag: &Rc<Drag>, act: &Callback<Se
                 </div>
             </div>
             <div class="lab-paper">
-                { figure(&screen.figure, screen.heard.clone(), drag, act) }
-                if !screen.order.is_empty() {
-                    <ol class="unseen" aria-label={words.get("order")}>for step in &screen.order { <li>{ step.clone() }</li> }</ol>
+                { figure(&screen.figure, screen.announcement.clone(), drag, act) }
+                if !screen.operation_order.is_empty() {
+                    <ol class="unseen" aria-label={words.get("order")}>for step in &screen.operation_order { <li>{ step.clone() }</li> }</ol>
                 }
-                <div class="lab-under">{ groups(&screen.under) }</div>
+                <div class="lab-under">{ groups(&screen.groups_below) }</div>
             </div>
-            <div class="lab-side">{ screen.slider.as_ref().map(|one| slider(one, act)) }{ groups(&screen.side) }</div>
-            <div class="lab-foot"><p>{ screen.task.clone() }</p>{ buttons(&screen.foot, act) }</div>
-            <p class="unseen" role="status">{ format!("{} {} {}", screen.line, screen.sentence, screen.heard) }</p>
+            <div class="lab-side">{ screen.slider.as_ref().map(|one| slider(one, act)) }{ groups(&screen.side_groups) }</div>
+            <div class="lab-foot"><p>{ screen.task.clone() }</p>{ buttons(&screen.footer_buttons, act) }</div>
+            <p class="unseen" role="status">{ format!("{} {} {}", screen.context_line, screen.sentence, screen.announcement) }</p>
         </div>
     }
 }
 
-fn copy(link: String, words: &Words, act: &Callback<SessionMessage>) -> Callback<MouseEvent> {
+fn copy(link: String, words: &LabTexts, act: &Callback<SessionMessage>) -> Callback<MouseEvent> {
     let (act, copied, refused) = (act.clone(), words.nth("copy", 1), words.nth("copy", 2));
     Callback::from(move |_| {
         let act = act.clone();
@@ -65,13 +65,13 @@ fn copy(link: String, words: &Words, act: &Callback<SessionMessage>) -> Callback
     })
 }
 
-fn message(press: Press) -> Option<SessionMessage> {
+fn message(press: ButtonAction) -> Option<SessionMessage> {
     Some(match press {
-        Press::Nothing => return None,
-        Press::Move(made) => LabMessage::Play(made).into(),
-        Press::Undo => LabMessage::Undo.into(),
-        Press::Link(link) => address::opened(link),
-        Press::Histories => HistoryMessage::Show.into(),
+        ButtonAction::Disabled => return None,
+        ButtonAction::Move(made) => LabMessage::Play(made).into(),
+        ButtonAction::Undo => LabMessage::Undo.into(),
+        ButtonAction::Link(link) => address::opened(link),
+        ButtonAction::OpenHistories => HistoryMessage::Show.into(),
     })
 }
 
@@ -83,21 +83,24 @@ fn key_message(screen: &Screen, event: &KeyboardEvent, is_room: bool) -> Option<
         _ if event.ctrl_key() || event.meta_key() => format!("Control+{key}"),
         _ if key.len() == 1 && !browser::single_keys() => return None,
         "/" => {
-            let moves = screen.named_presses().into_iter().filter_map(|(name, press)| Some((name, message(press)?)));
+            let moves =
+                screen.searchable_actions().into_iter().filter_map(|(name, press)| Some((name, message(press)?)));
             return Some(LabMessage::Search(moves.collect()).into());
         }
         _ if key.len() == 1 => key.to_ascii_lowercase(),
-        "PageUp" if is_room => return message(Press::Undo),
-        "PageDown" if is_room => return message(screen.key("Enter").or_else(|| screen.key("ArrowRight"))?),
+        "PageUp" if is_room => return message(ButtonAction::Undo),
+        "PageDown" if is_room => {
+            return message(screen.action_for_key("Enter").or_else(|| screen.action_for_key("ArrowRight"))?);
+        }
         "Enter" if tag != "DIV" => return None,
         _ if tag == "INPUT" => return None,
         _ if event.shift_key() => format!("Shift+{key}"),
         _ => key,
     };
-    message(screen.key(&name)?)
+    message(screen.action_for_key(&name)?)
 }
 
-fn group(place: usize, group: &Group, act: &Callback<SessionMessage>) -> Html {
+fn group(place: usize, group: &ButtonGroup, act: &Callback<SessionMessage>) -> Html {
     html! {
         <div key={place} class={format!("lab-group lab-{}", group.class)}>
             if !group.title.is_empty() { <p>{ group.title.clone() }</p> }
@@ -109,10 +112,10 @@ fn group(place: usize, group: &Group, act: &Callback<SessionMessage>) -> Html {
 /// Buttons, keyed by their text: the focus never stays on one that has become another.
 fn buttons(buttons: &[Button], act: &Callback<SessionMessage>) -> Html {
     let button = |button: &Button| {
-        let onclick = message(button.press.clone()).map(|message| emit(act, message));
+        let onclick = message(button.action.clone()).map(|message| emit(act, message));
         html! {
             <button key={button.text.clone()} type="button" class={classes!("l-button", button.class)} title={button.key} aria-keyshortcuts={button.key}
-                aria-pressed={button.pressed.map(|is| is.to_string())} aria-disabled={(button.press == Press::Nothing).then_some("true")} {onclick}>
+                aria-pressed={button.pressed.map(|is| is.to_string())} aria-disabled={(button.action == ButtonAction::Disabled).then_some("true")} {onclick}>
                 <kbd aria-hidden="true">{ button.key.unwrap_or_default() }</kbd>
                 <b>{ button.text.clone() }</b>
                 for (class, note) in &button.notes { <small class={*class}>{ note.clone() }</small> }
@@ -123,10 +126,10 @@ fn buttons(buttons: &[Button], act: &Callback<SessionMessage>) -> Html {
 }
 
 fn slider(slider: &Slider, act: &Callback<SessionMessage>) -> Html {
-    let at = slider.at;
+    let at = slider.current_move;
     let oninput = act.reform(move |event: InputEvent| {
         let number = browser::field_number(&event);
-        LabMessage::Play(at.verb.with(number.unwrap_or(at.number))).into()
+        LabMessage::Play(at.kind.with(number.unwrap_or(at.number))).into()
     });
     html! { <label>{ slider.label.clone() }<input type="range" max={slider.max.to_string()} step="5" value={at.number.to_string()} {oninput} /></label> }
 }

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::question::Given;
+use crate::question::GivenAnswer;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{
     ActGroup, ActMessage, BeatView, BlankView, CutRow, Density, ExerciseView, LessonMessage, Panel, Phase,
@@ -89,7 +89,7 @@ pub fn answers(whole: &Session, act: &Callback<SessionMessage>) -> Html {
             (true, false) => "your answer",
             (false, false) => "",
         };
-        let given = QuestionMessage::Answer(Given::Choice(place));
+        let given = QuestionMessage::Answer(GivenAnswer::Choice(place));
         html! {
             <li>
                 <button type="button" class="boxed" disabled={question.phase != Phase::Open} onclick={emit(act, given)}>

@@ -4,7 +4,7 @@ use web_sys::HtmlTextAreaElement;
 use yew::html::Scope;
 use yew::prelude::*;
 
-use crate::lesson::{HandedReport, LONGEST_NAME, Mark, MarkedBeat};
+use crate::lesson::{Grade, GradedBeat, MAX_LEARNER_NAME_CHARS, SubmissionReport};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{ClassView, EndView, LessonMessage, Session, SessionMessage};
 use crate::ui::app::{App, AppMessage};
@@ -68,11 +68,11 @@ pub fn end(session: &Session, view: &EndView, link: &Scope<App>, act: &Callback<
         let name = browser::field_text(&event);
         write.emit(LessonMessage::Sign(name).into());
     });
-    let wrong = (0..).zip(&view.report.beats).filter(|(_, beat)| beat.mark != Mark::Right);
-    let again = |(place, beat): (u16, &MarkedBeat)| {
+    let wrong = (0..).zip(&view.report.beats).filter(|(_, beat)| beat.mark != Grade::Right);
+    let again = |(place, beat): (u16, &GradedBeat)| {
         let open = LessonMessage::OpenAt(view.lesson.clone(), place);
         html! {
-            <li key={place}><span>{ beat.ask.clone() }<small>{ beat.situation.clone() }</small></span><b>{ beat.mark.word() }</b>
+            <li key={place}><span>{ beat.ask.clone() }<small>{ beat.situation.clone() }</small></span><b>{ beat.mark.label() }</b>
                 <button type="button" class="boxed" aria-label={format!("Again: {}", beat.ask)} onclick={emit(act, open)}>{ "Again" }</button></li>
         }
     };
@@ -83,7 +83,7 @@ pub fn end(session: &Session, view: &EndView, link: &Scope<App>, act: &Callback<
             if let Some(address) = address {
                 <h4>{ "Hand it in" }</h4>
                 <label><span class="label">{ "Your name, if your teacher wants it" }</span>
-                    <input class="field" type="text" maxlength={LONGEST_NAME.to_string()} autocomplete="name" oninput={sign} /></label>
+                    <input class="field" type="text" maxlength={MAX_LEARNER_NAME_CHARS.to_string()} autocomplete="name" oninput={sign} /></label>
                 <p class="lesson-doors"><button type="button" class="boxed" onclick={link.callback(move |_: MouseEvent| AppMessage::Copy(address.clone()))}>
                     { icon(GlyphKind::IconCopy) }{ "Copy the link to hand in" }</button></p>
             }
@@ -105,8 +105,8 @@ fn by(name: &str) -> String {
     if name.is_empty() { String::new() } else { format!(", by {name}") }
 }
 
-fn beats(report: &HandedReport) -> Html {
-    let beat = |beat: &MarkedBeat| {
+fn beats(report: &SubmissionReport) -> Html {
+    let beat = |beat: &GradedBeat| {
         html! {
             <li><span>{ beat.ask.clone() }<small>{ beat.situation.clone() }</small></span>
                 <span>{ beat.answer.clone() }</span>{ mark(beat.mark) }</li>
@@ -115,18 +115,18 @@ fn beats(report: &HandedReport) -> Html {
     html! { <ol class="handed">{ for report.beats.iter().map(beat) }</ol> }
 }
 
-fn mark(mark: Mark) -> Html {
+fn mark(mark: Grade) -> Html {
     let glyph = match mark {
-        Mark::Right => Some(GlyphKind::IconTick),
-        Mark::Wrong => Some(GlyphKind::IconClose),
-        Mark::Missing => None,
+        Grade::Right => Some(GlyphKind::IconTick),
+        Grade::Wrong => Some(GlyphKind::IconClose),
+        Grade::Missing => None,
     };
-    html! { <b>if let Some(glyph) = glyph { { icon(glyph) } }{ mark.word() }</b> }
+    html! { <b>if let Some(glyph) = glyph { { icon(glyph) } }{ mark.label() }</b> }
 }
 
 /// A row for each learner; each opens into the answers.
-fn class(reports: &[HandedReport]) -> Html {
-    let row = |report: &HandedReport| {
+fn class(reports: &[SubmissionReport]) -> Html {
+    let row = |report: &SubmissionReport| {
         let name = if report.name.is_empty() { "(no name)" } else { &report.name };
         html! {
             <li><details>

@@ -3,7 +3,7 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::lab::LATE_MARK;
+use crate::lab::TOO_LATE_BADGE;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{LabMessage, LateMessage, LateView, PlaybackMessage, SessionMessage};
 use crate::ui::browser::browser;
@@ -43,7 +43,7 @@ impl Component for Late {
             focus_slider();
         }
         if ctx.props().view.is_understood {
-            browser::keep_lab_marks(browser::lab_marks() | LATE_MARK);
+            browser::keep_lab_marks(browser::lab_marks() | TOO_LATE_BADGE);
         }
     }
 
