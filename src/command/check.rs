@@ -487,7 +487,7 @@ fn narrate(
         if let PropertyStatus::Broken { event, violation } = status
             && event > from
         {
-            writeln!(out, "             {}: {}", info.name, sentence::full(violation.sentence))?;
+            writeln!(out, "             {}: {}", info.name, sentence::with_full_stop(violation.sentence))?;
         }
     }
     Ok(())

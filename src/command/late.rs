@@ -39,7 +39,7 @@ pub fn late(options: &SweepArguments, out: &mut impl Write) -> Result<ExitOutcom
     }
     for event in 0..=broken.event {
         let found = sample_point(event, &recording.world_at(event), options.seeds, broken.property, events);
-        let told = telling::told(recording, event);
+        let told = telling::narrate(recording, event);
         let at = recording.row(event).map_or(0, |row| row.at.0);
         if options.json {
             serde_json::to_writer(

@@ -136,7 +136,9 @@ fn framed(
             return Err(CommandError::EmptyStretch { from, at: event });
         }
         let time_scale = session.time_scale();
-        let wanted = (time_scale.own(event as f32) - time_scale.own(from as f32) + 5.0) * STEP * scale;
+        let wanted = (time_scale.position_of_event(event as f32) - time_scale.position_of_event(from as f32) + 5.0)
+            * STEP
+            * scale;
         let along = if down { &mut height } else { &mut width };
         *along = along.max(wanted);
     }

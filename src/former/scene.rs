@@ -49,7 +49,9 @@ pub mod cut {
 }
 
 pub mod details {
-    pub use crate::scene::arena::details::{DetailRows as Details, EntryProgress as Standing, details, frame};
+    pub use crate::scene::arena::details::{
+        DetailRows as Details, EntryProgress as Standing, details, draw_cell_frame as frame,
+    };
 }
 
 pub mod diff {
@@ -57,7 +59,9 @@ pub mod diff {
 }
 
 pub mod fates {
-    pub use crate::scene::diagram::arrow_states::{aimed, before_seam, fate, original, overtakers};
+    pub use crate::scene::diagram::arrow_states::{
+        before_seam, fate, original_arrival as original, overtakers, target_at_seam as aimed,
+    };
     pub use crate::scene::input::delivery::delayed;
 }
 
@@ -67,7 +71,7 @@ pub mod fold {
 }
 
 pub mod forged {
-    pub use crate::scene::words::forged::{ForgedText as Lie, given, is_told, lie};
+    pub use crate::scene::words::forged::{ForgedText as Lie, is_shown as is_told, lie, original_message as given};
 }
 
 pub mod frame {
@@ -75,12 +79,12 @@ pub mod frame {
 }
 
 pub mod ghost {
-    pub use crate::scene::diagram::abandoned::ghost;
+    pub use crate::scene::diagram::abandoned::draw_abandoned as ghost;
 }
 
 pub mod glyph {
     pub use crate::scene::draw::glyph::{
-        BOX, EDGE_DASH, GlyphInk as Ink, GlyphKind, GlyphLayer as Layer, GlyphOutline as Edge,
+        EDGE_DASH, GLYPH_SIZE as BOX, GlyphInk as Ink, GlyphKind, GlyphLayer as Layer, GlyphOutline as Edge,
     };
 }
 
@@ -89,7 +93,9 @@ pub mod history {
 }
 
 pub mod hit {
-    pub use crate::scene::draw::hit::{Hit, HitShape, HitTarget as HitId, TARGET, TOUCH_TARGET, nearest};
+    pub use crate::scene::draw::hit::{
+        Hit, HitShape, HitTarget as HitId, MIN_HIT_SIZE as TARGET, MIN_TOUCH_HIT_SIZE as TOUCH_TARGET, nearest,
+    };
 }
 
 pub mod labels {
@@ -97,7 +103,7 @@ pub mod labels {
 }
 
 pub mod lanes {
-    pub use crate::scene::diagram::lanes::{LaneLabel, breadth, draw, names};
+    pub use crate::scene::diagram::lanes::{LaneLabel, breadth, draw, draw_names as names};
     pub use crate::scene::input::groups::{group_numbers, groups};
     pub use crate::scene::words::short::speed;
 }
@@ -107,15 +113,19 @@ pub mod lattice {
 }
 
 pub mod layout {
-    pub use crate::scene::arena::layout::{ArenaGeometry as Ground, DETAILED, NAMED, shift_to};
-    pub use crate::scene::arena::layouts::{DetailAnchor as Place, DetailSide as Side, LayoutInput as Site, TIMER};
+    pub use crate::scene::arena::layout::{
+        ArenaGeometry as Ground, MAX_DETAILED_PROCESSES as DETAILED, MIN_RADIUS_FOR_NAME as NAMED, shift_to,
+    };
+    pub use crate::scene::arena::layouts::{
+        DetailAnchor as Place, DetailSide as Side, LayoutInput as Site, TIMER_RADIUS as TIMER,
+    };
     pub use crate::scene::input::arrangement::{
         ArenaArrangement as Arrangement, ArenaLayout as Layout, ArenaOffset as Shift,
     };
 }
 
 pub mod legend {
-    pub use crate::scene::overview::legend::{LegendEntry, LegendMark, SAMPLE};
+    pub use crate::scene::overview::legend::{LegendEntry, LegendMark, SAMPLE_SIZE as SAMPLE};
 }
 
 pub mod lens {
@@ -134,14 +144,18 @@ pub mod lens {
 
     pub use crate::scene::arena::process_fog::draw_process_fog as veil;
     pub use crate::scene::diagram::fog::{ages, draw_departure as departure, draw_fog as fog};
-    pub use crate::scene::words::knowledge::{HEARSAY, age, last_heard_sentence as heard, standing};
+    pub use crate::scene::words::knowledge::{
+        HEARSAY_OPACITY as HEARSAY, age, known_status_line as standing, last_heard_sentence as heard,
+    };
 }
 
 pub mod list {
     pub use crate::scene::draw::display_list::{
         Anchor, Dash, DisplayList, DrawItem as Item, Fill, Glyph, Hatch, ItemGroup as Group, Stroke, Text,
     };
-    pub use crate::scene::draw::hit::{Hit, HitShape, HitTarget as HitId, TARGET, TOUCH_TARGET};
+    pub use crate::scene::draw::hit::{
+        Hit, HitShape, HitTarget as HitId, MIN_HIT_SIZE as TARGET, MIN_TOUCH_HIT_SIZE as TOUCH_TARGET,
+    };
 }
 
 pub mod look {
@@ -152,7 +166,8 @@ pub mod look {
 
 pub mod mark {
     pub use crate::scene::symbols::mark::{
-        BESIDE, MarkState, NOT_YET, UNKNOWN, fault_icon, mark, promised, reach, seam,
+        CONCURRENT_OPACITY as BESIDE, FUTURE_OPACITY as NOT_YET, MarkState, UNKNOWN_OPACITY as UNKNOWN,
+        draw_future_mark as promised, fault_icon, mark, reach, seam,
     };
 }
 
@@ -165,7 +180,7 @@ pub mod order {
 }
 
 pub mod pair {
-    pub use crate::scene::diagram::pair::{draw, way};
+    pub use crate::scene::diagram::pair::{draw, draw_path as way};
     pub use crate::scene::input::causal_overlay::PairOverlay as Pair;
 }
 
@@ -180,7 +195,9 @@ pub mod plate {
 }
 
 pub mod samples {
-    pub use crate::scene::charts::samples::{ChartSample as Sample, ChartSamples as Samples, FLYING, count};
+    pub use crate::scene::charts::samples::{
+        ChartSample as Sample, ChartSamples as Samples, FAMILY_FILLS as FLYING, chart_count as count,
+    };
 }
 
 pub mod script {
@@ -189,7 +206,8 @@ pub mod script {
 
 pub mod sentence {
     pub use crate::scene::words::sentence::{
-        action, changes, event, event_label, hit, message, names, posture, request, stack, standing,
+        action, changes, event, event_label, hit, message, names, request, role_and_badge as posture, stack,
+        status_line as standing,
     };
 }
 
@@ -202,7 +220,7 @@ pub mod sheet {
 }
 
 pub mod signs {
-    pub use crate::scene::diagram::signs::{ALL, NOTES, signs};
+    pub use crate::scene::diagram::signs::{MIN_STEP_PX_FOR_ALL as ALL, MIN_STEP_PX_FOR_NOTES as NOTES, signs};
 }
 
 pub mod space_time {
@@ -210,7 +228,7 @@ pub mod space_time {
 }
 
 pub mod spans {
-    pub use crate::scene::diagram::spans::{broken, catching_up, edited};
+    pub use crate::scene::diagram::spans::{catching_up, draw_edit_bracket as edited, link_state_changes as broken};
 }
 
 pub mod stamps {
@@ -239,8 +257,8 @@ pub mod through {
 }
 
 pub mod timeline {
-    pub use crate::scene::diagram::timeline::{backwards, draw, ticks};
-    pub use crate::scene::words::short::rough;
+    pub use crate::scene::diagram::timeline::{draw, mark_if_backwards as backwards, ticks};
+    pub use crate::scene::words::short::short_duration as rough;
 }
 
 pub mod token {
@@ -248,7 +266,7 @@ pub mod token {
 }
 
 pub mod turn {
-    pub use crate::scene::diagram::turn::{DrawnDiagram as Pictured, LASTS, turning, upward};
+    pub use crate::scene::diagram::turn::{DURATION_MS as LASTS, DrawnDiagram as Pictured, turning, upward};
 }
 
 impl SceneInput<'_> {

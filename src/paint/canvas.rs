@@ -10,7 +10,7 @@ use crate::model::Map;
 use crate::scene::draw::display_list::{
     Anchor, Dash, DisplayList, DrawItem, Fill, Glyph, Hatch, ItemGroup, Stroke, Text,
 };
-use crate::scene::draw::glyph::{BOX, EDGE_DASH, GlyphKind, GlyphLayer};
+use crate::scene::draw::glyph::{EDGE_DASH, GLYPH_SIZE, GlyphKind, GlyphLayer};
 use crate::scene::draw::path::{Path, PathSegment, Point, Rect};
 use crate::scene::draw::text::{Font, FontTable, TextMeasure};
 use crate::scene::draw::theme::{Theme, Tone};
@@ -417,7 +417,7 @@ impl CanvasPainter {
             self.glyphs.insert(key, layers.iter().map(parse).collect::<Result<Vec<Path2d>, JsValue>>()?);
         }
         let at = centre + self.origin();
-        let scale = self.pixel_ratio * f64::from(size / BOX);
+        let scale = self.pixel_ratio * f64::from(size / GLYPH_SIZE);
         // Hardly any glyph is turned, and a sine that is right for every number is large.
         let direction = Point::at_turn(turn);
         let (sin, cos) = (f64::from(direction.x), f64::from(-direction.y));

@@ -6,7 +6,7 @@ use super::HALO_WIDTH;
 use super::colours::Colours;
 use super::letters::text_outline;
 use crate::scene::draw::display_list::{Anchor, DisplayList, DrawItem, Fill, Glyph, Hatch, ItemGroup, Stroke, Text};
-use crate::scene::draw::glyph::{BOX, EDGE_DASH};
+use crate::scene::draw::glyph::{EDGE_DASH, GLYPH_SIZE};
 use crate::scene::draw::path::{Path, PathSegment, Point, Rect, pt};
 use crate::scene::draw::text::{Font, FontTable, TextMeasure};
 use crate::scene::draw::theme::Tone;
@@ -192,7 +192,7 @@ impl<S: Surface> Painter<'_, S> {
 
     fn draw_glyph(&mut self, glyph: &Glyph) {
         let Glyph { centre, size, tone, ground: background, flip, turn, .. } = *glyph;
-        let (scale, at) = (size / BOX, centre + self.current_group().origin);
+        let (scale, at) = (size / GLYPH_SIZE, centre + self.current_group().origin);
         let transform = |point: Point| {
             let point = pt(point.x, if flip { -point.y } else { point.y }) * scale;
             point.rotated(turn * TAU) + at

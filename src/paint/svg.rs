@@ -8,7 +8,7 @@ use crate::model::{Map, Set, digest_of};
 use crate::scene::draw::display_list::{
     Anchor, DisplayList, DrawItem, Fill, Glyph, Hatch, HitShape, ItemGroup, Stroke, Text,
 };
-use crate::scene::draw::glyph::{BOX, EDGE_DASH, GlyphInk, GlyphKind, GlyphOutline};
+use crate::scene::draw::glyph::{EDGE_DASH, GLYPH_SIZE, GlyphInk, GlyphKind, GlyphOutline};
 use crate::scene::draw::path::{Path, Rect};
 use crate::scene::draw::theme::{Theme, Tone};
 use std::fmt::Write;
@@ -207,7 +207,7 @@ impl Painter<'_> {
             let _ = write!(transform, " rotate({})", svg_number(turn * 360.0));
         }
         // A factor needs more decimals than a place: 14 of 16 is 0.875.
-        let scale = libm::round(f64::from(size / BOX) * 1e4) / 1e4;
+        let scale = libm::round(f64::from(size / GLYPH_SIZE) * 1e4) / 1e4;
         if flip {
             let _ = write!(transform, " scale({scale} {})", -scale);
         } else if scale != 1.0 {

@@ -289,7 +289,7 @@ impl Shown {
         let mut spoken =
             format!("Step {}. {}", self.playback.event, sentence::event(self.recording(), self.playback.event));
         if let Some(process) = self.recording().row(self.playback.event).and_then(|row| row.at_process()) {
-            spoken.push_str(&sentence::full(format!(" {}", self.process_sentence(&self.world(), process))));
+            spoken.push_str(&sentence::with_full_stop(format!(" {}", self.process_sentence(&self.world(), process))));
         }
         spoken.extend(self.spoken_beside());
         spoken

@@ -6,7 +6,7 @@ use orrery::catalog::CatalogEntry;
 use orrery::faults::Fault;
 use orrery::links::Network;
 use orrery::model::{IndicationKind, MILLISECOND, ProcessId, Time};
-use orrery::scene::words::telling::told;
+use orrery::scene::words::telling::narrate;
 use orrery::session::{HistoryMessage, JudgementStatus, Session, SessionMessage};
 use orrery::sim::{Action, Effect, Plan, PropertyStatus, Step};
 
@@ -346,5 +346,5 @@ fn the_only_replica_tells_of_no_other_copies_when_it_deletes() {
     let mut scenario = entry().scenario("delete").expect("it is listed");
     scenario.plan = scenario.plan.set("replicas", 1);
     let session = Session::shipped(entry(), scenario);
-    assert_eq!(told(session.recording(), 3), "A stores a tombstone (×) for 7, and one copy is enough here.");
+    assert_eq!(narrate(session.recording(), 3), "A stores a tombstone (×) for 7, and one copy is enough here.");
 }

@@ -9,7 +9,7 @@ use orrery::catalog::CatalogEntry;
 use orrery::faults::{ByzantineStrategy, Fault};
 use orrery::links::Network;
 use orrery::model::{ProcessId, Time};
-use orrery::scene::words::telling::told;
+use orrery::scene::words::telling::narrate;
 use orrery::sim::prelude::{A, B, C, D, ms};
 use orrery::sim::{Action, Effect, Plan, PropertyStatus};
 use orrery::trace::Recording;
@@ -128,7 +128,7 @@ fn sentences_fit_a_lying_leader_a_repeated_proposal_and_two_variants_at_once() {
     ] {
         let mut recording = Recording::new(entry().algorithm(&plan), plan.into(), Vec::new());
         recording.record_to(35);
-        assert!((0..35).any(|event| told(&recording, event).contains(words)), "{words}");
+        assert!((0..35).any(|event| narrate(&recording, event).contains(words)), "{words}");
     }
 }
 

@@ -17,7 +17,8 @@ fn real_places_follow_time_and_simultaneous_events_share_one() {
     let (recording, time_scale) = (session.recording(), TimeScale::new(session.recording(), TimeAxis::Real));
     for event in 1..=recording.last() {
         let at = |event| recording.row(event).expect("recorded").at;
-        let (before, here) = (time_scale.own((event - 1) as f32), time_scale.own(event as f32));
+        let (before, here) =
+            (time_scale.position_of_event((event - 1) as f32), time_scale.position_of_event(event as f32));
         assert!(before <= here, "event {event}");
         assert_eq!(at(event - 1) == at(event), before == here, "event {event}");
     }
@@ -28,7 +29,7 @@ fn events_of_one_depth_are_aligned() {
     let session = open("raft", "cold-start");
     let (recording, time_scale) = (session.recording(), TimeScale::new(session.recording(), TimeAxis::Logical));
     for (event, row) in recording.rows(1, recording.last()).filter(|(_, row)| row.at_process().is_some()) {
-        assert_eq!(time_scale.own(event as f32), row.lamport as f32, "event {event}");
+        assert_eq!(time_scale.position_of_event(event as f32), row.lamport as f32, "event {event}");
     }
 }
 
@@ -40,8 +41,12 @@ fn the_event_at_the_place_of_an_event_stands_there() {
         let view = Viewport { first: 0.0, per_step: 1.0, vertical: false };
         let frame = DiagramGeometry::new(view, 100_000.0, 400.0, session.recording().plan().processes, 1.0);
         for event in 0..=session.recording().last() {
-            let place = time_scale.own(event as f32);
-            assert_eq!(time_scale.own(time_scale.nearest(&frame, place) as f32), place, "{axis:?}, event {event}");
+            let place = time_scale.position_of_event(event as f32);
+            assert_eq!(
+                time_scale.position_of_event(time_scale.nearest(&frame, place) as f32),
+                place,
+                "{axis:?}, event {event}"
+            );
         }
     }
 }

@@ -139,8 +139,9 @@ fn a_handle_stands_between_two_events_of_its_process_on_every_axis() {
                         assert_eq!(kept, nth.clamp(1, events));
                         let time_scale = session.time_scale();
                         let history = session.recording().causal_order();
-                        let place =
-                            |nth| history.nth_of(process, nth).map(|at| time_scale.place(at.event as f32, process));
+                        let place = |nth| {
+                            history.nth_of(process, nth).map(|at| time_scale.position_on_lane(at.event as f32, process))
+                        };
                         let size = (4000.0, 3000.0);
                         let found = handles(&session, size);
                         assert_eq!(found.len(), usize::from(count));

@@ -3,7 +3,7 @@
 use orrery::catalog;
 use orrery::model::ProcessId;
 use orrery::scene::arena::changes::area;
-use orrery::scene::arena::{arena, ground};
+use orrery::scene::arena::{arena, arena_geometry};
 use orrery::scene::draw::display_list::{DisplayList, DrawItem, Fill, HitTarget};
 use orrery::scene::draw::glyph::GlyphKind;
 use orrery::scene::draw::path::Rect;
@@ -81,7 +81,7 @@ fn what_a_step_changed_covers_no_card_and_stays_inside() {
                         shown += 1;
                         let inside = rect.x >= 0.0 && rect.y >= 0.0 && rect.right() <= width && rect.bottom() <= height;
                         assert!(inside, "{what}: {rect:?} is cut off");
-                        let ground = ground(&look, width, height);
+                        let ground = arena_geometry(&look, width, height);
                         for process in ProcessId::all(processes) {
                             assert!(!rect.intersects(&area(&ground, process)), "{what}: {rect:?} covers {process}");
                         }
@@ -156,7 +156,7 @@ fn what_a_step_changed_does_not_stand_at_another_process() {
         assert!(is_changed(&look), "{id}");
         for (width, height) in SIZES {
             let Some(rect) = written(&arena(&look, width, height)) else { continue };
-            let ground = ground(&look, width, height);
+            let ground = arena_geometry(&look, width, height);
             let away = |process: &ProcessId| rect.distance(ground.centres[process.index()]);
             let nearest = ProcessId::all(6).min_by(|one, other| away(one).total_cmp(&away(other)));
             assert_eq!(nearest, Some(ProcessId(process)), "{id} in {width} x {height}");

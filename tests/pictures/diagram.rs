@@ -283,7 +283,8 @@ fn quiet_stretches_fold() {
     let time_scale = session.time_scale();
     let (last, mut folded) = (session.recording().last(), 0);
     for event in 1..=last {
-        let (before, here) = (time_scale.own(event as f32 - 1.0), time_scale.own(event as f32));
+        let (before, here) =
+            (time_scale.position_of_event(event as f32 - 1.0), time_scale.position_of_event(event as f32));
         assert!(here > before && here <= before + 1.0, "event {event} stands in order");
         folded += u32::from(here < before + 0.99);
     }

@@ -3,7 +3,7 @@
 use orrery::catalog;
 use orrery::faults::When;
 use orrery::model::{Map, ProcessId, Time};
-use orrery::scene::arena::ground;
+use orrery::scene::arena::arena_geometry;
 use orrery::scene::arena::layout::ArenaGeometry;
 use orrery::scene::arena::layouts::LayoutInput;
 use orrery::scene::draw::display_list::{DisplayList, DrawItem, HitTarget};
@@ -152,7 +152,7 @@ fn nobody_moves_from_one_step_to_the_next() {
             let centres = |event: u32| {
                 let mut look = SceneInput::at(session.recording(), event, &FontTable);
                 look.arrangement = in_layout(layout);
-                ground(&look, 1046.0, 290.0).centres
+                arena_geometry(&look, 1046.0, 290.0).centres
             };
             let first = centres(0);
             for event in (1..=last).step_by(7) {

@@ -5,10 +5,10 @@
 
 use orrery::catalog;
 use orrery::scene::draw::display_list::{Dash, DisplayList, DrawItem, Fill, Glyph, Hatch, ItemGroup, Stroke};
-use orrery::scene::draw::glyph::{BOX, EDGE_DASH};
+use orrery::scene::draw::glyph::{EDGE_DASH, GLYPH_SIZE};
 use orrery::scene::draw::path::{Path, PathSegment, Point, pt, segment_distance};
 use orrery::scene::draw::theme::{Hue, Theme, Tone};
-use orrery::scene::overview::legend::{LegendMark, SAMPLE};
+use orrery::scene::overview::legend::{LegendMark, SAMPLE_SIZE};
 use orrery::session::{Session, Zoom};
 
 /// Samples to a pixel of the picture, along each side.
@@ -111,7 +111,7 @@ impl Raster {
     }
 
     fn glyph(&mut self, glyph: &Glyph, shift: Point, alpha: f64) {
-        let scale = glyph.size / BOX;
+        let scale = glyph.size / GLYPH_SIZE;
         let place = |p: Point| {
             let flipped = pt(p.x, if glyph.flip { -p.y } else { p.y }) * scale;
             glyph.centre + flipped.rotated(glyph.turn * std::f32::consts::TAU)
@@ -269,7 +269,7 @@ fn samples_stay_in_their_boxes() {
     let mut outside = Vec::new();
     for mark in LegendMark::ALL {
         let around = AROUND as f32;
-        let mut list = DisplayList::new(SAMPLE.0 + 2.0 * around, SAMPLE.1 + 2.0 * around);
+        let mut list = DisplayList::new(SAMPLE_SIZE.0 + 2.0 * around, SAMPLE_SIZE.1 + 2.0 * around);
         list.place(mark.sample(), pt(around, around));
         let raster = Raster::of(&list, Theme::Light);
         let high = (list.height * FINE) as usize;
@@ -305,7 +305,7 @@ fn hue_alone_makes_no_difference() {
         }
         list
     };
-    assert_eq!((drawn(LegendMark::Ask, Hue::Red).width, SAMPLE.0), (SAMPLE.0, 36.0));
+    assert_eq!((drawn(LegendMark::Ask, Hue::Red).width, SAMPLE_SIZE.0), (SAMPLE_SIZE.0, 36.0));
     for mark in [LegendMark::Leads, LegendMark::Decided, LegendMark::Timer, LegendMark::Slow] {
         for theme in Theme::ALL {
             for eye in EYES {

@@ -40,7 +40,7 @@ fn picture(session: &Session) -> (DiagramGeometry, DisplayList) {
     let look = session.scene_input(session.playback.event as f32, None, 1.0);
     let shown = session.geometry(&look, SIZE.0, SIZE.1);
     session.note_shown(shown);
-    let frame = DiagramGeometry::new(shown.view, SIZE.0, SIZE.1, look.count(), 1.0);
+    let frame = DiagramGeometry::new(shown.view, SIZE.0, SIZE.1, look.process_count(), 1.0);
     (frame, space_time(&look, shown.view, SIZE.0, SIZE.1))
 }
 
@@ -80,7 +80,7 @@ fn crashes_decisions_and_acts_of_the_person_are_seen_at_every_zoom_on_every_axis
             session.diagram.zoom = Zoom::At(pixels);
             let (frame, list) = picture(&session);
             let time_scale = TimeScale::new(session.recording(), axis);
-            let (from, to) = time_scale.visible(&frame);
+            let (from, to) = time_scale.visible_events(&frame);
             levels.insert(frame.level(to - from));
             let pins: Vec<_> = list
                 .items
@@ -100,8 +100,8 @@ fn crashes_decisions_and_acts_of_the_person_are_seen_at_every_zoom_on_every_axis
                 .collect();
             for &event in &weighty {
                 let row = session.recording().row(event).expect("recorded");
-                let at = frame.point(time_scale.place_of(event, row), row.process.0);
-                if at.x < frame.near() + 2.0 || at.x > frame.far() - 2.0 {
+                let at = frame.point(time_scale.position_of_row(event, row), row.process.0);
+                if at.x < frame.near_edge() + 2.0 || at.x > frame.far_edge() - 2.0 {
                     continue;
                 }
                 let close = |x: f32, y: f32| (x - at.x).abs() < 26.0 && (y - at.y).abs() < frame.pitch / 2.0;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use orrery::scene::draw::display_list::{HitTarget, TARGET};
+use orrery::scene::draw::display_list::{HitTarget, MIN_HIT_SIZE};
 use orrery::scene::draw::hit::reachable;
 use orrery::scene::draw::path::{Rect, pt};
 use orrery::scene::draw::theme::Theme;
@@ -26,7 +26,7 @@ fn every_mark_that_a_pointer_finds_is_named_with_a_point_where_it_is() {
             }
             let named = reachable(&list.hits, &Rect::new(0.0, 0.0, size.0, size.1));
             for (at, hit) in &named {
-                assert_eq!(list.hit_at(pt(at.x, at.y), TARGET).map(|found| found.id), Some(hit.id));
+                assert_eq!(list.hit_at(pt(at.x, at.y), MIN_HIT_SIZE).map(|found| found.id), Some(hit.id));
             }
             let named: BTreeSet<HitTarget> = named.iter().map(|(_, hit)| hit.id).collect();
             let missing: Vec<_> = swept.difference(&named).collect();

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use orrery::catalog;
-use orrery::scene::arena::{DETAILED, arena};
+use orrery::scene::arena::{MAX_DETAILED_PROCESSES, arena};
 use orrery::scene::draw::display_list::{Anchor, DisplayList, DrawItem, Fill, HitShape, HitTarget, Text};
 use orrery::scene::draw::glyph::GlyphKind;
 use orrery::scene::draw::path::{Point, Rect};
@@ -154,7 +154,7 @@ fn what_is_to_be_read_is_covered_by_nothing() {
     let (mut changed, mut told) = (0, 0);
     for entry in catalog::ALL {
         for shipped in (entry.scenarios)() {
-            if shipped.plan.processes > DETAILED {
+            if shipped.plan.processes > MAX_DETAILED_PROCESSES {
                 continue;
             }
             let name = format!("{} {}", entry.card.id, shipped.id);
@@ -178,7 +178,9 @@ fn what_is_to_be_read_is_covered_by_nothing() {
 fn two_forks_leave_each_other_s_words_alone() {
     let mut found = Found::new();
     for entry in catalog::ALL {
-        let Some(shipped) = (entry.scenarios)().into_iter().find(|shipped| shipped.plan.processes <= DETAILED) else {
+        let Some(shipped) =
+            (entry.scenarios)().into_iter().find(|shipped| shipped.plan.processes <= MAX_DETAILED_PROCESSES)
+        else {
             continue;
         };
         let mut session = Session::shipped(entry, shipped);

@@ -110,7 +110,7 @@ fn nothing_is_stopped_before_there_is_something_to_stop_it() {
                 for hit in list.hits.iter().filter(|hit| hit.id == HitTarget::Message(serial)) {
                     let (end, cut) = (hit.shape.bounds().right(), frame.along(*cut as f32));
                     assert!(
-                        end >= cut.min(frame.far()) - 0.5,
+                        end >= cut.min(frame.far_edge()) - 0.5,
                         "{}: message {serial} ends at {end}, cut at {cut}",
                         scenario.id
                     );

@@ -42,7 +42,7 @@ fn read(session: &Session, (screen, width, height, acts): Size, place: &str, fou
     let mut options = session.calm_options(screen);
     if session.is_watched() {
         session.watch_options(&mut options);
-        options.now.iter_mut().for_each(|now| now.acts = acts);
+        options.now_panel.iter_mut().for_each(|now| now.buttons_width = acts);
     }
     let event = session.playback.event;
     let list = simple(&session.scene_input(event as f32, None, 1.0), &options, width, height);

@@ -7,7 +7,7 @@ use orrery::scene::draw::path::Point;
 use orrery::scene::draw::text::FontTable;
 use orrery::scene::draw::theme::Theme;
 use orrery::scene::input::scene_input::SceneInput;
-use orrery::scene::simple::{Now, Options, Screen, simple};
+use orrery::scene::simple::{NowPanelOptions, Options, Screen, simple};
 use orrery::trace::Recording;
 use std::rc::Rc;
 
@@ -29,8 +29,8 @@ fn drawn(recording: &Recording, moment: f32, carried: f32, screen: Screen) -> Di
         Screen::Room => 0.0,
         Screen::Laptop | Screen::Card => 296.0,
     };
-    let now = Now { acts, ..Now::default() };
-    let mut options = Options { screen, lag: 1.0 - carried, now: Some(now), ..Options::default() };
+    let now = NowPanelOptions { buttons_width: acts, ..NowPanelOptions::default() };
+    let mut options = Options { screen, scroll_lag: 1.0 - carried, now_panel: Some(now), ..Options::default() };
     options.lit.insert(moment as u32);
     let (width, height) = match screen {
         Screen::Phone => (390.0, 628.0),

@@ -10,7 +10,7 @@ use orrery::scene::draw::path::Point;
 use orrery::scene::draw::text::FontTable;
 use orrery::scene::draw::theme::Theme;
 use orrery::scene::input::scene_input::SceneInput;
-use orrery::scene::simple::{Layout, Now, Options, Screen, simple};
+use orrery::scene::simple::{Layout, NowPanelOptions, Options, Screen, simple};
 use orrery::trace::Recording;
 
 use super::overlaps::{Found, written};
@@ -28,8 +28,8 @@ const SCREENS: [(Screen, f32, f32, f32); 5] = [
 
 fn options(recording: &Recording, event: u32, screen: Screen, acts: f32) -> Options {
     let heading = idea(recording.algorithm().card().id).map_or(String::new(), |idea| idea.heading.to_owned());
-    let now = Some(Now { acts, heading, ..Now::default() });
-    Options { screen, now, lit: [event].into_iter().collect(), ..Options::default() }
+    let now = Some(NowPanelOptions { buttons_width: acts, heading, ..NowPanelOptions::default() });
+    Options { screen, now_panel: now, lit: [event].into_iter().collect(), ..Options::default() }
 }
 
 fn drawn(recording: &Recording, event: u32, (screen, width, height, acts): (Screen, f32, f32, f32)) -> DisplayList {

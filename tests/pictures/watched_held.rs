@@ -9,7 +9,7 @@ use orrery::scene::draw::display_list::{DisplayList, DrawItem, HitShape, HitTarg
 use orrery::scene::draw::text::FontTable;
 use orrery::scene::draw::theme::Theme;
 use orrery::scene::input::scene_input::SceneInput;
-use orrery::scene::simple::{Now, Options, Screen, simple};
+use orrery::scene::simple::{NowPanelOptions, Options, Screen, simple};
 use orrery::sim::DeliveryStatus;
 use orrery::trace::Recording;
 
@@ -28,8 +28,8 @@ const APART: f32 = 4.0;
 
 fn drawn(recording: &Recording, event: u32, (screen, width, height, acts): (Screen, f32, f32, f32)) -> DisplayList {
     let heading = idea(recording.algorithm().card().id).map_or(String::new(), |idea| idea.heading.to_owned());
-    let now = Some(Now { acts, heading, ..Now::default() });
-    let options = Options { screen, now, lit: [event].into_iter().collect(), ..Options::default() };
+    let now = Some(NowPanelOptions { buttons_width: acts, heading, ..NowPanelOptions::default() });
+    let options = Options { screen, now_panel: now, lit: [event].into_iter().collect(), ..Options::default() };
     simple(&SceneInput::at(recording, event, &FontTable), &options, width, height)
 }
 

@@ -55,7 +55,7 @@ fn listen(session: &Session, said: &mut Said) {
     let mut label = |text: String| _ = said.insert((Form::Label, text));
     let world = session.world();
     for process in ProcessId::all(world.plan().processes.min(12)) {
-        label(sentence::standing(&world, process));
+        label(sentence::status_line(&world, process));
     }
     session
         .inspector()

@@ -29,7 +29,7 @@ fn every_mark_stands_where_a_search_finds_it() {
                     _ => Some(MarkState::Concurrent),
                 };
                 let row = recording.row(other.event).expect("recorded");
-                assert_eq!(cone.standing(other.event, row), expected, "{name}: {other:?} seen from {focus:?}");
+                assert_eq!(cone.mark_state(other.event, row), expected, "{name}: {other:?} seen from {focus:?}");
                 past += u32::from(expected == Some(MarkState::Past));
                 beside += u32::from(expected == Some(MarkState::Concurrent));
                 // The message that arrived here, if one did.

@@ -260,7 +260,10 @@ fn an_event_moves_exactly_as_far_as_causality_permits() {
         for to in [room.first, room.last] {
             let shift = MovedEvent { event: point.event, process: point.process, to };
             let order: Vec<u32> = (1..=recording.last()).map(|place| shift.event_at(place)).collect();
-            assert!(order.iter().zip(1..).all(|(event, place)| shift.own(*event) == place), "{shift:?}: {order:?}");
+            assert!(
+                order.iter().zip(1..).all(|(event, place)| shift.position_of_event(*event) == place),
+                "{shift:?}: {order:?}"
+            );
             let world = match recording.rerun(&order) {
                 Ok(world) => world,
                 Err((event, refusal)) => panic!("{name}: {shift:?}: event {event} is refused: {refusal}"),

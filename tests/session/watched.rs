@@ -11,7 +11,7 @@ use orrery::model::ProcessId;
 use orrery::question::QuestionRef;
 use orrery::scene::input::scene_input::Selection;
 use orrery::scene::words::sentence;
-use orrery::scene::words::telling::{LONGEST, told};
+use orrery::scene::words::telling::{MAX_SENTENCE_CHARS, narrate};
 use orrery::session::{
     ActMessage, BranchMessage, PlaybackMessage, PresentMessage, QuestionMessage, RunMessage, SelectionMessage, Session,
 };
@@ -68,9 +68,9 @@ fn every_step_has_a_sentence_that_fits() {
     for (algorithm, shipped) in runs() {
         let session = opened(algorithm, shipped.id);
         for event in 0..session.recording().len().min(shipped.events).min(120) {
-            let sentence = told(session.recording(), event);
+            let sentence = narrate(session.recording(), event);
             let place = format!("{algorithm} {}, event {event}: {sentence}", shipped.id);
-            assert!(!sentence.is_empty() && sentence.chars().count() <= LONGEST, "{place}");
+            assert!(!sentence.is_empty() && sentence.chars().count() <= MAX_SENTENCE_CHARS, "{place}");
             assert!(sentence.ends_with(['.', '?', '!', '”']) && !sentence.contains(['{', '}']), "{place}");
         }
     }
@@ -85,7 +85,7 @@ fn every_step_of_a_process_has_words_that_say_why() {
         let recording = session.recording();
         for (event, row) in recording.rows(1, recording.last().min(shipped.events).min(120)) {
             let does = matches!(row.kind, EventKind::Deliver | EventKind::Fire | EventKind::Request);
-            let sentence = told(recording, event);
+            let sentence = narrate(recording, event);
             if does && sentence == sentence::event(recording, event) {
                 listed.push(format!("{algorithm} {}, event {event}: {sentence}", shipped.id));
             }
@@ -102,7 +102,7 @@ fn a_run_on_better_links_is_told_in_the_same_words() {
         let plan = Rc::new(entry.scenario("commit-then-abort").expect("it ships").plan.stack(stack));
         let mut recording = Recording::new(entry.algorithm(&plan), plan, Vec::new());
         recording.record_to(200);
-        (1..recording.len()).map(|event| told(&recording, event)).collect()
+        (1..recording.len()).map(|event| narrate(&recording, event)).collect()
     };
     let plain = sentences(LinkStack::default());
     assert!(plain.contains("The client wants to commit: A asks all others for their votes."));

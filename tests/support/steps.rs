@@ -2,7 +2,7 @@
 
 use orrery::catalog::CatalogEntry;
 use orrery::model::{MessageId, ProcessId};
-use orrery::scene::words::telling::told;
+use orrery::scene::words::telling::narrate;
 use orrery::sim::{Action, PendingEvent, Plan, World};
 use orrery::trace::Recording;
 
@@ -52,5 +52,5 @@ pub fn messages_in_flight(world: &World) -> Vec<MessageId> {
 pub fn sentences(entry: &CatalogEntry, events: u32, plan: Plan) -> String {
     let mut recording = Recording::new(entry.algorithm(&plan), plan.into(), Vec::new());
     recording.record_to(events);
-    (0..recording.len()).map(|event| told(&recording, event) + "\n").collect()
+    (0..recording.len()).map(|event| narrate(&recording, event) + "\n").collect()
 }

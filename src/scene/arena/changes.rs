@@ -3,8 +3,8 @@
 //! It stands in free space beside the card, over no other card and inside the picture; where there is none, the panel's
 //! sentences say it alone.
 
-use super::layout::{ArenaGeometry, NAMED};
-use super::messages::Flight;
+use super::layout::{ArenaGeometry, MIN_RADIUS_FOR_NAME};
+use super::messages::Traffic;
 use crate::model::{ProcessId, Variable};
 use crate::scene::draw::display_list::{DisplayList, Fill, Stroke, Text};
 use crate::scene::draw::path::{Point, Rect, pt};
@@ -12,33 +12,42 @@ use crate::scene::draw::text::{Font, FontWeight, fit};
 use crate::scene::draw::theme::Tone;
 use crate::scene::input::arrangement::ArenaLayout;
 use crate::scene::input::scene_input::SceneInput;
-use crate::scene::words::diff::{ValueChange, changes, grown};
+use crate::scene::words::diff::{ValueChange, added_and_removed, changes};
 use crate::sim::World;
 
 /// Greatest number of lines at a process; further changes are counted.
-const LINES: usize = 4;
+const MAX_LINES: usize = 4;
 /// The widest that a line may be, a name and an old value of it, and how high it is, px.
-const WIDEST: f32 = 190.0;
-const NAME: f32 = 96.0;
-const OLD: f32 = 44.0;
-const HIGH: f32 = 17.0;
+const MAX_LINE_WIDTH: f32 = 190.0;
+const MAX_NAME_WIDTH: f32 = 96.0;
+const MAX_OLD_WIDTH: f32 = 44.0;
+const LINE_HEIGHT: f32 = 17.0;
 /// The least distance to what it must not cover.
 const GAP: f32 = 3.0;
 
 /// Room around a process, px: from its middle to the sides and the bottom of its card, and to its top, where a hand is
 /// raised; beyond the disc of a process without a card; and to a name that stands outside.
-const CARD: (f32, f32) = (42.0, 50.0);
-const CLEAR: f32 = 4.0;
-const OUTSIDE: f32 = 24.0;
+const CARD_EXTENT: (f32, f32) = (42.0, 50.0);
+const DISC_MARGIN: f32 = 4.0;
+const NAME_MARGIN: f32 = 24.0;
 
 /// The area of a process that nothing else may cover: its disc, with a card also the timer and what sits on top.
 pub fn area(geometry: &ArenaGeometry, process: ProcessId) -> Rect {
     let (at, s) = (geometry.centres[process.index()], geometry.scale);
     if geometry.detailed {
-        return Rect::new(at.x - CARD.0 * s, at.y - CARD.1 * s, 2.0 * CARD.0 * s, (CARD.0 + CARD.1) * s);
+        return Rect::new(
+            at.x - CARD_EXTENT.0 * s,
+            at.y - CARD_EXTENT.1 * s,
+            2.0 * CARD_EXTENT.0 * s,
+            (CARD_EXTENT.0 + CARD_EXTENT.1) * s,
+        );
     }
     let reach = geometry.disc
-        + if geometry.disc < NAMED * s && geometry.layout == ArenaLayout::Ring { OUTSIDE } else { CLEAR } * s;
+        + if geometry.disc < MIN_RADIUS_FOR_NAME * s && geometry.layout == ArenaLayout::Ring {
+            NAME_MARGIN
+        } else {
+            DISC_MARGIN
+        } * s;
     Rect::centred(at, 2.0 * reach, 2.0 * reach)
 }
 
@@ -58,11 +67,11 @@ pub fn place(
     let along = [card.centre().y - size.y / 2.0, card.y, card.bottom() - size.y, edges[0], edges[1]];
     let sides = [right, left].into_iter().flat_map(|x| along.map(|y| pt(x, y)));
     // In the middle of that side, or flush with either end of it.
-    let around = |own: Rect| {
+    let below_and_above = |own: Rect| {
         let across = [own.centre().x - size.x / 2.0, own.x, own.right() - size.x];
         [own.bottom() + GAP, own.y - GAP - size.y].into_iter().flat_map(move |y| across.map(|x| pt(x, y)))
     };
-    let places = around(card).chain(sides).chain(details.into_iter().flat_map(around));
+    let candidates = below_and_above(card).chain(sides).chain(details.into_iter().flat_map(below_and_above));
     let inside = |area: &Rect| area.x >= 1.0 && area.y >= 1.0 && area.right() < picture.x && area.bottom() < picture.y;
     let is_free = |area: &Rect| {
         inside(area)
@@ -74,7 +83,7 @@ pub fn place(
         let own = details.map_or(f32::INFINITY, |details| distance(area, &details)).min(distance(area, &card));
         own < card.h / 2.0 && cards.iter().all(|other| distance(area, other) >= own)
     };
-    let free = places.map(|at| Rect::new(at.x, at.y, size.x, size.y)).filter(is_free).filter(is_beside);
+    let free = candidates.map(|at| Rect::new(at.x, at.y, size.x, size.y)).filter(is_free).filter(is_beside);
     free.min_by_key(|area| lines.iter().filter(|(from, to)| area.is_crossed(*from, *to)).count())
 }
 
@@ -89,13 +98,13 @@ fn distance(one: &Rect, other: &Rect) -> f32 {
 pub(super) struct ChangeNotes {
     pub area: Rect,
     lines: Vec<Line>,
-    more: usize,
+    omitted_count: usize,
 }
 
 /// Finds a place for what the newest step changed, off what is `taken`; `details` are what stands beside each process.
 /// Where there is no room for four lines there may be for fewer.
-pub(super) fn find(
-    flight: &Flight<'_>,
+pub(super) fn lay_out(
+    flight: &Traffic<'_>,
     details: &[Option<Rect>],
     taken: &[Rect],
     links: &[(Point, Point)],
@@ -106,23 +115,23 @@ pub(super) fn find(
     if !input.changes || input.moment != input.event as f32 || input.event == 0 {
         return None;
     }
-    let process = input.acting_process().filter(|process| process.0 < input.count())?;
+    let process = input.acting_process().filter(|process| process.0 < input.process_count())?;
     let before =
         input.recording.world_at(input.event.checked_sub(1).filter(|before| *before >= input.recording.first())?);
     let all = changes(&variables(input, &before, process), &variables(input, &input.world, process));
-    let mut lines: Vec<Line> = all.iter().take(LINES).map(|(name, change)| line(input, name, change)).collect();
+    let mut lines: Vec<Line> = all.iter().take(MAX_LINES).map(|(name, change)| fit_line(input, name, change)).collect();
     let s = input.scale;
-    let cards: Vec<Rect> = ProcessId::all(input.count()).map(|process| area(geometry, process)).collect();
+    let cards: Vec<Rect> = ProcessId::all(input.process_count()).map(|process| area(geometry, process)).collect();
     let own = (cards[process.index()], details.get(process.index()).copied().flatten());
-    let mut hard = cards.clone();
-    hard.extend(taken.iter().copied().chain(flight.places().map(|(token, _)| token)));
-    let trails: Vec<(Point, Point)> = flight.places().map(|(_, trail)| trail).collect();
+    let mut obstacles = cards.clone();
+    obstacles.extend(taken.iter().copied().chain(flight.token_areas().map(|(token, _)| token)));
+    let trails: Vec<(Point, Point)> = flight.token_areas().map(|(_, trail)| trail).collect();
     while let Some(widest) = lines.iter().map(|line| line.width).reduce(f32::max) {
         let more = all.len() - lines.len();
         let rows = lines.len() + usize::from(more > 0);
-        let size = pt(widest + 14.0 * s, (rows as f32 * HIGH + 8.0) * s);
-        if let Some(area) = place(size, own, &cards, (&hard, links), &trails, picture) {
-            return Some(ChangeNotes { area, lines, more });
+        let size = pt(widest + 14.0 * s, (rows as f32 * LINE_HEIGHT + 8.0) * s);
+        if let Some(area) = place(size, own, &cards, (&obstacles, links), &trails, picture) {
+            return Some(ChangeNotes { area, lines, omitted_count: more });
         }
         lines.pop();
     }
@@ -130,18 +139,18 @@ pub(super) fn find(
 }
 
 impl ChangeNotes {
-    pub(super) fn write(self, list: &mut DisplayList, input: &SceneInput<'_>) {
+    pub(super) fn draw(self, list: &mut DisplayList, input: &SceneInput<'_>) {
         let (s, rect) = (input.scale, self.area);
         list.rect(rect, 4.0 * s, Some(Fill::Solid(Tone::Panel)), Some(Stroke::new(Tone::Hairline, 1.0)));
         let mut at = pt(rect.x + 7.0 * s, rect.y + 12.5 * s);
         for line in self.lines {
-            line.write(list, input, at);
-            at.y += HIGH * s;
+            line.draw(list, input, at);
+            at.y += LINE_HEIGHT * s;
         }
-        if self.more > 0 {
+        if self.omitted_count > 0 {
             let font = Font::MARK.scaled(s);
             list.text(Text::new(
-                format!("+{} more", self.more),
+                format!("+{} more", self.omitted_count),
                 at + pt(0.0, font.baseline_offset()),
                 font,
                 Tone::Ink1,
@@ -160,17 +169,17 @@ fn variables(input: &SceneInput<'_>, world: &World, process: ProcessId) -> Vec<V
 /// Line: the name, what it was, what it is now.
 struct Line {
     name: String,
-    was: String,
-    is: String,
+    old: String,
+    new: String,
     width: f32,
 }
 
-fn line(input: &SceneInput<'_>, name: &str, change: &ValueChange) -> Line {
+fn fit_line(input: &SceneInput<'_>, name: &str, change: &ValueChange) -> Line {
     let s = input.scale;
     let font = Font::MARK.scaled(s);
     let (was, is, name) = match change {
         ValueChange::Replaced { was, is } => (was.clone(), is.clone(), name.to_owned()),
-        ValueChange::Grown { .. } => (String::new(), grown(change), name.to_owned()),
+        ValueChange::Grown { .. } => (String::new(), added_and_removed(change), name.to_owned()),
         ValueChange::Entries(entries) => match entries.as_slice() {
             [(place, was, is)] => (was.clone(), is.clone(), format!("{name}[{place}]")),
             several => {
@@ -180,33 +189,33 @@ fn line(input: &SceneInput<'_>, name: &str, change: &ValueChange) -> Line {
         },
     };
     let strong = font.weight(FontWeight::Strong);
-    let short = |text: &str, font: Font, room: f32| fit(input.measure, text, font, room).into_owned();
-    let (name, was) = (short(&name, font, NAME * s), short(&was, font, OLD * s));
+    let short = |text: &str, font: Font, max_width: f32| fit(input.measure, text, font, max_width).into_owned();
+    let (name, was) = (short(&name, font, MAX_NAME_WIDTH * s), short(&was, font, MAX_OLD_WIDTH * s));
     let gap = if was.is_empty() { 0.0 } else { 5.0 * s };
     let used = input.measure.width(&name, font) + input.measure.width(&was, font) + gap + 13.0 * s;
-    let is = short(&is, strong, WIDEST * s - used);
+    let is = short(&is, strong, MAX_LINE_WIDTH * s - used);
     let width = used + input.measure.width(&is, strong);
-    Line { name, was, is, width }
+    Line { name, old: was, new: is, width }
 }
 
 impl Line {
-    fn write(self, list: &mut DisplayList, input: &SceneInput<'_>, at: Point) {
+    fn draw(self, list: &mut DisplayList, input: &SceneInput<'_>, at: Point) {
         let s = input.scale;
         let font = Font::MARK.scaled(s);
-        let (strong, drop) = (font.weight(FontWeight::Strong), font.baseline_offset());
+        let (strong, baseline) = (font.weight(FontWeight::Strong), font.baseline_offset());
         let mut x = at.x;
-        let place = |x: f32| pt(x, at.y + drop);
+        let place = |x: f32| pt(x, at.y + baseline);
         let advance = input.measure.width(&self.name, font) + 5.0 * s;
         list.text(Text::new(self.name, place(x), font, Tone::Ink1));
         x += advance;
-        if !self.was.is_empty() {
-            let advance = input.measure.width(&self.was, font) + 5.0 * s;
-            list.text(Text::new(self.was, place(x), font, Tone::Ink1).strike());
+        if !self.old.is_empty() {
+            let advance = input.measure.width(&self.old, font) + 5.0 * s;
+            list.text(Text::new(self.old, place(x), font, Tone::Ink1).strike());
             x += advance;
         }
-        let width = input.measure.width(&self.is, strong);
+        let width = input.measure.width(&self.new, strong);
         let boxed = Rect::new(x, at.y - 7.5 * s, width + 8.0 * s, 15.0 * s);
         list.rect(boxed, 3.0 * s, Some(Fill::Solid(Tone::Canvas)), Some(Stroke::new(Tone::Ink0, 1.25)));
-        list.text(Text::new(self.is, place(x + 4.0 * s), strong, Tone::Ink0));
+        list.text(Text::new(self.new, place(x + 4.0 * s), strong, Tone::Ink0));
     }
 }

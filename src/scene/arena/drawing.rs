@@ -1,9 +1,9 @@
 //! The arena: processes where the layout puts them, messages flying between them. It shows the same moment as the diagram.
 
 use super::changes;
-use super::layout::{ArenaGeometry, DETAILED};
+use super::layout::{ArenaGeometry, MAX_DETAILED_PROCESSES};
 use super::layouts::LayoutInput;
-use super::messages::Flight;
+use super::messages::Traffic;
 use super::partition::{self, PartitionLine};
 use super::process;
 use super::quorum;
@@ -17,7 +17,7 @@ use crate::scene::input::scene_input::{SceneInput, Selection};
 use crate::sim::Action;
 
 /// Greatest number of processes among which missing links are looked for: a plan cannot hold the rules for more.
-const SPARSE: u16 = 64;
+const MAX_SPARSE_PROCESSES: u16 = 64;
 
 /// Draws the arena of this moment at this size.
 pub fn arena(input: &SceneInput<'_>, width: f32, height: f32) -> DisplayList {
@@ -26,65 +26,66 @@ pub fn arena(input: &SceneInput<'_>, width: f32, height: f32) -> DisplayList {
     if width < 8.0 || height < 8.0 {
         return list;
     }
-    let geometry = ground(input, width, height);
-    let seam = partition::seam(input, &geometry, width, height);
-    let counted = quorum::draw(&mut list, input, &geometry);
-    links(&mut list, input, &geometry, seam.as_ref());
+    let geometry = arena_geometry(input, width, height);
+    let seam = partition::find_line(input, &geometry, width, height);
+    let quorum_labels = quorum::draw(&mut list, input, &geometry);
+    draw_links(&mut list, input, &geometry, seam.as_ref());
     if let Some(seam) = &seam {
         seam.draw(&mut list, geometry.scale);
     }
-    let mut beside = DisplayList::new(width, height);
-    let details: Vec<Option<Rect>> =
-        ProcessId::all(input.count()).map(|process| process::beside(&mut beside, input, &geometry, process)).collect();
+    let mut details_list = DisplayList::new(width, height);
+    let details: Vec<Option<Rect>> = ProcessId::all(input.process_count())
+        .map(|process| process::draw_details(&mut details_list, input, &geometry, process))
+        .collect();
     let mut taken: Vec<Rect> = details.iter().flatten().copied().collect();
-    let flight = Flight::new(input, &geometry, seam.as_ref(), &taken);
+    let flight = Traffic::new(input, &geometry, seam.as_ref(), &taken);
     // Trails are drawn under the text.
-    flight.trails(&mut list);
-    list.items.append(&mut beside.items);
-    partition::names(&mut list, input, &geometry, seam.as_ref(), &mut taken);
-    for label in &counted {
-        label.write(&mut list, input, &geometry, &mut taken);
+    flight.draw_trails(&mut list);
+    list.items.append(&mut details_list.items);
+    partition::draw_group_names(&mut list, input, &geometry, seam.as_ref(), &mut taken);
+    for label in &quorum_labels {
+        label.draw(&mut list, input, &geometry, &mut taken);
     }
     // In a crowd names matter more than tokens.
     if !geometry.detailed {
-        flight.messages(&mut list, &[]);
+        flight.draw_messages(&mut list, &[]);
     }
-    for process in ProcessId::all(input.count()) {
-        process::process(&mut list, input, &geometry, process);
+    for process in ProcessId::all(input.process_count()) {
+        process::draw_process(&mut list, input, &geometry, process);
     }
     let links = if input.changes && geometry.detailed { link_lines(input, &geometry) } else { Vec::new() };
-    let told = changes::find(&flight, &details, &taken, &links, pt(width, height));
-    taken.extend(told.as_ref().map(|told| told.area));
+    let change_notes = changes::lay_out(&flight, &details, &taken, &links, pt(width, height));
+    taken.extend(change_notes.as_ref().map(|change_notes| change_notes.area));
     if geometry.detailed {
-        flight.messages(&mut list, &taken);
+        flight.draw_messages(&mut list, &taken);
     } else {
-        process::names(&mut list, input, &geometry);
+        process::draw_ring_names(&mut list, input, &geometry);
     }
-    if let Some(told) = told {
-        told.write(&mut list, input);
+    if let Some(change_notes) = change_notes {
+        change_notes.draw(&mut list, input);
     }
     list
 }
 
 /// Places of all processes in a picture of this size.
-pub fn ground(input: &SceneInput<'_>, width: f32, height: f32) -> ArenaGeometry {
+pub fn arena_geometry(input: &SceneInput<'_>, width: f32, height: f32) -> ArenaGeometry {
     geometry_of(&input.arrangement, input, width, height)
 }
 
 fn geometry_of(arrangement: &ArenaArrangement, input: &SceneInput<'_>, width: f32, height: f32) -> ArenaGeometry {
-    let count = input.count();
+    let count = input.process_count();
     let all = || ProcessId::all(count).flat_map(move |a| ProcessId::all(count).map(move |b| (a, b)));
     let linked = |a: ProcessId, b: ProcessId| is_linked(input, a, b);
-    let sparse = count <= SPARSE && all().any(|(a, b)| a < b && !linked(a, b));
+    let sparse = count <= MAX_SPARSE_PROCESSES && all().any(|(a, b)| a < b && !linked(a, b));
     let links: Vec<(ProcessId, ProcessId)> =
         if sparse { all().filter(|(a, b)| a < b && linked(*a, *b)).collect() } else { Vec::new() };
-    let asked = arrangement.layout == ArenaLayout::Columns || arrangement.base == ArenaLayout::Columns;
-    let mut groups = scripted(input, false);
+    let wants_columns = arrangement.layout == ArenaLayout::Columns || arrangement.base == ArenaLayout::Columns;
+    let mut groups = partition_groups(input, false);
     let parted = !groups.is_empty();
-    if asked && !parted {
-        groups = scripted(input, true);
+    if wants_columns && !parted {
+        groups = partition_groups(input, true);
         if groups.is_empty() {
-            groups = coordinators(input);
+            groups = coordinator_groups(input);
         }
     }
     let links = sparse.then_some(links.as_slice());
@@ -97,13 +98,13 @@ fn geometry_of(arrangement: &ArenaArrangement, input: &SceneInput<'_>, width: f3
 /// Does the algorithm use the link between two processes, and is there one?
 fn is_linked(input: &SceneInput<'_>, a: ProcessId, b: ProcessId) -> bool {
     let apart = a.0.abs_diff(b.0);
-    let next = !input.world.algorithm().is_ring() || apart == 1 || apart + 1 == input.count();
+    let next = !input.world.algorithm().is_ring() || apart == 1 || apart + 1 == input.process_count();
     next && (input.world.has_link(a, b) || input.world.has_link(b, a))
 }
 
 /// The groups of the first partition in the script, or (`by_hand`) among what was done by hand.
-fn scripted(input: &SceneInput<'_>, by_hand: bool) -> Vec<u8> {
-    let count = input.count();
+fn partition_groups(input: &SceneInput<'_>, by_hand: bool) -> Vec<u8> {
+    let count = input.process_count();
     let groups_of = |action: &Action| -> Option<Vec<u8>> {
         let Action::Fault(fault) = action else { return None };
         let mut groups = vec![u8::MAX; usize::from(count)];
@@ -114,8 +115,8 @@ fn scripted(input: &SceneInput<'_>, by_hand: bool) -> Vec<u8> {
                 }
             }
         };
-        let many = match fault {
-            Fault::Partition { groups: parts, one_way: false, .. } if parts.len() <= usize::from(MOST_GROUPS) => {
+        let group_count = match fault {
+            Fault::Partition { groups: parts, one_way: false, .. } if parts.len() <= usize::from(MAX_GROUPS) => {
                 for (number, members) in parts.iter().enumerate() {
                     put(members, number);
                 }
@@ -130,7 +131,7 @@ fn scripted(input: &SceneInput<'_>, by_hand: bool) -> Vec<u8> {
         };
         // A bridge belongs to no group.
         let whole = groups.iter().all(|group| *group != u8::MAX);
-        (whole && (0..many).all(|number| groups.contains(&(number as u8)))).then_some(groups)
+        (whole && (0..group_count).all(|number| groups.contains(&(number as u8)))).then_some(groups)
     };
     if by_hand {
         input.recording.decisions().iter().find_map(|decision| groups_of(&decision.action)).unwrap_or_default()
@@ -140,71 +141,77 @@ fn scripted(input: &SceneInput<'_>, by_hand: bool) -> Vec<u8> {
 }
 
 /// Greatest number of groups by which processes are laid out.
-const MOST_GROUPS: u8 = 4;
+const MAX_GROUPS: u8 = 4;
 
 /// Group of each process: 0 if it leads or coordinates from the start, else 1. Empty if all are in one group.
-fn coordinators(input: &SceneInput<'_>) -> Vec<u8> {
+fn coordinator_groups(input: &SceneInput<'_>) -> Vec<u8> {
     let start = input.recording.world_at(0);
-    let rules = |process| matches!(start.style(process), RoleStyle::Coordinator | RoleStyle::Leader);
-    let groups: Vec<u8> = ProcessId::all(input.count()).map(|process| u8::from(!rules(process))).collect();
+    let leads = |process| matches!(start.style(process), RoleStyle::Coordinator | RoleStyle::Leader);
+    let groups: Vec<u8> = ProcessId::all(input.process_count()).map(|process| u8::from(!leads(process))).collect();
     if groups.contains(&0) && groups.contains(&1) { groups } else { Vec::new() }
 }
 
 /// The lines of all links.
 fn link_lines(input: &SceneInput<'_>, geometry: &ArenaGeometry) -> Vec<(Point, Point)> {
-    let all = || ProcessId::all(input.count());
+    let all = || ProcessId::all(input.process_count());
     let pairs = all().flat_map(|a| all().filter(move |b| a < *b).map(move |b| (a, b)));
-    let lines = pairs.filter(|(a, b)| is_linked(input, *a, *b)).map(|(a, b)| geometry.course(a, b).line(0.0, 1.0));
+    let lines = pairs.filter(|(a, b)| is_linked(input, *a, *b)).map(|(a, b)| geometry.link_path(a, b).line(0.0, 1.0));
     lines.flat_map(|line| line.windows(2).map(|ends| (ends[0], ends[1])).collect::<Vec<_>>()).collect()
 }
 
-fn links(list: &mut DisplayList, input: &SceneInput<'_>, geometry: &ArenaGeometry, seam: Option<&PartitionLine>) {
-    let count = input.count();
+fn draw_links(list: &mut DisplayList, input: &SceneInput<'_>, geometry: &ArenaGeometry, seam: Option<&PartitionLine>) {
+    let count = input.process_count();
     let s = geometry.scale;
     let mut marks: Vec<Point> = Vec::new();
     let pairs = || ProcessId::all(count).flat_map(move |a| (a.0 + 1..count).map(move |b| (a, ProcessId(b))));
     // Among many, links are drawn only where there are few.
-    let many = count > SPARSE
-        || count > DETAILED
+    let is_crowded = count > MAX_SPARSE_PROCESSES
+        || count > MAX_DETAILED_PROCESSES
             && !geometry.detailed
             && pairs().filter(|(a, b)| is_linked(input, *a, *b)).count() > 2 * usize::from(count);
-    if many && input.world.cuts().next().is_none() && !matches!(input.selection, Selection::Link(..)) {
+    if is_crowded && input.world.cuts().next().is_none() && !matches!(input.selection, Selection::Link(..)) {
         return;
     }
     for from in ProcessId::all(count) {
         for to in ProcessId::all(count).filter(|to| *to > from) {
-            let (there, back) = (input.world.is_cut(from, to), input.world.is_cut(to, from));
+            let (is_cut_forward, is_cut_back) = (input.world.is_cut(from, to), input.world.is_cut(to, from));
             let chosen =
                 matches!(input.selection, Selection::Link(x, y) if (x, y) == (from, to) || (y, x) == (from, to));
-            if many && !chosen || !is_linked(input, from, to) {
+            if is_crowded && !chosen || !is_linked(input, from, to) {
                 continue;
             }
-            let path = geometry.course(from, to);
+            let path = geometry.link_path(from, to);
             if chosen {
                 list.polyline(path.line(0.0, 1.0), Stroke::new(Tone::Selection, 8.0));
             }
-            if many {
+            if is_crowded {
                 continue;
             }
-            let parted = there && back && seam.is_some_and(|seam| seam.parts(from, to));
+            let parted = is_cut_forward && is_cut_back && seam.is_some_and(|seam| seam.separates(from, to));
             let stroke = Stroke::new(Tone::Hairline, 1.0);
             if parted {
                 list.polyline(path.line(0.0, 1.0), stroke.dash(Dash::Dots));
-            } else if there || back {
+            } else if is_cut_forward || is_cut_back {
                 list.polyline(path.line(0.0, 1.0), stroke.dash(Dash::Dots));
                 // Where links cross, their seams would lie on each other.
-                let clear = |part: &f32| {
-                    let at = path.at(*part);
+                let clear = |fraction: &f32| {
+                    let at = path.at(*fraction);
                     marks.iter().all(|mark| mark.distance(at) > 26.0 * s)
                         && geometry.centres.iter().all(|centre| centre.distance(at) > geometry.disc + 18.0 * s)
                 };
-                let part = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74].into_iter().find(clear).unwrap_or(0.5);
-                marks.push(path.at(part));
-                cut_mark(list, (path.at(part), path.direction(part).unit()), there, back, s);
+                let fraction = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74].into_iter().find(clear).unwrap_or(0.5);
+                marks.push(path.at(fraction));
+                draw_cut_mark(
+                    list,
+                    (path.at(fraction), path.direction(fraction).unit()),
+                    is_cut_forward,
+                    is_cut_back,
+                    s,
+                );
             } else {
                 list.polyline(path.line(0.0, 1.0), stroke);
             }
-            let label = match (there, back) {
+            let label = match (is_cut_forward, is_cut_back) {
                 (true, true) => format!("link between {from} and {to}, cut"),
                 (true, false) => format!("link between {from} and {to}, cut from {from} to {to}"),
                 (false, true) => format!("link between {from} and {to}, cut from {to} to {from}"),
@@ -219,12 +226,18 @@ fn links(list: &mut DisplayList, input: &SceneInput<'_>, geometry: &ArenaGeometr
 }
 
 /// A short seam across the link; one way, an arrow shows the direction that is still open.
-fn cut_mark(list: &mut DisplayList, (middle, along): (Point, Point), there: bool, back: bool, scale: f32) {
+fn draw_cut_mark(
+    list: &mut DisplayList,
+    (middle, along): (Point, Point),
+    is_cut_forward: bool,
+    back: bool,
+    scale: f32,
+) {
     let across = along.perp() * (9.0 * scale);
     list.line(middle - along * 5.0, middle + along * 5.0, Stroke::new(Tone::Canvas, 4.0));
     crate::scene::symbols::mark::seam(list, middle - across, middle + across, scale * 0.8);
-    if there != back {
-        let open = if there { along * -1.0 } else { along };
+    if is_cut_forward != back {
+        let open = if is_cut_forward { along * -1.0 } else { along };
         let tip = middle + open * (14.0 * scale);
         let wing = open.perp() * (4.0 * scale);
         let back = tip - open * (7.0 * scale);

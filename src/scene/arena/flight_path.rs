@@ -22,10 +22,10 @@ impl FlightPath {
         let mut blocked = false;
         for at in obstacles.filter(|at| segment_distance(*at, from, to) < 2.0 * radius) {
             let (offset, across) = (at - from, along.perp());
-            let part = ((offset.x * along.x + offset.y * along.y) / length).clamp(0.08, 0.92);
+            let fraction = ((offset.x * along.x + offset.y * along.y) / length).clamp(0.08, 0.92);
             let aside = offset.x * across.x + offset.y * across.y;
             blocked |= aside.abs() < 0.8 * radius;
-            let rise = 4.0 * part * (1.0 - part);
+            let rise = 4.0 * fraction * (1.0 - fraction);
             right = right.max((aside + radius) / rise);
             left = left.max((radius - aside) / rise);
         }
@@ -59,22 +59,22 @@ impl FlightPath {
 
     /// Same path, `by` px shorter at each end.
     pub fn inset(self, by: f32) -> FlightPath {
-        let part = (by / self.from.distance(self.to).max(1.0)).min(0.45);
-        let (from, to) = (self.at(part), self.at(1.0 - part));
+        let fraction = (by / self.from.distance(self.to).max(1.0)).min(0.45);
+        let (from, to) = (self.at(fraction), self.at(1.0 - fraction));
         // What is left of a parabola is a parabola.
-        let rest = 1.0 - 2.0 * part;
+        let rest = 1.0 - 2.0 * fraction;
         FlightPath { from, to, lift: self.lift * rest * rest }
     }
 
     /// The point after this part of it.
-    pub fn at(&self, part: f32) -> Point {
+    pub fn at(&self, fraction: f32) -> Point {
         let side = (self.to - self.from).unit().perp() * self.lift;
-        self.from.lerp(self.to, part) + side * (4.0 * part * (1.0 - part))
+        self.from.lerp(self.to, fraction) + side * (4.0 * fraction * (1.0 - fraction))
     }
 
     /// Direction of the path at this part of the way.
-    pub fn direction(&self, part: f32) -> Point {
-        self.at(part + 0.02) - self.at(part - 0.02)
+    pub fn direction(&self, fraction: f32) -> Point {
+        self.at(fraction + 0.02) - self.at(fraction - 0.02)
     }
 
     /// Path as a line, with enough points to look round.

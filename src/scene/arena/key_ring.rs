@@ -11,7 +11,7 @@ use crate::scene::draw::theme::{Hue, Tone};
 pub(super) const HEIGHT: f32 = 72.0;
 
 /// Among more tokens there is no room for the names of their processes.
-const NAMED_TOKENS: usize = 9;
+const MAX_NAMED_TOKENS: usize = 9;
 
 /// Draws the ring as the process knows it: a stroke for each token, a thick arc where the process owns the keys, and a dot
 /// for each key that it has. Returns its width.
@@ -29,7 +29,7 @@ pub(super) fn draw(
     }
     let centre = pt(place.start(width) + width / 2.0, y + width / 2.0 - 9.0 * s);
     let turn = |at: u32| at as f32 / ring.places.max(1) as f32;
-    let at = |place: u32, far: f32| centre + Point::at_turn(turn(place)) * far;
+    let at = |place: u32, distance: f32| centre + Point::at_turn(turn(place)) * distance;
     list.circle(centre, radius, None, Some(Stroke::new(Tone::Ink2, 1.5)));
     let before = ring.tokens.iter().cycle().skip(ring.tokens.len().saturating_sub(1));
     for ((token, owner), (last, _)) in ring.tokens.iter().zip(before) {
@@ -40,7 +40,7 @@ pub(super) fn draw(
         }
     }
     let font = Font::MARK.scaled(s);
-    let named = ring.tokens.len() <= NAMED_TOKENS;
+    let named = ring.tokens.len() <= MAX_NAMED_TOKENS;
     let (half, weight) = if named { (4.0 * s, 1.5) } else { (2.5 * s, 0.75) };
     for (token, owner) in &ring.tokens {
         list.line(at(*token, radius - half), at(*token, radius + half), Stroke::new(Tone::Ink0, weight));

@@ -2,28 +2,28 @@
 //! and the links, never on the moment, so nothing jumps from one step to the next.
 
 use super::flight_path::FlightPath;
-use super::layouts::{self, DetailAnchor, LayoutInput, ProcessPositions, TIMER};
+use super::layouts::{self, DetailAnchor, LayoutInput, ProcessPositions, TIMER_RADIUS};
 use crate::model::ProcessId;
 use crate::scene::draw::path::{Point, pt};
-use crate::scene::draw::text::ROOM;
+use crate::scene::draw::text::PRESENTING_SCALE;
 use crate::scene::input::arrangement::{ArenaArrangement, ArenaLayout, ArenaOffset};
 
 /// Greatest number of processes that are drawn with their summaries by default.
-pub const DETAILED: u16 = 9;
+pub const MAX_DETAILED_PROCESSES: u16 = 9;
 /// The most that are drawn as cards, where the person asks for a layout that has room for them.
-const CARDS: u16 = 16;
+const MAX_CARDS: u16 = 16;
 /// A card's disc, and the circle of its timer around it.
-const DISC: f32 = 25.0;
+const CARD_DISC_RADIUS: f32 = 25.0;
 /// Least distance between cards, px.
-const PITCH: f32 = 88.0;
+const MIN_CARD_PITCH: f32 = 88.0;
 /// The least height of a picture with cards.
-const TALL: f32 = 150.0;
+const MIN_HEIGHT_FOR_CARDS: f32 = 150.0;
 /// No card is drawn smaller than this.
-const SMALLEST: f32 = 0.9;
+const MIN_CARD_SCALE: f32 = 0.9;
 /// A disc of this radius has room for its name.
-pub const NAMED: f32 = 8.0;
+pub const MIN_RADIUS_FOR_NAME: f32 = 8.0;
 /// The largest disc without a card.
-const PLAIN: f32 = 18.0;
+const MAX_PLAIN_RADIUS: f32 = 18.0;
 
 /// Geometry of the arena: the places of the processes.
 pub struct ArenaGeometry {
@@ -48,11 +48,11 @@ impl ArenaGeometry {
         if free && !arrangement.moved.is_empty() {
             for (process, shift) in arrangement.moved.iter() {
                 if let Some(centre) = geometry.centres.get_mut(process.index()) {
-                    *centre = moved(*centre, *shift, input, geometry.disc);
+                    *centre = shifted_centre(*centre, *shift, input, geometry.disc);
                 }
             }
             if geometry.detailed {
-                geometry.places = layouts::places(&geometry.centres, input);
+                geometry.places = layouts::detail_anchors(&geometry.centres, input);
             }
         }
         geometry
@@ -72,25 +72,29 @@ impl ArenaGeometry {
             };
         }
         // Before a larger picture loses its cards, they become as small as on a laptop.
-        let least = if s >= ROOM { ROOM } else { SMALLEST };
-        let smaller = [1.0, 0.85, 0.72].into_iter().filter(|times| *times == 1.0 || s * times >= least);
+        let min_scale = if s >= PRESENTING_SCALE { PRESENTING_SCALE } else { MIN_CARD_SCALE };
+        let smaller = [1.0, 0.85, 0.72].into_iter().filter(|factor| *factor == 1.0 || s * factor >= min_scale);
         let cards = smaller
             .into_iter()
-            .find_map(|times| ArenaGeometry::of_cards(layout, &LayoutInput { scale: s * times, ..*input }));
+            .find_map(|factor| ArenaGeometry::with_cards(layout, &LayoutInput { scale: s * factor, ..*input }));
         if let Some(geometry) = cards {
             return geometry;
         }
         // Discs as large as they can be, and so far inside that none sticks out.
-        let (_, loose) = position(layout, input, pt(12.0, 12.0) * s, 0.0);
-        let disc = radius(loose.pitch, s).min(width.min(height) / 2.0).max(0.5);
-        let names = if disc < NAMED * s && layout_of(layout, input) == ArenaLayout::Ring { 26.0 * s } else { 0.0 };
+        let (_, loose) = position_processes(layout, input, pt(12.0, 12.0) * s, 0.0);
+        let disc = disc_radius(loose.pitch, s).min(width.min(height) / 2.0).max(0.5);
+        let names = if disc < MIN_RADIUS_FOR_NAME * s && resolve_layout(layout, input) == ArenaLayout::Ring {
+            26.0 * s
+        } else {
+            0.0
+        };
         let edge = disc + 8.0 * s + names;
-        let (layout, ProcessPositions { centres, pitch }) = position(layout, input, pt(edge, edge), 0.0);
+        let (layout, ProcessPositions { centres, pitch }) = position_processes(layout, input, pt(edge, edge), 0.0);
         ArenaGeometry {
             layout,
             centres,
             places: Vec::new(),
-            disc: radius(pitch, s).min(disc),
+            disc: disc_radius(pitch, s).min(disc),
             detailed: false,
             scale: s,
             height,
@@ -98,31 +102,32 @@ impl ArenaGeometry {
     }
 
     /// With cards, if there is room for them.
-    fn of_cards(layout: ArenaLayout, input: &LayoutInput<'_>) -> Option<ArenaGeometry> {
+    fn with_cards(layout: ArenaLayout, input: &LayoutInput<'_>) -> Option<ArenaGeometry> {
         let LayoutInput { count, width, height, scale: s, .. } = *input;
-        let most = if layout == ArenaLayout::Automatic { DETAILED } else { CARDS };
-        if count <= most && height >= TALL * s {
+        let max_count = if layout == ArenaLayout::Automatic { MAX_DETAILED_PROCESSES } else { MAX_CARDS };
+        if count <= max_count && height >= MIN_HEIGHT_FOR_CARDS * s {
             if layout == ArenaLayout::Automatic && width > 560.0 * s && !input.parted {
                 let (centres, places) = layouts::two_rows(count, width, height, s);
                 return Some(ArenaGeometry {
                     layout,
                     centres,
                     places,
-                    disc: DISC * s,
+                    disc: CARD_DISC_RADIUS * s,
                     detailed: true,
                     scale: s,
                     height,
                 });
             }
-            let room = pt(TIMER + 6.0, layouts::HEAD) * s;
-            let (layout, ProcessPositions { centres, pitch }) = position(layout, input, room, PITCH * s);
-            if pitch >= PITCH * s * 0.99 {
-                let places = layouts::places(&centres, input);
+            let margin = pt(TIMER_RADIUS + 6.0, layouts::CARD_HEADROOM) * s;
+            let (layout, ProcessPositions { centres, pitch }) =
+                position_processes(layout, input, margin, MIN_CARD_PITCH * s);
+            if pitch >= MIN_CARD_PITCH * s * 0.99 {
+                let places = layouts::detail_anchors(&centres, input);
                 return Some(ArenaGeometry {
                     layout,
                     centres,
                     places,
-                    disc: DISC * s,
+                    disc: CARD_DISC_RADIUS * s,
                     detailed: true,
                     scale: s,
                     height,
@@ -133,7 +138,7 @@ impl ArenaGeometry {
     }
 
     /// The way between two processes that a link takes, around those that stand in between. It is the same way back.
-    pub fn course(&self, from: ProcessId, to: ProcessId) -> FlightPath {
+    pub fn link_path(&self, from: ProcessId, to: ProcessId) -> FlightPath {
         let (a, b) = (self.centres[from.index()], self.centres[to.index()]);
         if !self.detailed {
             return FlightPath { from: a, to: b, lift: 0.0 };
@@ -151,32 +156,34 @@ impl ArenaGeometry {
 
 /// The shift that brings a process to this point from where it stands unmoved, within the picture.
 pub fn shift_to(from: Point, to: Point, width: f32, height: f32) -> ArenaOffset {
-    let part = |by: f32, of: f32| (by / of.max(1.0) * 1000.0).clamp(-1000.0, 1000.0) as i16;
-    (part(to.x - from.x, width), part(to.y - from.y, height))
+    let per_mille = |by: f32, length: f32| (by / length.max(1.0) * 1000.0).clamp(-1000.0, 1000.0) as i16;
+    (per_mille(to.x - from.x, width), per_mille(to.y - from.y, height))
 }
 
-fn moved(centre: Point, (right, down): ArenaOffset, input: &LayoutInput<'_>, disc: f32) -> Point {
-    let within = |at: f32, of: f32| {
-        let edge = (disc + 4.0).min(of / 2.0);
-        at.clamp(edge, of - edge)
+fn shifted_centre(centre: Point, (right, down): ArenaOffset, input: &LayoutInput<'_>, disc: f32) -> Point {
+    let within = |at: f32, length: f32| {
+        let edge = (disc + 4.0).min(length / 2.0);
+        at.clamp(edge, length - edge)
     };
     let at = centre + pt(f32::from(right) * input.width / 1000.0, f32::from(down) * input.height / 1000.0);
     pt(within(at.x, input.width), within(at.y, input.height))
 }
 
 /// A disc takes less than half of the distance to its neighbour, so no two touch.
-fn radius(pitch: f32, scale: f32) -> f32 {
-    (pitch * 0.38).clamp(0.5, PLAIN * scale)
+fn disc_radius(pitch: f32, scale: f32) -> f32 {
+    (pitch * 0.38).clamp(0.5, MAX_PLAIN_RADIUS * scale)
 }
 
 /// The layout that is meant for this many in this picture.
-fn layout_of(layout: ArenaLayout, input: &LayoutInput<'_>) -> ArenaLayout {
+fn resolve_layout(layout: ArenaLayout, input: &LayoutInput<'_>) -> ArenaLayout {
     match layout {
-        ArenaLayout::Automatic | ArenaLayout::Free if input.parted && input.count <= DETAILED => ArenaLayout::Columns,
+        ArenaLayout::Automatic | ArenaLayout::Free if input.parted && input.count <= MAX_DETAILED_PROCESSES => {
+            ArenaLayout::Columns
+        }
         ArenaLayout::Automatic | ArenaLayout::Free => {
             // A ring as long as its discs have room for their names.
-            let room = (input.width + input.height) * 1.3 / f32::from(input.count);
-            if input.count <= DETAILED || room * 0.38 >= NAMED * input.scale {
+            let spacing = (input.width + input.height) * 1.3 / f32::from(input.count);
+            if input.count <= MAX_DETAILED_PROCESSES || spacing * 0.38 >= MIN_RADIUS_FOR_NAME * input.scale {
                 ArenaLayout::Ring
             } else {
                 ArenaLayout::Grid
@@ -186,16 +193,21 @@ fn layout_of(layout: ArenaLayout, input: &LayoutInput<'_>) -> ArenaLayout {
     }
 }
 
-/// Positions of all processes, with a margin of `room` if the picture allows it. `pitch`: preferred distance, px.
-fn position(layout: ArenaLayout, input: &LayoutInput<'_>, room: Point, pitch: f32) -> (ArenaLayout, ProcessPositions) {
-    let edge = pt(room.x.min(input.width.max(0.0) / 2.0), room.y.min(input.height.max(0.0) / 2.0));
-    let chosen = layout_of(layout, input);
-    let seats = match chosen {
+/// Positions of all processes, with a margin of `margin` if the picture allows it. `pitch`: preferred distance, px.
+fn position_processes(
+    layout: ArenaLayout,
+    input: &LayoutInput<'_>,
+    margin: Point,
+    pitch: f32,
+) -> (ArenaLayout, ProcessPositions) {
+    let edge = pt(margin.x.min(input.width.max(0.0) / 2.0), margin.y.min(input.height.max(0.0) / 2.0));
+    let chosen = resolve_layout(layout, input);
+    let positions = match chosen {
         ArenaLayout::Columns => layouts::columns(input, edge, pitch),
         ArenaLayout::Grid => layouts::grid(input, edge),
         ArenaLayout::Tree => layouts::tree(input, edge),
         ArenaLayout::Line => layouts::line(input, edge, pitch),
         ArenaLayout::Automatic | ArenaLayout::Free | ArenaLayout::Ring => layouts::ring(input, edge, pitch > 0.0),
     };
-    (chosen, seats)
+    (chosen, positions)
 }

@@ -4,7 +4,7 @@ use crate::model::ProcessId;
 use crate::scene::draw::path::{Point, pt};
 
 /// The radius of the timer around a disc of a card.
-pub const TIMER: f32 = 36.0;
+pub const TIMER_RADIUS: f32 = 36.0;
 
 /// Input of a layout: everything but the layout itself that places depend on.
 #[derive(Clone, Copy, Debug)]
@@ -62,23 +62,23 @@ pub(super) struct ProcessPositions {
 }
 
 /// Least distance of discs and names in a crowd, where a level of a tree or a column is folded.
-const CLOSE: f32 = 30.0;
+const MIN_DISC_PITCH: f32 = 30.0;
 /// Details narrower than this stand under their process rather than beside it.
-const NARROW: f32 = 84.0;
+const MIN_DETAILS_WIDTH: f32 = 84.0;
 /// Room that a card needs above its middle: a hand is raised over its timer.
-pub(super) const HEAD: f32 = 52.0;
+pub(super) const CARD_HEADROOM: f32 = 52.0;
 /// The widest details.
-const WIDE: f32 = 190.0;
+const MAX_DETAILS_WIDTH: f32 = 190.0;
 
 /// Least distance between two centres. It takes quadratic time, so large layouts estimate it instead.
-fn nearest(centres: &[Point]) -> f32 {
-    let mut least = f32::MAX;
+fn min_distance(centres: &[Point]) -> f32 {
+    let mut min_pitch = f32::MAX;
     for (index, at) in centres.iter().enumerate() {
         for other in &centres[..index] {
-            least = least.min(at.distance(*other));
+            min_pitch = min_pitch.min(at.distance(*other));
         }
     }
-    least
+    min_pitch
 }
 
 /// Around an ellipse. With cards, details stand outside at its sides where there is width to spare.
@@ -86,33 +86,34 @@ pub(super) fn ring(input: &LayoutInput<'_>, edge: Point, cards: bool) -> Process
     let middle = pt(input.width / 2.0, input.height / 2.0);
     let spare = if cards { (input.width - input.height - 100.0 * input.scale).max(0.0) * 0.2 } else { 0.0 };
     let radius = pt((middle.x - edge.x - spare).max(0.0), (middle.y - edge.y).max(0.0));
-    let around = around(input.count, radius.x, radius.y);
+    let around = ellipse_points(input.count, radius.x, radius.y);
     let centres: Vec<Point> = around.into_iter().map(|offset| middle + offset).collect();
     // Neighbours are a little nearer than along the ellipse; across its narrow side they may be nearer still.
-    let pitch = if input.count <= 40 { nearest(&centres) } else { (centres[0]).distance(centres[1]) };
+    let pitch = if input.count <= 40 { min_distance(&centres) } else { (centres[0]).distance(centres[1]) };
     let across = if input.count > 40 { 2.0 * radius.x.min(radius.y) } else { f32::MAX };
     ProcessPositions { centres, pitch: pitch.min(across) }
 }
 
 /// Points at equal distances along an ellipse, clockwise from its top.
-fn around(count: u16, rx: f32, ry: f32) -> Vec<Point> {
-    const PARTS: u16 = 360;
-    let on_ellipse = |part: u16| {
-        let direction = Point::at_turn(f32::from(part) / f32::from(PARTS));
+fn ellipse_points(count: u16, rx: f32, ry: f32) -> Vec<Point> {
+    const SEGMENTS: u16 = 360;
+    let on_ellipse = |segment: u16| {
+        let direction = Point::at_turn(f32::from(segment) / f32::from(SEGMENTS));
         pt(rx * direction.x, ry * direction.y)
     };
-    let lengths: Vec<f32> = (0..PARTS).map(|part| on_ellipse(part).distance(on_ellipse(part + 1))).collect();
+    let lengths: Vec<f32> =
+        (0..SEGMENTS).map(|segment| on_ellipse(segment).distance(on_ellipse(segment + 1))).collect();
     let whole: f32 = lengths.iter().sum();
-    let (mut part, mut passed) = (0, 0.0);
+    let (mut segment, mut passed) = (0, 0.0);
     let mut points = Vec::new();
     for index in 0..count {
         let wanted = whole * f32::from(index) / f32::from(count);
-        while part + 1 < PARTS && passed + lengths[usize::from(part)] <= wanted {
-            passed += lengths[usize::from(part)];
-            part += 1;
+        while segment + 1 < SEGMENTS && passed + lengths[usize::from(segment)] <= wanted {
+            passed += lengths[usize::from(segment)];
+            segment += 1;
         }
-        let rest = (wanted - passed) / lengths[usize::from(part)].max(1e-3);
-        points.push(on_ellipse(part).lerp(on_ellipse(part + 1), rest.min(1.0)));
+        let rest = (wanted - passed) / lengths[usize::from(segment)].max(1e-3);
+        points.push(on_ellipse(segment).lerp(on_ellipse(segment + 1), rest.min(1.0)));
     }
     points
 }
@@ -127,35 +128,35 @@ pub(super) fn two_rows(count: u16, width: f32, height: f32, scale: f32) -> (Vec<
     let side = (width * 0.19).min(215.0 * scale);
     let (left, right) = (side, width - side);
     // The lower row is drawn in, so that links between the rows are long enough for a token.
-    let drawn_in = match below {
+    let indent = match below {
         0 | 1 => 0.0,
         2 | 3 => width * 0.13,
         _ => width * 0.07,
     };
-    let step = |row: u16, drawn_in: f32| (right - left - 2.0 * drawn_in) / f32::from(row.max(2) - 1);
+    let step = |row: u16, indent: f32| (right - left - 2.0 * indent) / f32::from(row.max(2) - 1);
     let mut centres = Vec::new();
     let mut places = Vec::new();
     for index in 0..count {
         let lower = index >= above;
-        let (row, drawn_in) = if lower { (below, drawn_in) } else { (above, 0.0) };
-        let place = if lower { below - 1 - (index - above) } else { index };
+        let (row, indent) = if lower { (below, indent) } else { (above, 0.0) };
+        let column = if lower { below - 1 - (index - above) } else { index };
         let (x, across) = if row == 1 {
             (width / 2.0, 0.5)
         } else {
-            (left + drawn_in + step(row, drawn_in) * f32::from(place), f32::from(place) / f32::from(row - 1))
+            (left + indent + step(row, indent) * f32::from(column), f32::from(column) / f32::from(row - 1))
         };
         let arch = if row > 2 { height * 0.55 * across * (1.0 - across) } else { 0.0 };
         let y = match (below, lower) {
             (0, _) => height / 2.0,
-            (_, false) => (height * 0.34 - arch).max(HEAD * scale),
+            (_, false) => (height * 0.34 - arch).max(CARD_HEADROOM * scale),
             (_, true) => (height * 0.74 + arch).min(height - 42.0 * scale),
         };
         centres.push(pt(x, y));
-        let outside = place == 0 && row > 1;
-        let end = outside || place + 1 == row;
+        let outside = column == 0 && row > 1;
+        let end = outside || column + 1 == row;
         let edge = pt(if outside { x - timer - 4.0 * scale } else { x + timer + 4.0 * scale }, y);
         let room =
-            if end && row > 1 { side - timer - 8.0 * scale } else { step(row, drawn_in) - 2.0 * timer - 8.0 * scale };
+            if end && row > 1 { side - timer - 8.0 * scale } else { step(row, indent) - 2.0 * timer - 8.0 * scale };
         let above = match (end, lower) {
             _ if below == 0 => 0.5,
             (true, false) => 0.6,
@@ -164,13 +165,13 @@ pub(super) fn two_rows(count: u16, width: f32, height: f32, scale: f32) -> (Vec<
             (false, true) => 0.15,
         };
         let side = if outside { DetailSide::Left } else { DetailSide::Right };
-        places.push(DetailAnchor { edge, room: room.min(WIDE * scale), depth: height, side, above });
+        places.push(DetailAnchor { edge, room: room.min(MAX_DETAILS_WIDTH * scale), depth: height, side, above });
     }
     (centres, places)
 }
 
 /// Number of columns and rows in which neighbours are farthest from each other.
-fn table(count: u16, width: f32, height: f32) -> (u16, u16) {
+fn grid_shape(count: u16, width: f32, height: f32) -> (u16, u16) {
     // Few have details beside them, so they share the height rather than the width.
     let height = if count <= 16 { 1.6 * height } else { height };
     let mut best = (1, count, -1.0);
@@ -184,30 +185,30 @@ fn table(count: u16, width: f32, height: f32) -> (u16, u16) {
     (best.0, best.1)
 }
 
-/// Middle of part `index` when a length is divided into `of` equal parts, at least `edge` from both ends.
-fn part(index: f32, of: u16, length: f32, edge: f32) -> f32 {
-    let each = length / f32::from(of.max(1));
+/// Middle of part `index` when a length is divided into `slots` equal parts, at least `edge` from both ends.
+fn slot_centre(index: f32, slots: u16, length: f32, edge: f32) -> f32 {
+    let each = length / f32::from(slots.max(1));
     let inset = (each / 2.0).max(edge);
-    let step = if of > 1 { (length - 2.0 * inset) / f32::from(of - 1) } else { 0.0 };
-    if of > 1 { inset + step * index } else { length / 2.0 }
+    let step = if slots > 1 { (length - 2.0 * inset) / f32::from(slots - 1) } else { 0.0 };
+    if slots > 1 { inset + step * index } else { length / 2.0 }
 }
 
 /// The least distance from one part to the next.
-fn apart(of: u16, length: f32, edge: f32) -> f32 {
-    if of > 1 { part(1.0, of, length, edge) - part(0.0, of, length, edge) } else { f32::MAX }
+fn slot_pitch(slots: u16, length: f32, edge: f32) -> f32 {
+    if slots > 1 { slot_centre(1.0, slots, length, edge) - slot_centre(0.0, slots, length, edge) } else { f32::MAX }
 }
 
 /// Row by row; the last row stands in the middle.
 pub(super) fn grid(input: &LayoutInput<'_>, edge: Point) -> ProcessPositions {
     let LayoutInput { count, width, height, .. } = *input;
-    let (columns, rows) = table(count, width, height);
+    let (columns, rows) = grid_shape(count, width, height);
     let position = |index: u16| {
         let (row, column) = (index / columns, index % columns);
         let in_row = if row + 1 == rows { count - row * columns } else { columns };
         let column = f32::from(column) + f32::from(columns - in_row) / 2.0;
-        pt(part(column, columns, width, edge.x), part(f32::from(row), rows, height, edge.y))
+        pt(slot_centre(column, columns, width, edge.x), slot_centre(f32::from(row), rows, height, edge.y))
     };
-    let pitch = apart(columns, width, edge.x).min(apart(rows, height, edge.y));
+    let pitch = slot_pitch(columns, width, edge.x).min(slot_pitch(rows, height, edge.y));
     ProcessPositions { centres: (0..count).map(position).collect(), pitch: pitch.min(width).min(height) }
 }
 
@@ -216,24 +217,27 @@ pub(super) fn columns(input: &LayoutInput<'_>, edge: Point, pitch: f32) -> Proce
     let LayoutInput { count, width, height, groups, .. } = *input;
     let halves = |index: u16| u8::from(index >= count.div_ceil(2));
     let group_of = |index: u16| groups.get(usize::from(index)).copied().unwrap_or_else(|| halves(index));
-    let many = (0..count).map(group_of).max().map_or(1, |last| u16::from(last) + 1);
+    let group_count = (0..count).map(group_of).max().map_or(1, |last| u16::from(last) + 1);
     let mut centres = vec![pt(width / 2.0, height / 2.0); usize::from(count)];
-    let mut least = f32::MAX;
+    let mut min_pitch = f32::MAX;
     let (left, right) = (edge.x.max(width * 0.24).min(width / 2.0), width - edge.x.max(width * 0.24).min(width / 2.0));
-    for group in 0..many {
+    for group in 0..group_count {
         let members: Vec<u16> = (0..count).filter(|index| u16::from(group_of(*index)) == group).collect();
         let size = members.len() as u16;
         // Where one column is too long, it is folded.
         let room = (height - 2.0 * edge.y).max(0.0);
-        let close = if pitch > 0.0 { pitch } else { CLOSE * input.scale };
-        let longest = ((room / close) as u16 + 1).max(1);
-        let breadth = (right - left) / f32::from(many) * if many > 1 { 0.9 } else { 1.0 };
+        let wanted_pitch = if pitch > 0.0 { pitch } else { MIN_DISC_PITCH * input.scale };
+        let longest = ((room / wanted_pitch) as u16 + 1).max(1);
+        let breadth = (right - left) / f32::from(group_count) * if group_count > 1 { 0.9 } else { 1.0 };
         let fits = size <= longest || pitch > 0.0 && size <= 2 * longest;
-        let folds = if fits { size.div_ceil(longest) } else { table(size, breadth, room).0 }.max(1);
+        let folds = if fits { size.div_ceil(longest) } else { grid_shape(size, breadth, room).0 }.max(1);
         let rows = size.div_ceil(folds);
-        let middle =
-            if many == 1 { width / 2.0 } else { left + (right - left) * f32::from(group) / f32::from(many - 1) };
-        let outward = f32::from(group) * 2.0 - f32::from(many - 1);
+        let middle = if group_count == 1 {
+            width / 2.0
+        } else {
+            left + (right - left) * f32::from(group) / f32::from(group_count - 1)
+        };
+        let outward = f32::from(group) * 2.0 - f32::from(group_count - 1);
         let step = if folds > 1 { (breadth * 0.45).max(pitch).min(breadth / f32::from(folds)) } else { 0.0 };
         let step = if folds > 2 { breadth / f32::from(folds) } else { step };
         // Inward offset of the ends of a long column, px.
@@ -243,8 +247,8 @@ pub(super) fn columns(input: &LayoutInput<'_>, edge: Point, pitch: f32) -> Proce
             let along = if rows > 1 { f32::from(row) / f32::from(rows - 1) } else { 0.0 };
             let short = !size.is_multiple_of(folds) && column >= size % folds;
             // Those of a shorter column stand between the others.
-            let shift = if short && rows > 1 { apart(rows, height, edge.y) / 2.0 } else { 0.0 };
-            let y = part(f32::from(row), rows, height, edge.y) + shift;
+            let shift = if short && rows > 1 { slot_pitch(rows, height, edge.y) / 2.0 } else { 0.0 };
+            let y = slot_centre(f32::from(row), rows, height, edge.y) + shift;
             let inward = f32::from(folds - 1 - column) * step + bow * (1.0 - 4.0 * along * (1.0 - along));
             let x = match outward {
                 0.0 => middle + (f32::from(column) - f32::from(folds - 1) / 2.0) * step - bow / 2.0 + inward.min(bow),
@@ -255,10 +259,10 @@ pub(super) fn columns(input: &LayoutInput<'_>, edge: Point, pitch: f32) -> Proce
             };
             centres[usize::from(*index)] = pt(x, y);
         }
-        least = least.min(if folds > 1 { step } else { f32::MAX }).min(apart(rows, height, edge.y));
-        least = least.min(breadth.max(1.0));
+        min_pitch = min_pitch.min(if folds > 1 { step } else { f32::MAX }).min(slot_pitch(rows, height, edge.y));
+        min_pitch = min_pitch.min(breadth.max(1.0));
     }
-    let pitch = if count <= 40 { nearest(&centres) } else { least };
+    let pitch = if count <= 40 { min_distance(&centres) } else { min_pitch };
     ProcessPositions { centres, pitch: pitch.min(width).min(height) }
 }
 
@@ -358,9 +362,9 @@ pub(super) fn tree(input: &LayoutInput<'_>, edge: Point) -> ProcessPositions {
         let fits = ((inside / pitch) as u16 + 1).max(1);
         levels.iter().map(|level| (level.len() as u16).div_ceil(fits)).collect()
     };
-    let is_wide = apart(leaves, width, edge.x) < CLOSE * scale && leaves > 1;
+    let is_wide = slot_pitch(leaves, width, edge.x) < MIN_DISC_PITCH * scale && leaves > 1;
     let rows = if is_wide {
-        let mut pitch = CLOSE * scale;
+        let mut pitch = MIN_DISC_PITCH * scale;
         while pitch > 2.0 && f32::from(folds(pitch).iter().sum::<u16>() - 1) * pitch > height - 2.0 * edge.y {
             pitch *= 0.9;
         }
@@ -368,34 +372,34 @@ pub(super) fn tree(input: &LayoutInput<'_>, edge: Point) -> ProcessPositions {
     } else {
         vec![1; levels.len()]
     };
-    let all: u16 = rows.iter().sum();
+    let row_count: u16 = rows.iter().sum();
     let mut centres = vec![pt(0.0, 0.0); usize::from(count)];
     let mut above = 0;
-    let mut least = apart(all, height, edge.y);
+    let mut min_pitch = slot_pitch(row_count, height, edge.y);
     for (level, &rows) in levels.iter().zip(&rows) {
         let across = (level.len() as u16).div_ceil(rows);
         for (place, &at) in level.iter().enumerate() {
             let (row, x) = if is_wide {
                 let place = place as u16;
                 // Folded, one who follows another stands beneath.
-                (place % rows, part(f32::from(place / rows), across, width, edge.x))
+                (place % rows, slot_centre(f32::from(place / rows), across, width, edge.x))
             } else {
-                (0, part(column[usize::from(at)], leaves, width, edge.x))
+                (0, slot_centre(column[usize::from(at)], leaves, width, edge.x))
             };
-            centres[usize::from(at)] = pt(x, part(f32::from(above + row), all, height, edge.y));
+            centres[usize::from(at)] = pt(x, slot_centre(f32::from(above + row), row_count, height, edge.y));
         }
-        least = least.min(if is_wide { apart(across, width, edge.x) } else { f32::MAX });
+        min_pitch = min_pitch.min(if is_wide { slot_pitch(across, width, edge.x) } else { f32::MAX });
         above += rows;
     }
     if !is_wide {
         // Cousins with few children may stand nearer than leaves do.
-        least = least.min(apart(leaves, width, edge.x));
+        min_pitch = min_pitch.min(slot_pitch(leaves, width, edge.x));
     }
-    ProcessPositions { centres, pitch: least.min(width).min(height) }
+    ProcessPositions { centres, pitch: min_pitch.min(width).min(height) }
 }
 
 /// Order of the processes on a line: along links from an end of them, else by name.
-fn order(input: &LayoutInput<'_>) -> Vec<u16> {
+fn line_order(input: &LayoutInput<'_>) -> Vec<u16> {
     let Some(neighbours) = neighbours(input) else { return (0..input.count).collect() };
     let mut order: Vec<u16> = Vec::new();
     let mut seen = vec![false; usize::from(input.count)];
@@ -414,31 +418,34 @@ fn order(input: &LayoutInput<'_>) -> Vec<u16> {
 /// From left to right; where that is too long, back from right to left below, and so on.
 pub(super) fn line(input: &LayoutInput<'_>, edge: Point, pitch: f32) -> ProcessPositions {
     let LayoutInput { count, width, height, .. } = *input;
-    let close = if pitch > 0.0 { pitch } else { CLOSE * input.scale };
-    let (columns, rows) =
-        if apart(count, width, edge.x) >= close || count < 3 { (count, 1) } else { table(count, width, height) };
+    let wanted_pitch = if pitch > 0.0 { pitch } else { MIN_DISC_PITCH * input.scale };
+    let (columns, rows) = if slot_pitch(count, width, edge.x) >= wanted_pitch || count < 3 {
+        (count, 1)
+    } else {
+        grid_shape(count, width, height)
+    };
     let mut centres = vec![pt(0.0, 0.0); usize::from(count)];
-    for (place, at) in order(input).into_iter().enumerate() {
+    for (place, at) in line_order(input).into_iter().enumerate() {
         let (row, along) = (place as u16 / columns, place as u16 % columns);
         let column = if row % 2 == 0 { along } else { columns - 1 - along };
-        let y = part(f32::from(row), rows, height, edge.y);
+        let y = slot_centre(f32::from(row), rows, height, edge.y);
         // One row with cards leaves the upper part for arcs over it.
         let y = if rows == 1 && pitch > 0.0 {
             (height * 0.6).min((height - edge.y - 40.0 * input.scale).max(y))
         } else {
             y
         };
-        centres[usize::from(at)] = pt(part(f32::from(column), columns, width, edge.x), y);
+        centres[usize::from(at)] = pt(slot_centre(f32::from(column), columns, width, edge.x), y);
     }
-    let pitch = apart(columns, width, edge.x).min(apart(rows, height, edge.y));
+    let pitch = slot_pitch(columns, width, edge.x).min(slot_pitch(rows, height, edge.y));
     ProcessPositions { centres, pitch: pitch.min(width).min(height) }
 }
 
 /// Places for the details of all processes: outward if there is room, else on the side with more room, else under the
 /// process.
-pub(super) fn places(centres: &[Point], input: &LayoutInput<'_>) -> Vec<DetailAnchor> {
+pub(super) fn detail_anchors(centres: &[Point], input: &LayoutInput<'_>) -> Vec<DetailAnchor> {
     let s = input.scale;
-    let timer = (TIMER + 6.0) * s;
+    let timer = (TIMER_RADIUS + 6.0) * s;
     let all = centres.iter().enumerate();
     let place = |(index, at): (usize, &Point)| {
         let others = || centres.iter().enumerate().filter(move |(other, _)| *other != index).map(|(_, other)| *other);
@@ -450,25 +457,35 @@ pub(super) fn places(centres: &[Point], input: &LayoutInput<'_>) -> Vec<DetailAn
         };
         let (left, right) = (gap(false), gap(true));
         let outward = at.x < input.width / 2.0 - 1.0;
-        let (out, inn) = if outward { (left, right) } else { (right, left) };
+        let (outer_space, inner_space) = if outward { (left, right) } else { (right, left) };
         let under = || {
             let column = others().filter(|other| (other.x - at.x).abs() < 1.5 * timer && other.y > at.y);
             column.fold(input.height - at.y - timer, |room, other| room.min(other.y - at.y - 2.2 * timer))
         };
-        let beside = if out >= NARROW * s || out >= inn { (outward, out) } else { (!outward, inn) };
+        let beside = if outer_space >= MIN_DETAILS_WIDTH * s || outer_space >= inner_space {
+            (outward, outer_space)
+        } else {
+            (!outward, inner_space)
+        };
         let depth = under();
         let row = others().filter(|other| (other.y - at.y).abs() < 2.0 * timer);
-        let wide = row.fold(2.0 * (at.x).min(input.width - at.x) - 8.0, |room, other| {
+        let width_below = row.fold(2.0 * (at.x).min(input.width - at.x) - 8.0, |room, other| {
             room.min((other.x - at.x).abs() - 10.0 * s)
         });
-        if beside.1 < NARROW * s && depth >= 24.0 * s && wide > beside.1 {
+        if beside.1 < MIN_DETAILS_WIDTH * s && depth >= 24.0 * s && width_below > beside.1 {
             let edge = pt(at.x, at.y + timer + 8.0 * s);
-            return DetailAnchor { edge, room: wide.min(WIDE * s), depth, side: DetailSide::Under, above: 0.0 };
+            return DetailAnchor {
+                edge,
+                room: width_below.min(MAX_DETAILS_WIDTH * s),
+                depth,
+                side: DetailSide::Under,
+                above: 0.0,
+            };
         }
         let (left, room) = beside;
         let edge = pt(if left { at.x - timer - 4.0 * s } else { at.x + timer + 4.0 * s }, at.y);
         let side = if left { DetailSide::Left } else { DetailSide::Right };
-        DetailAnchor { edge, room: room.min(WIDE * s), depth: input.height, side, above: 0.5 }
+        DetailAnchor { edge, room: room.min(MAX_DETAILS_WIDTH * s), depth: input.height, side, above: 0.5 }
     };
     all.map(place).collect()
 }

@@ -1,11 +1,11 @@
 //! The messages of the arena: tokens on their way, a stack where more than six fly along one link.
 
 use super::flight_path::FlightPath;
-use super::layout::{ArenaGeometry, DETAILED};
+use super::layout::{ArenaGeometry, MAX_DETAILED_PROCESSES};
 use super::partition::PartitionLine;
 use crate::model::{Map, ProcessId};
 use crate::scene::draw::display_list::{Dash, DisplayList, Fill, Glyph, HitShape, HitTarget, Stroke, Text};
-use crate::scene::draw::glyph::{GlyphKind, LOST_AT};
+use crate::scene::draw::glyph::{GlyphKind, PROGRESS_AT_LOSS};
 use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::text::{Font, FontWeight, LabelPlacer};
 use crate::scene::draw::theme::{Hue, Tone};
@@ -19,25 +19,25 @@ use crate::sim::{DeliveryStatus, InFlight};
 use crate::trace::MessageRow;
 
 /// Above this many processes, messages are dots without a trail.
-const TRAILED: u16 = 40;
+const MAX_PROCESSES_FOR_TRAILS: u16 = 40;
 /// More than this many on one directed link are one stack.
-pub const STACKED: u32 = 6;
+pub const MAX_UNSTACKED: u32 = 6;
 /// Part of the way after which a message stops on a link that is cut by itself. It is before the mark of the cut, which
 /// is near the middle.
-const STOPPED: f32 = 0.38;
+const PROGRESS_AT_CUT: f32 = 0.38;
 
 /// A message to be drawn.
-struct Flying<'a> {
+struct FlyingMessage<'a> {
     serial: u32,
     row: &'a MessageRow,
     progress: f32,
     /// Lost, and shown at the place where it went.
-    gone: bool,
+    is_lost: bool,
 }
 
-impl Flying<'_> {
+impl FlyingMessage<'_> {
     fn is_stopped(&self) -> bool {
-        self.gone && self.row.fate == DeliveryStatus::Cut
+        self.is_lost && self.row.fate == DeliveryStatus::Cut
     }
 }
 
@@ -48,64 +48,74 @@ struct Stack {
     /// Place of the stack, as a part of the way.
     progress: f32,
     /// Message that has come farthest: its progress and its serial.
-    first: (f32, u32),
+    foremost: (f32, u32),
     selected: bool,
 }
 
 /// Messages that are in flight at one moment, and their places.
-pub(super) struct Flight<'a> {
+pub(super) struct Traffic<'a> {
     pub input: &'a SceneInput<'a>,
     pub geometry: &'a ArenaGeometry,
-    flying: Vec<Flying<'a>>,
+    flying: Vec<FlyingMessage<'a>>,
     stacks: Map<(ProcessId, ProcessId), Stack>,
 }
 
-impl<'a> Flight<'a> {
-    /// `beside`: what stands beside processes. No token lies on it, nor on a process.
+impl<'a> Traffic<'a> {
+    /// `obstacles`: what stands beside processes. No token lies on it, nor on a process.
     pub fn new(
         input: &'a SceneInput<'a>,
         geometry: &'a ArenaGeometry,
         seam: Option<&PartitionLine>,
-        beside: &[Rect],
-    ) -> Flight<'a> {
-        let named = geometry.detailed || geometry.centres.len() <= usize::from(DETAILED);
+        obstacles: &[Rect],
+    ) -> Traffic<'a> {
+        let named = geometry.detailed || geometry.centres.len() <= usize::from(MAX_DETAILED_PROCESSES);
         let discs = geometry.centres.iter().filter(|_| named);
         let discs = discs.map(|at| Rect::centred(*at, 1.5 * geometry.disc, 1.5 * geometry.disc));
-        let beside: Vec<Rect> = beside.iter().copied().chain(discs).collect();
-        let mut flying = flying(input);
+        let obstacles: Vec<Rect> = obstacles.iter().copied().chain(discs).collect();
+        let mut flying = flying_messages(input);
         for message in &mut flying {
             let (from, to) = (message.row.id.from, message.row.id.to);
             message.progress = if message.is_stopped() {
-                let seam = seam.filter(|seam| seam.parts(from, to));
-                seam.and_then(|seam| seam.stops(&flight_path(geometry, from, to), geometry.scale)).unwrap_or(STOPPED)
+                let seam = seam.filter(|seam| seam.separates(from, to));
+                seam.and_then(|seam| seam.stop_progress(&flight_path(geometry, from, to), geometry.scale))
+                    .unwrap_or(PROGRESS_AT_CUT)
             } else {
-                uncovered_progress(&flight_path(geometry, from, to), message.progress, size(geometry), &beside)
+                uncovered_progress(
+                    &flight_path(geometry, from, to),
+                    message.progress,
+                    token_radius(geometry),
+                    &obstacles,
+                )
             };
         }
         let mut stacks: Map<(ProcessId, ProcessId), Stack> = Map::new();
         // Through a lens, only the messages just sent are known to be in flight.
-        if flying.len() > STACKED as usize && input.viewpoint().is_none() {
-            for Flying { serial, row, progress, .. } in flying.iter().filter(|flying| !flying.gone) {
+        if flying.len() > MAX_UNSTACKED as usize && input.viewpoint().is_none() {
+            for FlyingMessage { serial, row, progress, .. } in flying.iter().filter(|flying| !flying.is_lost) {
                 let stack = stacks.get_or_insert_with((row.id.from, row.id.to), Stack::default);
                 stack.count += 1;
-                if *progress > stack.first.0 || stack.count == 1 {
-                    stack.first = (*progress, *serial);
+                if *progress > stack.foremost.0 || stack.count == 1 {
+                    stack.foremost = (*progress, *serial);
                 }
                 stack.selected |= input.selection == Selection::Message(*serial);
             }
-            stacks.retain(|_, stack| stack.count > STACKED);
+            stacks.retain(|_, stack| stack.count > MAX_UNSTACKED);
             for ((from, to), stack) in stacks.iter_mut() {
-                stack.progress =
-                    uncovered_progress(&flight_path(geometry, *from, *to), 0.5, 1.7 * size(geometry), &beside);
+                stack.progress = uncovered_progress(
+                    &flight_path(geometry, *from, *to),
+                    0.5,
+                    1.7 * token_radius(geometry),
+                    &obstacles,
+                );
             }
         }
-        Flight { input, geometry, flying, stacks }
+        Traffic { input, geometry, flying, stacks }
     }
 
     /// Messages that are not part of a stack.
-    fn single(&self) -> impl Iterator<Item = &Flying<'a>> {
+    fn unstacked(&self) -> impl Iterator<Item = &FlyingMessage<'a>> {
         let is_stacked = move |row: &MessageRow| self.stacks.contains_key(&(row.id.from, row.id.to));
-        self.flying.iter().filter(move |flying| flying.gone || !is_stacked(flying.row))
+        self.flying.iter().filter(move |flying| flying.is_lost || !is_stacked(flying.row))
     }
 
     fn family(&self, row: &MessageRow) -> ArrowFamily {
@@ -113,34 +123,40 @@ impl<'a> Flight<'a> {
     }
 
     /// Draws the trails of the messages in flight.
-    pub fn trails(&self, list: &mut DisplayList) {
+    pub fn draw_trails(&self, list: &mut DisplayList) {
         let (input, geometry) = (self.input, self.geometry);
-        for Flying { row, progress, gone, .. } in self.single() {
+        for FlyingMessage { row, progress, is_lost, .. } in self.unstacked() {
             let flight_path = flight_path(geometry, row.id.from, row.id.to);
-            trail(list, input, geometry, &flight_path, (*progress, self.family(row), *gone));
+            draw_trail(list, input, geometry, &flight_path, (*progress, self.family(row), *is_lost));
         }
         for (&(from, to), stack) in self.stacks.iter() {
-            let Some(row) = input.recording.message(stack.first.1) else { continue };
-            trail(list, input, geometry, &flight_path(geometry, from, to), (stack.progress, self.family(row), false));
+            let Some(row) = input.recording.message(stack.foremost.1) else { continue };
+            draw_trail(
+                list,
+                input,
+                geometry,
+                &flight_path(geometry, from, to),
+                (stack.progress, self.family(row), false),
+            );
         }
     }
 
     /// Draws the messages. Words keep off the areas that are `taken`.
-    pub fn messages(&self, list: &mut DisplayList, taken: &[Rect]) {
+    pub fn draw_messages(&self, list: &mut DisplayList, taken: &[Rect]) {
         let (input, geometry) = (self.input, self.geometry);
         let mut batch = MarkBatch::default();
-        let mut words = Words::new(input, geometry, taken, pt(list.width, list.height));
-        self.single().for_each(|flying| message(list, input, geometry, flying, &mut batch, &mut words));
-        batch.write(list);
+        let mut labels = MessageLabels::new(input, geometry, taken, pt(list.width, list.height));
+        self.unstacked().for_each(|flying| draw_message(list, input, geometry, flying, &mut batch, &mut labels));
+        batch.draw(list);
         for (&(from, to), stack) in self.stacks.iter() {
-            draw_stack(list, input, geometry, (from, to), stack, &mut words);
+            draw_stack(list, input, geometry, (from, to), stack, &mut labels);
         }
-        words.write(list);
+        labels.draw(list);
     }
 
     /// The areas of the tokens, and the ends of their ways.
-    pub fn places(&self) -> impl Iterator<Item = (Rect, (Point, Point))> {
-        let wide = 2.6 * size(self.geometry);
+    pub fn token_areas(&self) -> impl Iterator<Item = (Rect, (Point, Point))> {
+        let wide = 2.6 * token_radius(self.geometry);
         self.flying.iter().map(move |flying| {
             let flight_path = flight_path(self.geometry, flying.row.id.from, flying.row.id.to);
             (Rect::centred(flight_path.at(flying.progress), wide, wide), (flight_path.from, flight_path.to))
@@ -150,27 +166,28 @@ impl<'a> Flight<'a> {
 
 /// Share of its path at which a token with this progress is drawn. Stretches under text are skipped, as long as enough
 /// of the path is free.
-fn uncovered_progress(flight_path: &FlightPath, progress: f32, radius: f32, beside: &[Rect]) -> f32 {
-    const PARTS: u16 = 60;
-    let part = |place: u16| f32::from(place) / f32::from(PARTS);
-    let is_free = |place: &u16| beside.iter().all(|area| area.distance(flight_path.at(part(*place))) > radius + 1.0);
-    if beside.is_empty() || (0..=PARTS).all(|place| is_free(&place)) {
+fn uncovered_progress(flight_path: &FlightPath, progress: f32, radius: f32, obstacles: &[Rect]) -> f32 {
+    const SAMPLES: u16 = 60;
+    let fraction = |sample: u16| f32::from(sample) / f32::from(SAMPLES);
+    let is_free =
+        |sample: &u16| obstacles.iter().all(|area| area.distance(flight_path.at(fraction(*sample))) > radius + 1.0);
+    if obstacles.is_empty() || (0..=SAMPLES).all(|sample| is_free(&sample)) {
         return progress;
     }
-    let free: Vec<u16> = (0..=PARTS).filter(is_free).collect();
+    let free: Vec<u16> = (0..=SAMPLES).filter(is_free).collect();
     if free.len() < 2 {
-        let far = |place: &u16| {
-            beside.iter().map(|area| area.distance(flight_path.at(part(*place)))).fold(f32::MAX, f32::min)
+        let clearance = |sample: &u16| {
+            obstacles.iter().map(|area| area.distance(flight_path.at(fraction(*sample)))).fold(f32::MAX, f32::min)
         };
-        return part((0..=PARTS).max_by(|a, b| far(a).total_cmp(&far(b))).unwrap_or(0));
+        return fraction((0..=SAMPLES).max_by(|a, b| clearance(a).total_cmp(&clearance(b))).unwrap_or(0));
     }
-    let come = progress * (free.len() - 1) as f32;
-    let (before, after) = (free[come as usize], free[(come.ceil() as usize).min(free.len() - 1)]);
+    let free_position = progress * (free.len() - 1) as f32;
+    let (before, after) = (free[free_position as usize], free[(free_position.ceil() as usize).min(free.len() - 1)]);
     // From one free stretch to the next it leaps.
-    if after > before + 1 { part(before) } else { part(before) + come.fract() / f32::from(PARTS) }
+    if after > before + 1 { fraction(before) } else { fraction(before) + free_position.fract() / f32::from(SAMPLES) }
 }
 
-fn flying<'a>(input: &SceneInput<'a>) -> Vec<Flying<'a>> {
+fn flying_messages<'a>(input: &SceneInput<'a>) -> Vec<FlyingMessage<'a>> {
     let mut flying = Vec::new();
     for serial in input.messages_between(input.event, input.event) {
         let Some(row) = input.recording.message(serial) else { continue };
@@ -182,7 +199,7 @@ fn flying<'a>(input: &SceneInput<'a>) -> Vec<Flying<'a>> {
         if row.sent as f32 > input.moment || is_over {
             continue;
         }
-        let gone = input.has_ended(row);
+        let is_lost = input.has_ended(row);
         let shown = matches!(
             row.fate,
             DeliveryStatus::Lost
@@ -192,8 +209,8 @@ fn flying<'a>(input: &SceneInput<'a>) -> Vec<Flying<'a>> {
                 | DeliveryStatus::Omitted
                 | DeliveryStatus::Corrupted
         );
-        if !gone || shown {
-            flying.push(Flying { serial, row, progress: progress(input, serial, row), gone });
+        if !is_lost || shown {
+            flying.push(FlyingMessage { serial, row, progress: progress(input, serial, row), is_lost });
         }
     }
     flying
@@ -202,36 +219,36 @@ fn flying<'a>(input: &SceneInput<'a>) -> Vec<Flying<'a>> {
 /// Progress of a message in events, as in the diagram, so that both tokens move in step.
 fn progress(input: &SceneInput<'_>, serial: u32, row: &MessageRow) -> f32 {
     let (sent, end) = (row.sent as f32, input.last_step(serial, row));
-    let gone = input.has_ended(row);
+    let is_lost = input.has_ended(row);
     if input.is_end_unknown(row) {
         return 0.2;
     }
-    if gone { LOST_AT } else { ((input.moment - sent) / (end - sent)).clamp(0.06, 0.96) }
+    if is_lost { PROGRESS_AT_LOSS } else { ((input.moment - sent) / (end - sent)).clamp(0.06, 0.96) }
 }
 
 /// The radius of a token.
-fn size(geometry: &ArenaGeometry) -> f32 {
+fn token_radius(geometry: &ArenaGeometry) -> f32 {
     (if geometry.detailed { 8.0 } else { 4.0 }) * geometry.scale
 }
 
 /// The way from disc to disc. Opposite traffic bends to opposite sides, so far that tokens never meet.
 fn flight_path(geometry: &ArenaGeometry, from: ProcessId, to: ProcessId) -> FlightPath {
-    let straight = geometry.course(from, to);
+    let straight = geometry.link_path(from, to);
     let length = straight.from.distance(straight.to);
     let inset = geometry.disc + (if geometry.detailed { 13.0 } else { 3.0 }) * geometry.scale;
-    let bend = (0.045 * length).max(1.4 * size(geometry)).min(0.3 * length);
+    let bend = (0.045 * length).max(1.4 * token_radius(geometry)).min(0.3 * length);
     straight.aside(bend).within(geometry.height).inset(inset.min(0.42 * length))
 }
 
-fn message(
+fn draw_message(
     list: &mut DisplayList,
     input: &SceneInput<'_>,
     geometry: &ArenaGeometry,
-    flying: &Flying<'_>,
+    flying: &FlyingMessage<'_>,
     batch: &mut MarkBatch,
-    words: &mut Words<'_>,
+    labels: &mut MessageLabels<'_>,
 ) {
-    let &Flying { serial, row, progress, gone } = flying;
+    let &FlyingMessage { serial, row, progress, is_lost } = flying;
     let kinds = input.recording.algorithm().kinds();
     let s = geometry.scale;
     let flight_path = flight_path(geometry, row.id.from, row.id.to);
@@ -243,19 +260,19 @@ fn message(
         // As in the diagram, a bar across its way.
         let half = flight_path.direction(progress).unit().perp() * (6.0 * s);
         list.line(at - half, at + half, Stroke::new(family.tone(), 2.5 * s));
-        words.block(at, 12.0 * s);
+        labels.block(at, 12.0 * s);
         return;
     }
-    if gone {
+    if is_lost {
         list.glyph(Glyph::new(GlyphKind::Lost, at, Tone::Hue(Hue::Red)).size(14.0 * s));
-        words.block(at, 14.0 * s);
+        labels.block(at, 14.0 * s);
         return;
     }
-    let size = size(geometry);
+    let size = token_radius(geometry);
     if selected || hovered {
-        halo(list, at, size + 5.0 * s, selected);
+        draw_halo(list, at, size + 5.0 * s, selected);
     }
-    match input.count() > TRAILED {
+    match input.process_count() > MAX_PROCESSES_FOR_TRAILS {
         true => batch.token(1.0, at, 0.8 * size, family, family.tone()),
         false => token(list, at, flight_path.direction(progress), family, verdict_of(row.sign), size / 6.0),
     }
@@ -270,13 +287,13 @@ fn message(
     if let Some((kind, family)) = condition.or_else(late) {
         let above = at - pt(0.0, size + 8.0 * s);
         list.glyph(Glyph::new(kind, above, Tone::Hue(family)).size(10.0 * s));
-        words.block(above, 10.0 * s);
+        labels.block(above, 10.0 * s);
     }
     if geometry.detailed {
         let short = kinds.get(usize::from(row.kind)).map_or("", |kind| kind.short);
-        match forged::is_told(input, serial, row).then(|| forged::lie(input, serial)).flatten() {
-            Some(lie) => words.add_label((lie.was, lie.is), at, size, 0),
-            None => words.add_label((String::new(), short.to_owned()), at, size, if selected { 1 } else { 2 }),
+        match forged::is_shown(input, serial, row).then(|| forged::lie(input, serial)).flatten() {
+            Some(lie) => labels.add_label((lie.was, lie.is), at, size, 0),
+            None => labels.add_label((String::new(), short.to_owned()), at, size, if selected { 1 } else { 2 }),
         }
     }
     let sentence = if geometry.detailed { sentence::message(input, serial) } else { String::new() };
@@ -284,27 +301,27 @@ fn message(
 }
 
 /// The ground of what is chosen or pointed at.
-fn halo(list: &mut DisplayList, at: Point, radius: f32, selected: bool) {
+fn draw_halo(list: &mut DisplayList, at: Point, radius: f32, selected: bool) {
     let tone = if selected { Tone::Selection } else { Tone::Raised };
     let edge = Stroke::new(Tone::Ink0, if selected { 1.5 } else { 1.0 });
     list.circle(at, radius, Some(Fill::Solid(tone)), Some(edge));
 }
 
 /// Solid behind the token, dotted before it.
-fn trail(
+fn draw_trail(
     list: &mut DisplayList,
     input: &SceneInput<'_>,
     geometry: &ArenaGeometry,
     flight_path: &FlightPath,
-    (progress, family, gone): (f32, ArrowFamily, bool),
+    (progress, family, is_lost): (f32, ArrowFamily, bool),
 ) {
-    if input.count() > TRAILED {
+    if input.process_count() > MAX_PROCESSES_FOR_TRAILS {
         return;
     }
     let width = if family == ArrowFamily::Control { 1.25 } else { 2.0 };
     let stroke = Stroke::new(family.tone(), if geometry.detailed { width } else { 1.0 });
     list.polyline(flight_path.line(0.0, progress), stroke);
-    if !gone {
+    if !is_lost {
         list.polyline(flight_path.line(progress, 1.0), stroke.dash(Dash::Flight));
     }
 }
@@ -316,16 +333,17 @@ fn draw_stack(
     geometry: &ArenaGeometry,
     (from, to): (ProcessId, ProcessId),
     stack: &Stack,
-    words: &mut Words<'_>,
+    labels: &mut MessageLabels<'_>,
 ) {
-    let Some(row) = input.recording.message(stack.first.1) else { return };
+    let Some(row) = input.recording.message(stack.foremost.1) else { return };
     let s = geometry.scale;
     let flight_path = flight_path(geometry, from, to);
     let family = family_of(input.recording.algorithm().kinds(), row);
-    let (at, size) = (flight_path.at(stack.progress), size(geometry) * if geometry.detailed { 1.0 } else { 1.3 });
+    let (at, size) =
+        (flight_path.at(stack.progress), token_radius(geometry) * if geometry.detailed { 1.0 } else { 1.3 });
     let id = HitTarget::Stack(from.0, to.0);
     if stack.selected || input.hover == Some(id) {
-        halo(list, at, size + 8.0 * s, stack.selected);
+        draw_halo(list, at, size + 8.0 * s, stack.selected);
     }
     let along = flight_path.direction(stack.progress).unit();
     for place in [-1.0, 0.0, 1.0] {
@@ -334,13 +352,13 @@ fn draw_stack(
         list.circle(at, size * 1.12, Some(Fill::Solid(Tone::Canvas)), None);
         token(list, at, along, family, verdict_of(row.sign), size / 6.0);
     }
-    words.add_label((String::new(), format!("×{}", stack.count)), at, size * 1.7, 0);
+    labels.add_label((String::new(), format!("×{}", stack.count)), at, size * 1.7, 0);
     let sentence = if geometry.detailed { sentence::stack(input, from, to) } else { String::new() };
     list.hit(HitShape::Circle(at, size * 1.6), id, sentence);
 }
 
 /// The names of messages, written last: each under its token, over it or beside it, where nothing else is.
-struct Words<'a> {
+struct MessageLabels<'a> {
     input: &'a SceneInput<'a>,
     placer: LabelPlacer,
     scale: f32,
@@ -351,8 +369,8 @@ struct Words<'a> {
     pending: Vec<(String, String, Vec<Rect>, u8)>,
 }
 
-impl<'a> Words<'a> {
-    fn new(input: &'a SceneInput<'a>, geometry: &ArenaGeometry, taken: &[Rect], picture: Point) -> Words<'a> {
+impl<'a> MessageLabels<'a> {
+    fn new(input: &'a SceneInput<'a>, geometry: &ArenaGeometry, taken: &[Rect], picture: Point) -> MessageLabels<'a> {
         let mut placer = LabelPlacer::new(1.0);
         if geometry.detailed {
             for centre in &geometry.centres {
@@ -362,45 +380,45 @@ impl<'a> Words<'a> {
                 placer.block(*area);
             }
         }
-        Words { input, placer, scale: geometry.scale, picture, pending: Vec::new() }
+        MessageLabels { input, placer, scale: geometry.scale, picture, pending: Vec::new() }
     }
 
     fn block(&mut self, at: Point, size: f32) {
         self.placer.block(Rect::centred(at, size, size));
     }
 
-    fn font(&self, weight: u8) -> Font {
-        let font = if weight == 0 { Font::MARK.weight(FontWeight::Strong) } else { Font::MARK.mono() };
+    fn font(&self, priority: u8) -> Font {
+        let font = if priority == 0 { Font::MARK.weight(FontWeight::Strong) } else { Font::MARK.mono() };
         font.scaled(self.scale)
     }
 
     /// Under a token, over it or beside it; after what it was.
-    fn add_label(&mut self, (was, text): (String, String), at: Point, size: f32, weight: u8) {
-        let font = self.font(weight);
-        let (w, h) = (self.input.measure.width(&text, font) + self.advance(&was, font), font.size * 1.1);
+    fn add_label(&mut self, (was, text): (String, String), at: Point, size: f32, priority: u8) {
+        let font = self.font(priority);
+        let (w, h) = (self.input.measure.width(&text, font) + self.old_text_width(&was, font), font.size * 1.1);
         let (over, beside) = (size + 3.0 * self.scale + h / 2.0, size + 4.0 * self.scale + w / 2.0);
         let shifts = [pt(0.0, over), pt(0.0, -over), pt(beside, 0.0), pt(-beside, 0.0)];
         self.placer.block(Rect::centred(at, 2.0 * size, 2.0 * size));
         let Point { x, y } = self.picture;
         let inside = |area: &Rect| area.x >= 0.0 && area.y >= 0.0 && area.right() <= x && area.bottom() <= y;
         let places = shifts.into_iter().map(|shift| Rect::centred(at + shift, w, h)).filter(inside).collect();
-        self.pending.push((was, text, places, weight));
+        self.pending.push((was, text, places, priority));
     }
 
     /// Width of the old text before the new one.
-    fn advance(&self, was: &str, font: Font) -> f32 {
+    fn old_text_width(&self, was: &str, font: Font) -> f32 {
         if was.is_empty() { 0.0 } else { self.input.measure.width(was, font) + 5.0 * self.scale }
     }
 
     /// The weightiest first.
-    fn write(mut self, list: &mut DisplayList) {
-        for weight in 0..=2 {
-            let font = self.font(weight);
-            for (was, text, places, _) in self.pending.iter().filter(|label| label.3 == weight) {
+    fn draw(mut self, list: &mut DisplayList) {
+        for priority in 0..=2 {
+            let font = self.font(priority);
+            for (was, text, places, _) in self.pending.iter().filter(|label| label.3 == priority) {
                 let found = self.placer.place_clear(places);
                 // How many there are must be told even where it covers something.
-                let Some(place) = found.or((weight == 0 && !places.is_empty()).then_some(0)) else { continue };
-                let tone = if weight == 0 { Tone::Ink0 } else { Tone::Ink1 };
+                let Some(place) = found.or((priority == 0 && !places.is_empty()).then_some(0)) else { continue };
+                let tone = if priority == 0 { Tone::Ink0 } else { Tone::Ink1 };
                 let at = pt(places[place].centre().x, places[place].centre().y + font.baseline_offset());
                 if was.is_empty() {
                     list.text(Text::new(text.as_str(), at, font, tone).middle().halo(Tone::Canvas));

@@ -14,6 +14,6 @@ pub mod changes;
 mod drawing;
 pub mod split;
 
-pub use drawing::{arena, ground, shift_to};
-pub use layout::DETAILED;
+pub use drawing::{arena, arena_geometry, shift_to};
+pub use layout::MAX_DETAILED_PROCESSES;
 pub use process::erased;

@@ -2,7 +2,7 @@
 
 use super::flight_path::FlightPath;
 use super::layout::ArenaGeometry;
-use super::layouts::TIMER;
+use super::layouts::TIMER_RADIUS;
 use crate::model::ProcessId;
 use crate::scene::draw::display_list::{Anchor, DisplayList, Stroke, Text};
 use crate::scene::draw::path::{Point, Rect, pt};
@@ -27,18 +27,18 @@ pub struct PartitionLine {
 
 impl PartitionLine {
     /// Do these two stand on different sides?
-    pub fn parts(&self, a: ProcessId, b: ProcessId) -> bool {
+    pub fn separates(&self, a: ProcessId, b: ProcessId) -> bool {
         self.letters[a.index()] != self.letters[b.index()]
     }
 
     /// After what part of its way a message that is stopped here stands still, in front of the seam.
-    pub fn stops(&self, path: &FlightPath, scale: f32) -> Option<f32> {
-        const PARTS: u16 = 40;
-        let before = |part: &u16| {
-            let offset = path.at(f32::from(*part) / f32::from(PARTS)) - self.from;
+    pub fn stop_progress(&self, path: &FlightPath, scale: f32) -> Option<f32> {
+        const SAMPLES: u16 = 40;
+        let is_near_line = |part: &u16| {
+            let offset = path.at(f32::from(*part) / f32::from(SAMPLES)) - self.from;
             (offset.x * self.normal.x + offset.y * self.normal.y).abs() < 13.0 * scale
         };
-        (1..PARTS).find(before).map(|part| f32::from(part - 1) / f32::from(PARTS))
+        (1..SAMPLES).find(is_near_line).map(|part| f32::from(part - 1) / f32::from(SAMPLES))
     }
 
     pub fn draw(&self, list: &mut DisplayList, scale: f32) {
@@ -49,14 +49,14 @@ impl PartitionLine {
 }
 
 /// The seam between two groups that cannot talk to each other, where they stand apart from each other.
-pub fn seam(input: &SceneInput<'_>, geometry: &ArenaGeometry, width: f32, height: f32) -> Option<PartitionLine> {
+pub fn find_line(input: &SceneInput<'_>, geometry: &ArenaGeometry, width: f32, height: f32) -> Option<PartitionLine> {
     let letters = groups(input);
     let first = *letters.first()?;
     let second = *letters.iter().find(|letter| **letter != first)?;
     if letters.iter().any(|letter| *letter != first && *letter != second) {
         return None;
     }
-    let reach = if geometry.detailed { TIMER * geometry.scale } else { geometry.disc };
+    let reach = if geometry.detailed { TIMER_RADIUS * geometry.scale } else { geometry.disc };
     let mut best: Option<(f32, Point, f32)> = None;
     for part in 0..2 * DIRECTIONS {
         let normal = Point::at_turn(0.25 + f32::from(part) / f32::from(2 * DIRECTIONS));
@@ -67,22 +67,22 @@ pub fn seam(input: &SceneInput<'_>, geometry: &ArenaGeometry, width: f32, height
         }
         let gap = next - last - 2.0 * reach;
         // Upright is easiest to read.
-        let worth = if part == 0 || part == DIRECTIONS { gap * 1.6 } else { gap };
-        if gap > 14.0 * geometry.scale && best.is_none_or(|(known, ..)| worth > known) {
-            best = Some((worth, normal, (next + last) / 2.0));
+        let score = if part == 0 || part == DIRECTIONS { gap * 1.6 } else { gap };
+        if gap > 14.0 * geometry.scale && best.is_none_or(|(known, ..)| score > known) {
+            best = Some((score, normal, (next + last) / 2.0));
         }
     }
     let (_, normal, distance) = best?;
-    let (from, to) = clipped(normal * distance, normal.perp(), width, height)?;
+    let (from, to) = clip_line(normal * distance, normal.perp(), width, height)?;
     Some(PartitionLine { from, to, normal, letters })
 }
 
 /// The part of a line through `at` that is in the picture.
-fn clipped(at: Point, along: Point, width: f32, height: f32) -> Option<(Point, Point)> {
+fn clip_line(at: Point, along: Point, width: f32, height: f32) -> Option<(Point, Point)> {
     let (mut first, mut last) = (f32::MIN, f32::MAX);
-    for (start, step, of) in [(at.x, along.x, width), (at.y, along.y, height)] {
+    for (start, step, length) in [(at.x, along.x, width), (at.y, along.y, height)] {
         if step.abs() > 1e-4 {
-            let (a, b) = (-start / step, (of - start) / step);
+            let (a, b) = (-start / step, (length - start) / step);
             (first, last) = (first.max(a.min(b)), last.min(a.max(b)));
         }
     }
@@ -90,7 +90,7 @@ fn clipped(at: Point, along: Point, width: f32, height: f32) -> Option<(Point, P
 }
 
 /// The groups' names: with a seam in the corners on their sides, how many each has; else a letter at each process.
-pub fn names(
+pub fn draw_group_names(
     list: &mut DisplayList,
     input: &SceneInput<'_>,
     geometry: &ArenaGeometry,
@@ -126,7 +126,7 @@ pub fn names(
             pt(edge, h - edge * 0.6 - block.y),
             pt(w - edge - block.x, h - edge * 0.6 - block.y),
         ];
-        let reach = if geometry.detailed { (TIMER + 4.0) * s } else { geometry.disc + 2.0 };
+        let reach = if geometry.detailed { (TIMER_RADIUS + 4.0) * s } else { geometry.disc + 2.0 };
         let fits = |corner: &&Point| {
             let area = Rect::new(corner.x, corner.y, block.x, block.y);
             let ends = [

@@ -1,7 +1,7 @@
 //! The processes of the arena: a disc with the role's ring, the term, the timer, and the summary beside it.
 
 use super::details::{DetailRows, details};
-use super::layout::{ArenaGeometry, NAMED};
+use super::layout::{ArenaGeometry, MIN_RADIUS_FOR_NAME};
 use super::process_fog;
 use crate::model::{LogCell, ProcessId, ProcessSummary, RoleStyle, Set};
 use crate::scene::draw::display_list::{Dash, DisplayList, Fill, Glyph, Hatch, HitShape, HitTarget, Stroke, Text};
@@ -11,13 +11,18 @@ use crate::scene::draw::text::{Font, FontWeight, fit_name};
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::input::arrangement::ArenaLayout;
 use crate::scene::input::scene_input::{SceneInput, Selection, tint_of};
-use crate::scene::symbols::role::{role_disc, role_sign};
+use crate::scene::symbols::role::{draw_role_disc, draw_role_sign};
 use crate::scene::words::knowledge;
 use crate::scene::words::sentence;
 use crate::scene::words::short::speed;
 use crate::sim::{Host, PendingEvent, ProcessStatus};
 
-pub(super) fn process(list: &mut DisplayList, input: &SceneInput<'_>, geometry: &ArenaGeometry, process: ProcessId) {
+pub(super) fn draw_process(
+    list: &mut DisplayList,
+    input: &SceneInput<'_>,
+    geometry: &ArenaGeometry,
+    process: ProcessId,
+) {
     let Some(host) = input.world.host(process) else { return };
     let at = geometry.centres[process.index()];
     let chosen = input.selection == Selection::Process(process);
@@ -29,16 +34,16 @@ pub(super) fn process(list: &mut DisplayList, input: &SceneInput<'_>, geometry: 
     }
     if let Some(viewpoint) = input.viewpoint().filter(|viewpoint| viewpoint.process != process) {
         if !viewpoint.never_heard_of(process) {
-            list.faded(knowledge::HEARSAY, |list| disc(list, input, geometry, process, host, at));
+            list.faded(knowledge::HEARSAY_OPACITY, |list| draw_disc(list, input, geometry, process, host, at));
         }
         list.hit(
             HitShape::Circle(at, r),
             HitTarget::Process(process.0),
-            knowledge::standing(viewpoint, &input.world, process),
+            knowledge::known_status_line(viewpoint, &input.world, process),
         );
         return process_fog::draw_process_fog(list, input, process, (at, r), geometry.detailed);
     }
-    disc(list, input, geometry, process, host, at);
+    draw_disc(list, input, geometry, process, host, at);
     let sentence = if geometry.detailed { sentence::hit(input, HitTarget::Process(process.0)) } else { String::new() };
     list.hit(HitShape::Circle(at, r), HitTarget::Process(process.0), sentence);
     if !geometry.detailed {
@@ -55,15 +60,15 @@ pub(super) fn process(list: &mut DisplayList, input: &SceneInput<'_>, geometry: 
         list.glyph(Glyph::new(GlyphKind::Bolt, beside, Tone::Hue(Hue::Red)).size(11.0 * geometry.scale));
     }
     if host.state.is_some() {
-        timer(list, input, geometry, host, at);
+        draw_timer(list, input, geometry, host, at);
     }
 }
 
 /// No name is written smaller.
-const LEGIBLE: f32 = 7.5;
+const MIN_FONT_SIZE: f32 = 7.5;
 
 /// Draws the details beside a process, and returns the area that they take.
-pub(super) fn beside(
+pub(super) fn draw_details(
     list: &mut DisplayList,
     input: &SceneInput<'_>,
     geometry: &ArenaGeometry,
@@ -74,7 +79,7 @@ pub(super) fn beside(
         return None;
     }
     let state = host.state.as_ref().filter(|_| place.room >= 40.0 * geometry.scale)?;
-    let summary = input.world.algorithm().summary(&**state, input.count());
+    let summary = input.world.algorithm().summary(&**state, input.process_count());
     let s = geometry.scale;
     if summary.recorded {
         let at = geometry.centres[process.index()] + pt(-0.8, 0.8) * geometry.disc;
@@ -103,7 +108,7 @@ pub fn erased(input: &SceneInput<'_>, process: ProcessId, now: &ProcessSummary) 
     let Some(event) = row.and(input.event.checked_sub(1)).filter(|_| now.first > 0) else { return Vec::new() };
     let before = input.recording.world_at(event.max(input.recording.first()));
     let Some(state) = before.host(process).and_then(|host| host.state.as_ref()) else { return Vec::new() };
-    let mut before = before.algorithm().summary(&**state, input.count());
+    let mut before = before.algorithm().summary(&**state, input.process_count());
     let mut index = before.first;
     before.cells.retain(|cell| {
         let kept = now.cells.get((index.saturating_sub(now.first)) as usize);
@@ -115,8 +120,8 @@ pub fn erased(input: &SceneInput<'_>, process: ProcessId, now: &ProcessSummary) 
 }
 
 /// Writes names around a ring of dots, leaving out those that would be too close.
-pub(super) fn names(list: &mut DisplayList, input: &SceneInput<'_>, geometry: &ArenaGeometry) {
-    if geometry.disc >= NAMED * geometry.scale || geometry.layout != ArenaLayout::Ring {
+pub(super) fn draw_ring_names(list: &mut DisplayList, input: &SceneInput<'_>, geometry: &ArenaGeometry) {
+    if geometry.disc >= MIN_RADIUS_FOR_NAME * geometry.scale || geometry.layout != ArenaLayout::Ring {
         return;
     }
     let middle = pt(list.width / 2.0, list.height / 2.0);
@@ -126,9 +131,11 @@ pub(super) fn names(list: &mut DisplayList, input: &SceneInput<'_>, geometry: &A
         let out = pt((at.x - middle.x) / (middle.x * middle.x), (at.y - middle.y) / (middle.y * middle.y)).unit();
         let place = *at + out * (geometry.disc + 13.0 * geometry.scale);
         let near = |other: Point| place.distance(other) < 44.0 * geometry.scale;
-        let first =
-            geometry.centres.first().is_some_and(|first| index > 0 && first.distance(*at) < 44.0 * geometry.scale);
-        if last.is_some_and(near) || first {
+        let is_near_first = geometry
+            .centres
+            .first()
+            .is_some_and(|is_near_first| index > 0 && is_near_first.distance(*at) < 44.0 * geometry.scale);
+        if last.is_some_and(near) || is_near_first {
             continue;
         }
         last = Some(place);
@@ -143,7 +150,7 @@ pub(super) fn names(list: &mut DisplayList, input: &SceneInput<'_>, geometry: &A
 }
 
 /// A process in a crowd: its state is its colour and whether the dot is filled.
-fn dot(
+fn draw_dot(
     list: &mut DisplayList,
     input: &SceneInput<'_>,
     geometry: &ArenaGeometry,
@@ -163,7 +170,7 @@ fn dot(
         RoleStyle::Informed => hue(Hue::Green),
     };
     let badge = host.state.as_ref().and_then(|state| input.world.algorithm().badge(&**state));
-    let term = badge.map(|badge| badge.number).filter(|number| *number > 0 && r >= NAMED);
+    let term = badge.map(|badge| badge.number).filter(|number| *number > 0 && r >= MIN_RADIUS_FOR_NAME);
     match term {
         // Where there is room for a name, the ground is the term's and the ring the part that it plays.
         Some(number) => {
@@ -175,19 +182,19 @@ fn dot(
         None => list.circle(at, r, Some(Fill::Solid(fill)), Some(Stroke::new(edge, 1.0))),
     }
     let ink = if term.is_some() { Tone::Ink0 } else { ink };
-    if r >= NAMED {
+    if r >= MIN_RADIUS_FOR_NAME {
         let name = process.to_string();
         let font = Font::MARK.weight(FontWeight::Label).scaled(geometry.scale);
         // A long name is written smaller, as long as it can be read.
         let fitting = (2.0 * r / input.measure.width(&name, font)).min(1.0);
-        if font.size * fitting >= LEGIBLE {
+        if font.size * fitting >= MIN_FONT_SIZE {
             let font = font.scaled(fitting);
             list.text(Text::new(name, at + pt(0.0, font.baseline_offset()), font, ink).middle());
         }
     }
 }
 
-fn disc(
+fn draw_disc(
     list: &mut DisplayList,
     input: &SceneInput<'_>,
     geometry: &ArenaGeometry,
@@ -200,7 +207,7 @@ fn disc(
     let algorithm = input.world.algorithm();
     let badge = host.state.as_ref().and_then(|state| algorithm.badge(&**state));
     if host.status() == ProcessStatus::Crashed {
-        if r < NAMED {
+        if r < MIN_RADIUS_FOR_NAME {
             list.circle(at, r, Some(Fill::Solid(Tone::Canvas)), None);
             list.glyph(Glyph::new(GlyphKind::Crash, at, Tone::Hue(Hue::Red)).size(r * 2.6));
             return;
@@ -218,7 +225,7 @@ fn disc(
         return;
     }
     if !geometry.detailed {
-        return dot(list, input, geometry, process, host, at);
+        return draw_dot(list, input, geometry, process, host, at);
     }
     let fill = match (badge, style) {
         (Some(badge), _) if badge.number > 0 => Tone::Tint(tint_of(badge.number).0),
@@ -228,7 +235,7 @@ fn disc(
         _ => Tone::Panel,
     };
     let role = (style, input.is_superseded(&input.world, process));
-    role_disc(list, (at, r), role, fill, s);
+    draw_role_disc(list, (at, r), role, fill, s);
     let name = Font::NODE.scaled(s);
     let lift = if badge.is_some() { -5.0 * s } else { 0.0 };
     let text = process.to_string();
@@ -240,7 +247,7 @@ fn disc(
         list.text(Text::new(text, at + pt(0.0, 16.0 * s), font, Tone::Ink0).middle());
     }
     let above = at - pt(0.0, r + 2.0 * s);
-    role_sign(list, above, role, if host.timers.is_empty() { 4.0 } else { 15.0 }, s);
+    draw_role_sign(list, above, role, if host.timers.is_empty() { 4.0 } else { 15.0 }, s);
     if host.status() == ProcessStatus::Paused {
         let beside = at + pt(r * 0.85, -r * 0.75);
         list.glyph(Glyph::new(GlyphKind::Pause, beside, Tone::Hue(Hue::Amber)).size(14.0 * s));
@@ -253,15 +260,15 @@ fn disc(
 }
 
 /// Timer that is due next, as an arc of the time that is left, with a hand.
-fn timer(list: &mut DisplayList, input: &SceneInput<'_>, geometry: &ArenaGeometry, host: &Host, at: Point) {
+fn draw_timer(list: &mut DisplayList, input: &SceneInput<'_>, geometry: &ArenaGeometry, host: &Host, at: Point) {
     let Some(armed) = input.next_timer(host) else { return };
     let whole = armed.due.since(armed.set).max(1);
-    let left = armed.due.since(input.world.now()) as f32 / whole as f32;
+    let remaining = armed.due.since(input.world.now()) as f32 / whole as f32;
     let radius = geometry.disc + 10.0 * geometry.scale;
     list.circle(at, radius, None, Some(Stroke::new(Tone::Hairline, 1.0)));
-    let left = left.clamp(0.0, 1.0);
-    list.arc(at, radius, 0.0, left, Stroke::new(Tone::Ink0, 2.5));
-    let hand = Point::at_turn(left);
+    let remaining = remaining.clamp(0.0, 1.0);
+    list.arc(at, radius, 0.0, remaining, Stroke::new(Tone::Ink0, 2.5));
+    let hand = Point::at_turn(remaining);
     let (inner, outer) = (radius - 3.5 * geometry.scale, radius + 3.5 * geometry.scale);
     list.line(at + hand * inner, at + hand * outer, Stroke::new(Tone::Ink0, 2.0));
 }

@@ -9,7 +9,7 @@ use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::input::scene_input::{SceneInput, Selection};
 
 /// Number of points that approximate the circle around a member.
-const AROUND: u16 = 24;
+const CIRCLE_POINTS: u16 = 24;
 
 /// Draws the quorums of the process that is selected and of the one under the pointer: with two of them one sees where
 /// they meet.
@@ -35,19 +35,19 @@ pub(super) fn draw(list: &mut DisplayList, input: &SceneInput<'_>, geometry: &Ar
         if input.viewpoint().is_some_and(blank) {
             continue;
         }
-        let summary = input.world.algorithm().summary(&**state, input.count());
+        let summary = input.world.algorithm().summary(&**state, input.process_count());
         let Some(row) = summary.pips.last().filter(|_| !summary.quorum.is_empty()) else { continue };
         let label = format!("{}: {} of {}", row.label, row.have, row.of);
         let edge = Stroke::new(Tone::Hue(hue), 2.0);
         // Reached, its edge is whole.
         let edge = if row.have >= row.enough { edge } else { edge.dash(Dash::Slow) };
-        let hull = area(list, input, geometry, &summary.quorum, (hatch, hue, edge));
+        let hull = draw_area(list, input, geometry, &summary.quorum, (hatch, hue, edge));
         labels.push(QuorumLabel { text: label, hue, hull });
     }
     labels
 }
 
-fn area(
+fn draw_area(
     list: &mut DisplayList,
     input: &SceneInput<'_>,
     geometry: &ArenaGeometry,
@@ -59,17 +59,17 @@ fn area(
         members.iter().filter_map(|member| geometry.centres.get(member.index()).copied()).collect();
     let circle = |at: &Point| {
         let at = *at;
-        (0..AROUND).map(move |part| at + Point::at_turn(f32::from(part) / f32::from(AROUND)) * reach)
+        (0..CIRCLE_POINTS).map(move |part| at + Point::at_turn(f32::from(part) / f32::from(CIRCLE_POINTS)) * reach)
     };
-    let hull = hull(centres.iter().flat_map(circle).collect());
-    let mut others = ProcessId::all(input.count()).filter(|process| !members.contains(process));
-    let strangers = others.any(|process| is_inside(&hull, geometry.centres[process.index()]));
+    let hull = convex_hull(centres.iter().flat_map(circle).collect());
+    let mut others = ProcessId::all(input.process_count()).filter(|process| !members.contains(process));
+    let covers_non_member = others.any(|process| is_inside(&hull, geometry.centres[process.index()]));
     let solid = |list: &mut DisplayList, path: Path| {
         list.faded(0.12, |list| list.fill_path(path.clone(), Fill::Solid(Tone::Hue(hue))));
         list.faded(0.35, |list| list.fill_path(path.clone(), Fill::Hatch(hatch, Tone::Hue(hue))));
         list.stroke_path(path, edge);
     };
-    if strangers {
+    if covers_non_member {
         // An area would take in somebody who does not belong to it.
         for at in &centres {
             solid(list, Path::circle(*at, reach));
@@ -89,7 +89,7 @@ pub(super) struct QuorumLabel {
 
 impl QuorumLabel {
     /// Writes it outside the area where nothing else is; if there is no such place, over what is there.
-    pub fn write(
+    pub fn draw(
         &self,
         list: &mut DisplayList,
         input: &SceneInput<'_>,
@@ -107,7 +107,7 @@ impl QuorumLabel {
         });
         let inside =
             |area: &Rect| area.x >= 0.0 && area.y >= 0.0 && area.right() <= list.width && area.bottom() <= list.height;
-        let reach = (super::layouts::TIMER + 2.0) * geometry.scale;
+        let reach = (super::layouts::TIMER_RADIUS + 2.0) * geometry.scale;
         let is_free = |area: &Rect| {
             geometry.centres.iter().all(|at| area.distance(*at) > reach)
                 && !taken.iter().any(|other| other.intersects(area))
@@ -121,12 +121,12 @@ impl QuorumLabel {
 }
 
 /// Positive where `c` is to the right of the way from `a` to `b`.
-fn turn(a: Point, b: Point, c: Point) -> f32 {
+fn cross_product(a: Point, b: Point, c: Point) -> f32 {
     (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x)
 }
 
 /// The points of the smallest convex area around all, clockwise on the screen.
-fn hull(points: Vec<Point>) -> Vec<Point> {
+fn convex_hull(points: Vec<Point>) -> Vec<Point> {
     let leftmost = |a: Point, b: Point| if (b.x, b.y) < (a.x, a.y) { b } else { a };
     let Some(first) = points.iter().copied().reduce(leftmost) else { return points };
     let mut hull = vec![first];
@@ -135,7 +135,7 @@ fn hull(points: Vec<Point>) -> Vec<Point> {
         let last = hull[hull.len() - 1];
         let mut next = points[0];
         for &at in &points {
-            let side = turn(last, next, at);
+            let side = cross_product(last, next, at);
             if next == last || side < 0.0 || side == 0.0 && last.distance(at) > last.distance(next) {
                 next = at;
             }
@@ -150,7 +150,7 @@ fn hull(points: Vec<Point>) -> Vec<Point> {
 
 fn is_inside(hull: &[Point], at: Point) -> bool {
     let ends = hull.iter().cycle().skip(1);
-    hull.iter().zip(ends).all(|(a, b)| turn(*a, *b, at) >= 0.0)
+    hull.iter().zip(ends).all(|(a, b)| cross_product(*a, *b, at) >= 0.0)
 }
 
 #[cfg(test)]
@@ -162,7 +162,7 @@ mod tests {
         let corners = [pt(0.0, 0.0), pt(10.0, 0.0), pt(10.0, 10.0), pt(0.0, 10.0)];
         let mut points = vec![pt(5.0, 5.0), pt(5.0, 0.0), pt(2.0, 7.0)];
         points.extend(corners);
-        let hull = hull(points);
+        let hull = convex_hull(points);
         assert_eq!(hull.len(), 4);
         assert!(corners.iter().all(|corner| hull.contains(corner)));
         assert!(is_inside(&hull, pt(5.0, 5.0)) && !is_inside(&hull, pt(11.0, 5.0)));

@@ -1,6 +1,6 @@
 //! A split of the network that is being chosen: a line through the arena, and which processes are on one side of it.
 
-use super::drawing::ground;
+use super::drawing::arena_geometry;
 use crate::model::ProcessId;
 use crate::scene::draw::display_list::{Dash, DisplayList, Fill, Stroke};
 use crate::scene::draw::path::Point;
@@ -11,9 +11,9 @@ use crate::scene::input::scene_input::SceneInput;
 pub fn side(input: &SceneInput<'_>, [from, to]: [Point; 2], width: f32, height: f32) -> Vec<ProcessId> {
     let across = (to - from).perp();
     let is_left = |at: &Point| (*at - from).x * across.x + (*at - from).y * across.y > 0.0;
-    let centres = ground(input, width, height).centres;
+    let centres = arena_geometry(input, width, height).centres;
     let first = centres.first().map(is_left);
-    ProcessId::all(input.count())
+    ProcessId::all(input.process_count())
         .zip(&centres)
         .filter(|(_, at)| Some(is_left(at)) == first)
         .map(|(who, _)| who)
@@ -22,7 +22,7 @@ pub fn side(input: &SceneInput<'_>, [from, to]: [Point; 2], width: f32, height: 
 
 /// Marks those that are to be split off, and the line where one was drawn.
 pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, group: &[ProcessId], line: Option<[Point; 2]>) {
-    let geometry = ground(input, list.width, list.height);
+    let geometry = arena_geometry(input, list.width, list.height);
     let stroke = Stroke::new(Tone::Hue(Hue::Blue), 2.5 * geometry.scale);
     for at in group.iter().filter_map(|process| geometry.centres.get(process.index())) {
         list.circle(*at, geometry.disc + 15.0 * geometry.scale, None, Some(stroke.dash(Dash::Slow)));

@@ -7,42 +7,42 @@ use crate::scene::draw::path::{Point, pt};
 use crate::scene::draw::text::{Font, FontTable, TextMeasure};
 use crate::scene::draw::theme::{Hue, Tone};
 
-const LEVEL: f32 = 54.0;
-const APART: f32 = 34.0;
+const LEVEL_PITCH: f32 = 54.0;
+const ROW_PITCH: f32 = 34.0;
 const MARGIN: f32 = 28.0;
 const RADIUS: f32 = 7.0;
 /// Levels wider than this are drawn closer together.
-const WIDEST: f32 = 420.0;
+const MAX_LEVEL_HEIGHT: f32 = 420.0;
 
 /// The picture: levels from left to right. `path` are the cuts that the run went through and `broken` those at which a
 /// property is violated, by their places. The hit of a cut is a handle with its place.
 pub fn lattice(history: &CausalOrder, lattice: &CutLattice, path: &[usize], broken: &[usize]) -> DisplayList {
     let widest = (0..lattice.levels.len()).map(|level| lattice.level(level).len()).max().unwrap_or(1) as f32;
-    let apart = APART.min(WIDEST / widest);
-    let height = 2.0 * MARGIN + apart * (widest - 1.0).max(1.0);
-    let mut list = DisplayList::new(2.0 * MARGIN + LEVEL * (lattice.levels.len() as f32 - 1.0).max(1.0), height);
-    let mut places: Vec<Point> = Vec::with_capacity(lattice.len());
+    let pitch = ROW_PITCH.min(MAX_LEVEL_HEIGHT / widest);
+    let height = 2.0 * MARGIN + pitch * (widest - 1.0).max(1.0);
+    let mut list = DisplayList::new(2.0 * MARGIN + LEVEL_PITCH * (lattice.levels.len() as f32 - 1.0).max(1.0), height);
+    let mut centres: Vec<Point> = Vec::with_capacity(lattice.len());
     for level in 0..lattice.levels.len() {
         let cuts = lattice.level(level);
-        let top = (height - apart * (cuts.len() as f32 - 1.0)) / 2.0;
-        places.extend((0..cuts.len()).map(|row| pt(MARGIN + LEVEL * level as f32, top + apart * row as f32)));
+        let top = (height - pitch * (cuts.len() as f32 - 1.0)) / 2.0;
+        centres.extend((0..cuts.len()).map(|row| pt(MARGIN + LEVEL_PITCH * level as f32, top + pitch * row as f32)));
     }
     for (from, next) in lattice.next.iter().enumerate() {
         for (_, to) in next {
             let on_path = path.windows(2).any(|step| step == [from, *to]);
             let stroke =
                 if on_path { Stroke::new(Tone::Ink0, 3.0) } else { Stroke::new(Tone::Ink2, 1.0).dash(Dash::Dots) };
-            list.line(places[from], places[*to], stroke);
+            list.line(centres[from], centres[*to], stroke);
         }
     }
     let font = Font::MARK;
-    for (place, at) in places.iter().enumerate() {
-        let (bad, taken) = (broken.contains(&place), path.contains(&place));
-        let fill = if taken { Tone::Ink0 } else { Tone::Canvas };
-        let edge = if bad { Stroke::new(Tone::Hue(Hue::Red), 3.0) } else { Stroke::new(Tone::Ink0, 1.5) };
-        let radius = RADIUS.min(apart / 2.5);
+    for (index, at) in centres.iter().enumerate() {
+        let (is_violated, is_on_path) = (broken.contains(&index), path.contains(&index));
+        let fill = if is_on_path { Tone::Ink0 } else { Tone::Canvas };
+        let edge = if is_violated { Stroke::new(Tone::Hue(Hue::Red), 3.0) } else { Stroke::new(Tone::Ink0, 1.5) };
+        let radius = RADIUS.min(pitch / 2.5);
         list.circle(*at, radius, Some(Fill::Solid(fill)), Some(edge));
-        if bad {
+        if is_violated {
             // Not by colour alone.
             let (across, down) = (pt(radius + 3.0, radius + 3.0), pt(radius + 3.0, -radius - 3.0));
             list.line(*at - across, *at + across, Stroke::new(Tone::Hue(Hue::Red), 1.5));
@@ -50,11 +50,11 @@ pub fn lattice(history: &CausalOrder, lattice: &CutLattice, path: &[usize], brok
         }
         list.hit(
             HitShape::Circle(*at, radius),
-            HitTarget::Handle(place as u32),
-            sentence(history, lattice, place, taken, bad),
+            HitTarget::Handle(index as u32),
+            sentence(history, lattice, index, is_on_path, is_violated),
         );
     }
-    for (level, at) in lattice.levels.iter().map(|first| places[*first]).enumerate() {
+    for (level, at) in lattice.levels.iter().map(|first| centres[*first]).enumerate() {
         let text = level.to_string();
         let width = FontTable.width(&text, font);
         list.text(Text::new(text, pt(at.x - width / 2.0, height - 6.0), font, Tone::Ink1));
@@ -63,8 +63,8 @@ pub fn lattice(history: &CausalOrder, lattice: &CutLattice, path: &[usize], brok
 }
 
 /// Global state in words.
-fn sentence(history: &CausalOrder, lattice: &CutLattice, place: usize, taken: bool, bad: bool) -> String {
-    let (first, cut) = (&lattice.cuts[0], &lattice.cuts[place]);
+fn sentence(history: &CausalOrder, lattice: &CutLattice, index: usize, is_on_path: bool, is_violated: bool) -> String {
+    let (first, cut) = (&lattice.cuts[0], &lattice.cuts[index]);
     let newest = |process: ProcessId| {
         let moved = cut.of(process) > first.of(process);
         let last = history.nth_of(process, cut.of(process)).filter(|_| moved)?;
@@ -76,7 +76,7 @@ fn sentence(history: &CausalOrder, lattice: &CutLattice, place: usize, taken: bo
         true => "the first of these global states".to_owned(),
         false => moved.join(", "),
     };
-    let taken = if taken { "; the run went through it" } else { "" };
-    let bad = if bad { "; a property is violated here" } else { "" };
-    format!("Global state {}: {moved}{taken}{bad}.", place + 1)
+    let is_on_path = if is_on_path { "; the run went through it" } else { "" };
+    let is_violated = if is_violated { "; a property is violated here" } else { "" };
+    format!("Global state {}: {moved}{is_on_path}{is_violated}.", index + 1)
 }

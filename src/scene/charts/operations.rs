@@ -9,20 +9,20 @@ use crate::scene::draw::theme::{Hue, Tone};
 
 /// From one call or answer to the next, px: usually, at least, and at most.
 pub const STEP: f32 = 22.0;
-const STEPS: (f32, f32) = (4.0, 96.0);
-const LANE: f32 = 52.0;
-const BAR: f32 = 16.0;
+const STEP_RANGE: (f32, f32) = (4.0, 96.0);
+const LANE_HEIGHT: f32 = 52.0;
+const BAR_HEIGHT: f32 = 16.0;
 const MARGIN: f32 = 16.0;
 /// Room above the first lane.
-const HEAD: f32 = 30.0;
+const TOP_MARGIN: f32 = 30.0;
 /// The longest name of a client, px.
-const NAMES: f32 = 120.0;
+const MAX_NAME_WIDTH: f32 = 120.0;
 /// Behind the last event: open ends, and words of what ended last.
-const TAIL: f32 = 110.0;
+const TAIL_WIDTH: f32 = 110.0;
 /// Length of the teeth at an open end.
-const TOOTH: f32 = 4.0;
+const TOOTH_LENGTH: f32 = 4.0;
 /// The radius of a point.
-const POINT: f32 = 5.0;
+const POINT_RADIUS: f32 = 5.0;
 
 /// Input of the picture of a history.
 pub struct HistoryPicture<'a> {
@@ -41,7 +41,7 @@ pub struct HistoryPicture<'a> {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct HistoryScale {
     /// Place of the first event, and the distance to the next one.
-    near: f32,
+    left: f32,
     step: f32,
     pub width: f32,
     pub height: f32,
@@ -49,17 +49,22 @@ pub struct HistoryScale {
 
 impl HistoryScale {
     pub fn new(history: &History, measure: &dyn TextMeasure, step: f32) -> HistoryScale {
-        let names = history.clients.iter().map(|name| measure.width(name, Font::LANE).min(NAMES));
+        let names = history.clients.iter().map(|name| measure.width(name, Font::LANE).min(MAX_NAME_WIDTH));
         let near = 2.0 * MARGIN + names.fold(0.0, f32::max);
-        let step = step.clamp(STEPS.0, STEPS.1);
-        let width = near + step * history.events.max(8) as f32 + TAIL;
-        HistoryScale { near, step, width, height: HEAD + LANE * history.clients.len() as f32 + MARGIN }
+        let step = step.clamp(STEP_RANGE.0, STEP_RANGE.1);
+        let width = near + step * history.events.max(8) as f32 + TAIL_WIDTH;
+        HistoryScale {
+            left: near,
+            step,
+            width,
+            height: TOP_MARGIN + LANE_HEIGHT * history.clients.len() as f32 + MARGIN,
+        }
     }
 
     /// With events as far apart as fills this width, but not closer than usual.
     pub fn filling(history: &History, measure: &dyn TextMeasure, width: f32) -> HistoryScale {
         let usual = HistoryScale::new(history, measure, STEP);
-        let room = (width - usual.near - TAIL) / history.events.max(8) as f32;
+        let room = (width - usual.left - TAIL_WIDTH) / history.events.max(8) as f32;
         HistoryScale::new(history, measure, room.max(STEP))
     }
 
@@ -68,17 +73,17 @@ impl HistoryScale {
         HistoryScale::new(history, measure, self.step * times)
     }
 
-    pub fn along(&self, place: f32) -> f32 {
-        self.near + self.step * (place + 0.5)
+    pub fn along(&self, position: f32) -> f32 {
+        self.left + self.step * (position + 0.5)
     }
 
     /// The place on the axis of events that lies there.
     pub fn place(&self, along: f32) -> f32 {
-        (along - self.near) / self.step - 0.5
+        (along - self.left) / self.step - 0.5
     }
 
     pub fn lane(&self, client: u32) -> f32 {
-        HEAD + LANE * (client as f32 + 0.5)
+        TOP_MARGIN + LANE_HEIGHT * (client as f32 + 0.5)
     }
 }
 
@@ -89,114 +94,119 @@ pub fn bars(bars: &HistoryPicture<'_>) -> DisplayList {
 }
 
 /// The part of the picture that is seen through a window, with the names of clients at its edge.
-pub fn window(bars: &HistoryPicture<'_>, scale: HistoryScale, seen: Rect) -> DisplayList {
-    let mut list = DisplayList::new(seen.w, seen.h);
+pub fn window(bars: &HistoryPicture<'_>, scale: HistoryScale, viewport: Rect) -> DisplayList {
+    let mut list = DisplayList::new(viewport.w, viewport.h);
     let order = bars.points.map_or(Vec::new(), LinearizationPoints::order);
     let mut nth = vec![0; bars.history.operations.len()];
     for (place, number) in (1..).zip(&order) {
         nth[*number as usize] = place;
     }
-    let inner = Rect::new(scale.near - POINT, 0.0, (seen.w - scale.near + POINT).max(0.0), seen.h);
-    let picture = Picture { bars, order, nth, scale, seen };
-    picture.lanes(&mut list);
+    let inner =
+        Rect::new(scale.left - POINT_RADIUS, 0.0, (viewport.w - scale.left + POINT_RADIUS).max(0.0), viewport.h);
+    let picture = Picture { input: bars, order, ranks: nth, scale, viewport };
+    picture.draw_lanes(&mut list);
     let drawn = |list: &mut DisplayList| {
-        picture.ways(list);
+        picture.connect_points(list);
         let each = 0..bars.history.operations.len() as u32;
-        each.clone().for_each(|number| picture.operation(list, number));
+        each.clone().for_each(|number| picture.draw_operation(list, number));
         // The line lies under the words, which have a halo.
-        picture.prefix(list);
-        each.for_each(|number| picture.label(list, number));
-        picture.points(list);
+        picture.draw_prefix_line(list);
+        each.for_each(|number| picture.draw_label(list, number));
+        picture.draw_points(list);
     };
-    if seen.x > 0.0 {
+    if viewport.x > 0.0 {
         list.group(ItemGroup::Clip(inner), drawn)
     } else {
         drawn(&mut list)
     }
-    picture.told(&mut list);
+    picture.draw_prefix_caption(&mut list);
     list
 }
 
 struct Picture<'a> {
-    bars: &'a HistoryPicture<'a>,
+    input: &'a HistoryPicture<'a>,
     /// Order in which operations take effect, and the rank of each in it, from 1.
     order: Vec<u32>,
-    nth: Vec<u32>,
+    ranks: Vec<u32>,
     scale: HistoryScale,
-    seen: Rect,
+    viewport: Rect,
 }
 
 impl Picture<'_> {
-    fn along(&self, place: f32) -> f32 {
-        self.scale.along(place) - self.seen.x
+    fn x_of(&self, position: f32) -> f32 {
+        self.scale.along(position) - self.viewport.x
     }
 
-    fn lane(&self, client: u32) -> f32 {
-        self.scale.lane(client) - self.seen.y
+    fn lane_y(&self, client: u32) -> f32 {
+        self.scale.lane(client) - self.viewport.y
     }
 
-    fn far(&self) -> f32 {
-        self.scale.width - MARGIN - self.seen.x
+    fn right(&self) -> f32 {
+        self.scale.width - MARGIN - self.viewport.x
     }
 
     /// Is a lane in sight?
-    fn is_seen(&self, client: u32) -> bool {
-        let y = self.lane(client);
-        y > -LANE && y < self.seen.h + LANE
+    fn is_lane_visible(&self, client: u32) -> bool {
+        let y = self.lane_y(client);
+        y > -LANE_HEIGHT && y < self.viewport.h + LANE_HEIGHT
     }
 
-    fn lanes(&self, list: &mut DisplayList) {
-        for (client, name) in (0..).zip(&self.bars.history.clients).filter(|(client, _)| self.is_seen(*client)) {
-            let y = self.lane(client);
-            list.line(pt(self.scale.near, y), pt(self.far(), y), Stroke::new(Tone::Hairline, 1.0));
-            let name = fit(self.bars.measure, name, Font::LANE, NAMES);
+    fn draw_lanes(&self, list: &mut DisplayList) {
+        for (client, name) in (0..).zip(&self.input.history.clients).filter(|(client, _)| self.is_lane_visible(*client))
+        {
+            let y = self.lane_y(client);
+            list.line(pt(self.scale.left, y), pt(self.right(), y), Stroke::new(Tone::Hairline, 1.0));
+            let name = fit(self.input.measure, name, Font::LANE, MAX_NAME_WIDTH);
             list.text(Text::new(name, pt(MARGIN, y + Font::LANE.baseline_offset()), Font::LANE, Tone::Ink0));
         }
     }
 
     /// End of the refused prefix, if it is in sight. Later operations are not needed to refuse the history.
-    fn end(&self) -> Option<f32> {
-        let x = self.along(self.bars.refusal?.prefix as f32 - 0.5);
-        (x >= self.scale.near && x <= self.seen.w + TAIL).then_some(x)
+    fn prefix_end(&self) -> Option<f32> {
+        let x = self.x_of(self.input.refusal?.prefix as f32 - 0.5);
+        (x >= self.scale.left && x <= self.viewport.w + TAIL_WIDTH).then_some(x)
     }
 
-    fn prefix(&self, list: &mut DisplayList) {
-        let Some(x) = self.end() else { return };
-        let (top, bottom) = (HEAD - self.seen.y, HEAD - self.seen.y + LANE * self.bars.history.clients.len() as f32);
+    fn draw_prefix_line(&self, list: &mut DisplayList) {
+        let Some(x) = self.prefix_end() else { return };
+        let (top, bottom) = (
+            TOP_MARGIN - self.viewport.y,
+            TOP_MARGIN - self.viewport.y + LANE_HEIGHT * self.input.history.clients.len() as f32,
+        );
         list.line(pt(x, top - 8.0), pt(x, bottom), Stroke::new(Tone::Hue(Hue::Red), 1.5));
     }
 
     /// Writes the caption of the line above the first lane or, if that is out of sight, at the upper edge.
-    fn told(&self, list: &mut DisplayList) {
-        let Some(x) = self.end() else { return };
+    fn draw_prefix_caption(&self, list: &mut DisplayList) {
+        let Some(x) = self.prefix_end() else { return };
         let text = "no order explains what was answered up to here";
-        let width = self.bars.measure.width(text, Font::SECONDARY);
-        let (left, y) = ((x - width - 6.0).max(MARGIN), (HEAD - 12.0 - self.seen.y).max(HEAD - 12.0));
-        if self.seen.y > 0.0 {
-            let plate = Rect::new(left - 6.0, 0.0, width + 12.0, HEAD - 6.0);
+        let width = self.input.measure.width(text, Font::SECONDARY);
+        let (left, y) = ((x - width - 6.0).max(MARGIN), (TOP_MARGIN - 12.0 - self.viewport.y).max(TOP_MARGIN - 12.0));
+        if self.viewport.y > 0.0 {
+            let plate = Rect::new(left - 6.0, 0.0, width + 12.0, TOP_MARGIN - 6.0);
             list.fill_rect(plate, Fill::Solid(Tone::Canvas));
         }
         list.text(Text::new(text, pt(left, y), Font::SECONDARY, Tone::Ink0));
     }
 
     fn bar(&self, operation: &Operation) -> Rect {
-        let end = operation.answer.map_or(self.far() - TOOTH, |answer| self.along(answer as f32));
-        let start = self.along(operation.call as f32);
-        Rect::new(start, self.lane(operation.client) - BAR / 2.0, end - start, BAR)
+        let end = operation.answer.map_or(self.right() - TOOTH_LENGTH, |answer| self.x_of(answer as f32));
+        let start = self.x_of(operation.call as f32);
+        Rect::new(start, self.lane_y(operation.client) - BAR_HEIGHT / 2.0, end - start, BAR_HEIGHT)
     }
 
     /// The bar of an operation that is in sight.
-    fn seen_bar(&self, operation: &Operation) -> Option<Rect> {
+    fn visible_bar(&self, operation: &Operation) -> Option<Rect> {
         let bar = self.bar(operation);
         // Its words may go on behind it, but not far.
-        let seen = bar.x <= self.seen.w && bar.right() >= self.scale.near - 2.0 * TAIL;
-        (seen && self.is_seen(operation.client)).then_some(bar)
+        let seen = bar.x <= self.viewport.w && bar.right() >= self.scale.left - 2.0 * TAIL_WIDTH;
+        (seen && self.is_lane_visible(operation.client)).then_some(bar)
     }
 
-    fn operation(&self, list: &mut DisplayList, number: u32) {
-        let HistoryPicture { history, refusal, wrong, chosen, .. } = self.bars;
+    fn draw_operation(&self, list: &mut DisplayList, number: u32) {
+        let HistoryPicture { history, refusal, wrong, chosen, .. } = self.input;
         let operation = &history.operations[number as usize];
-        let Some(bar) = self.seen_bar(operation) else { return };
+        let Some(bar) = self.visible_bar(operation) else { return };
         let refused = refusal.is_some_and(|refusal| refusal.operation == number);
         let wrong = *wrong == Some(number);
         let later = refusal.is_some_and(|refusal| operation.call >= refusal.prefix);
@@ -212,7 +222,7 @@ impl Picture<'_> {
                 list.fill_rect(bar, Fill::DIAGONAL);
                 let (top, bottom) = (pt(bar.x, bar.y), pt(bar.x, bar.bottom()));
                 let teeth = (0..5).map(|tooth| {
-                    let out = if tooth % 2 == 0 { 0.0 } else { TOOTH };
+                    let out = if tooth % 2 == 0 { 0.0 } else { TOOTH_LENGTH };
                     pt(bar.right() + out, bar.y + bar.h * tooth as f32 / 4.0)
                 });
                 let mut outline: Vec<Point> = vec![bottom, top];
@@ -233,58 +243,66 @@ impl Picture<'_> {
     }
 
     /// The next operation of the same client.
-    fn again(&self, number: u32) -> Option<u32> {
-        let operations = &self.bars.history.operations;
+    fn next_of_client(&self, number: u32) -> Option<u32> {
+        let operations = &self.input.history.operations;
         let client = operations[number as usize].client;
         (number + 1..operations.len() as u32).find(|other| operations[*other as usize].client == client)
     }
 
     /// Text over a bar, its font, its start and its farthest end. A text that does not fit moves to the left, and the
     /// words before it give way.
-    fn words(&self, number: u32) -> (String, Font, f32, f32) {
-        let HistoryPicture { history, refusal, measure, wrong, .. } = self.bars;
+    fn lay_out_label(&self, number: u32) -> (String, Font, f32, f32) {
+        let HistoryPicture { history, refusal, measure, wrong, .. } = self.input;
         let operation = &history.operations[number as usize];
         let bar = self.bar(operation);
-        let said = match (refusal.is_some_and(|refusal| refusal.operation == number), *wrong == Some(number)) {
+        let text = match (refusal.is_some_and(|refusal| refusal.operation == number), *wrong == Some(number)) {
             (true, _) => format!("refused: {operation}"),
             (_, true) => format!("≠ {operation}"),
             _ => return (operation.to_string(), Font::MARK, bar.x, f32::MAX),
         };
         let font = Font::MARK.weight(FontWeight::Strong);
-        let again =
-            self.again(number).map_or(f32::MAX, |other| self.along(history.operations[other as usize].call as f32));
+        let next_call = self
+            .next_of_client(number)
+            .map_or(f32::MAX, |other| self.x_of(history.operations[other as usize].call as f32));
         // The end of a bar that is in sight, with its words, is not left out of it.
-        let end = (again - 6.0).min(self.far()).min((self.seen.w - 6.0).max(bar.x + BAR));
-        let left = bar.x.min(end - measure.width(&said, font).ceil()).max(self.scale.near.min(bar.x));
-        (said, font, left, end)
+        let end = (next_call - 6.0).min(self.right()).min((self.viewport.w - 6.0).max(bar.x + BAR_HEIGHT));
+        let left = bar.x.min(end - measure.width(&text, font).ceil()).max(self.scale.left.min(bar.x));
+        (text, font, left, end)
     }
 
-    fn label(&self, list: &mut DisplayList, number: u32) {
-        let HistoryPicture { history, refusal, measure, .. } = self.bars;
+    fn draw_label(&self, list: &mut DisplayList, number: u32) {
+        let HistoryPicture { history, refusal, measure, .. } = self.input;
         let operation = &history.operations[number as usize];
-        let Some(bar) = self.seen_bar(operation) else { return };
+        let Some(bar) = self.visible_bar(operation) else { return };
         // Words may be as long as there is room until those of the client's next call.
-        let (said, font, left, end) = self.words(number);
-        let left = left.max(self.scale.near.min(bar.right()));
-        let room = self.again(number).map_or(self.far(), |other| self.words(other).2 - 6.0).min(end.max(left)) - left;
+        let (text, font, left, end) = self.lay_out_label(number);
+        let left = left.max(self.scale.left.min(bar.right()));
+        let available_width = self
+            .next_of_client(number)
+            .map_or(self.right(), |other| self.lay_out_label(other).2 - 6.0)
+            .min(end.max(left))
+            - left;
         let later = refusal.is_some_and(|refusal| operation.call >= refusal.prefix);
         let tone = if later { Tone::Ink1 } else { Tone::Ink0 };
-        list.text(Text::new(fit(*measure, &said, font, room), pt(left, bar.y - 5.0), font, tone).halo(Tone::Canvas));
+        list.text(
+            Text::new(fit(*measure, &text, font, available_width), pt(left, bar.y - 5.0), font, tone)
+                .halo(Tone::Canvas),
+        );
     }
 
     fn point(&self, points: &LinearizationPoints, number: u32) -> Option<Point> {
-        let operation = &self.bars.history.operations[number as usize];
-        Some(pt(self.along(points.at(number)?), self.lane(operation.client)))
+        let operation = &self.input.history.operations[number as usize];
+        Some(pt(self.x_of(points.at(number)?), self.lane_y(operation.client)))
     }
 
     /// Range of the places that can be in sight, with a margin.
-    fn sight(&self) -> (f32, f32) {
-        (self.scale.near - LANE, self.seen.w + LANE)
+    fn visible_range(&self) -> (f32, f32) {
+        (self.scale.left - LANE_HEIGHT, self.viewport.w + LANE_HEIGHT)
     }
 
     /// The way from each point to the next.
-    fn ways(&self, list: &mut DisplayList) {
-        let (Some(points), sight) = (self.bars.points, self.sight()) else { return };
+    fn connect_points(&self, list: &mut DisplayList) {
+        let (Some(points), sight) = (self.input.points, self.visible_range()) else { return };
         let mut before: Option<Point> = None;
         for at in self.order.iter().filter_map(|number| self.point(points, *number)) {
             if let Some(from) = before.filter(|from| from.x < sight.1 && at.x > sight.0) {
@@ -295,23 +313,23 @@ impl Picture<'_> {
     }
 
     /// Draws the linearization point of each bar, with its rank.
-    fn points(&self, list: &mut DisplayList) {
-        let Some(points) = self.bars.points else { return };
-        let sight = self.sight();
+    fn draw_points(&self, list: &mut DisplayList) {
+        let Some(points) = self.input.points else { return };
+        let sight = self.visible_range();
         for number in self.order.iter().copied() {
             let Some(at) = self.point(points, number).filter(|at| (sight.0..sight.1).contains(&at.x)) else { continue };
-            let (top, bottom) = (pt(at.x, at.y - BAR / 2.0 - 3.0), pt(at.x, at.y + BAR / 2.0 + 3.0));
+            let (top, bottom) = (pt(at.x, at.y - BAR_HEIGHT / 2.0 - 3.0), pt(at.x, at.y + BAR_HEIGHT / 2.0 + 3.0));
             list.line(top, bottom, Stroke::new(Tone::Ink0, 2.5));
             let (fill, ink) = (Fill::Solid(Tone::Canvas), Stroke::new(Tone::Ink0, 2.0));
-            list.circle(at, POINT, Some(fill), Some(ink));
-            let (text, font) = (self.nth[number as usize].to_string(), Font::MARK.mono());
-            let text = Text::new(text, pt(at.x, at.y + BAR / 2.0 + 14.0), font, Tone::Ink1).middle();
+            list.circle(at, POINT_RADIUS, Some(fill), Some(ink));
+            let (text, font) = (self.ranks[number as usize].to_string(), Font::MARK.mono());
+            let text = Text::new(text, pt(at.x, at.y + BAR_HEIGHT / 2.0 + 14.0), font, Tone::Ink1).middle();
             list.text(text.halo(Tone::Canvas));
         }
     }
 
     fn sentence(&self, number: u32) -> String {
-        let HistoryPicture { history, refusal, wrong, .. } = self.bars;
+        let HistoryPicture { history, refusal, wrong, .. } = self.input;
         let operation = &history.operations[number as usize];
         let client = &history.clients[operation.client as usize];
         let end = match operation.outcome {
@@ -321,7 +339,7 @@ impl Picture<'_> {
                 " It was never answered, so it may take effect at any time after its call, or never."
             }
         };
-        let nth = match self.nth[number as usize] {
+        let nth = match self.ranks[number as usize] {
             0 => String::new(),
             nth => format!(" It takes effect as number {nth}."),
         };

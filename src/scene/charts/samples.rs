@@ -13,12 +13,12 @@ use crate::sim::{PendingEvent, World};
 use crate::trace::{Recording, Viewpoint};
 
 /// Pixels from one moment that is read to the next.
-const GRAIN: f32 = 4.0;
+const SAMPLE_PITCH_PX: f32 = 4.0;
 /// Distance between samples, in events, from which only worlds that need no replay are read.
-const FAR: u32 = 64;
+const MIN_KEYFRAME_STRIDE: u32 = 64;
 /// Greatest number of samples that are cached, and that are read for one picture lane by lane.
-const KEPT: usize = 4_000;
-const READ: usize = 2_000;
+const MAX_CACHED_SAMPLES: usize = 4_000;
+const MAX_LANE_SAMPLES: usize = 2_000;
 /// Sample of one world for all charts.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ChartSample {
@@ -36,7 +36,7 @@ pub struct ChartSample {
 pub struct ChartSamples(Vec<ChartSample>);
 
 /// Families of messages, from the ground up, and how each is filled.
-pub const FLYING: [(&str, Option<Fill>, Fill); 5] = [
+pub const FAMILY_FILLS: [(&str, Option<Fill>, Fill); 5] = [
     ("ask", None, Fill::Solid(Tone::Hue(Hue::Blue))),
     ("answer", Some(Fill::Solid(Tone::Tint(Hue::Blue))), Fill::Hatch(Hatch::Diagonal, Tone::Hue(Hue::Blue))),
     ("payload", Some(Fill::Solid(Tone::Tint(Hue::Green))), Fill::Hatch(Hatch::Cross, Tone::Hue(Hue::Green))),
@@ -86,63 +86,63 @@ impl ChartSamples {
         geometry: &DiagramGeometry,
         (from, to): (u32, u32),
     ) -> Vec<ChartSample> {
-        if self.0.len() > KEPT {
+        if self.0.len() > MAX_CACHED_SAMPLES {
             self.0.clear();
         }
-        let mut read: Vec<ChartSample> = Vec::new();
-        if by_lane(input) {
-            let events = own_events(input, geometry);
-            let (Some(first), Some(last)) = (events.first(), events.last()) else { return read };
-            let far = (last - first) / events.len() as u32 >= FAR;
-            events.iter().for_each(|event| self.take(input, *event, far, &mut read));
-            return read;
+        let mut samples: Vec<ChartSample> = Vec::new();
+        if is_sampled_by_lane(input) {
+            let events = lane_events(input, geometry);
+            let (Some(first), Some(last)) = (events.first(), events.last()) else { return samples };
+            let use_keyframe = (last - first) / events.len() as u32 >= MIN_KEYFRAME_STRIDE;
+            events.iter().for_each(|event| self.push_sample(input, *event, use_keyframe, &mut samples));
+            return samples;
         }
-        let columns = ((geometry.far() - geometry.near()) / GRAIN).max(1.0) as u32;
+        let columns = ((geometry.far_edge() - geometry.near_edge()) / SAMPLE_PITCH_PX).max(1.0) as u32;
         let stride = ((to - from) / columns).max(1).next_power_of_two();
         let mut event = from / stride * stride;
         while event <= to {
-            self.take(input, event, stride >= FAR, &mut read);
+            self.push_sample(input, event, stride >= MIN_KEYFRAME_STRIDE, &mut samples);
             event += stride;
         }
-        read
+        samples
     }
 
     /// Reads the moment after an event, or from far away one that is near, unless it was the last.
-    fn take(&mut self, input: &SceneInput<'_>, event: u32, far: bool, read: &mut Vec<ChartSample>) {
+    fn push_sample(&mut self, input: &SceneInput<'_>, event: u32, use_keyframe: bool, samples: &mut Vec<ChartSample>) {
         let recording = input.recording;
-        let near = far.then(|| recording.keyframe_before(event));
-        let at = near.map_or(event, |(at, _)| at);
-        if read.last().is_some_and(|last| last.event >= at) {
+        let keyframe = use_keyframe.then(|| recording.keyframe_before(event));
+        let at = keyframe.map_or(event, |(at, _)| at);
+        if samples.last().is_some_and(|last| last.event >= at) {
             return;
         }
-        let place = self.0.binary_search_by_key(&at, |sample| sample.event);
-        let place = place.unwrap_or_else(|place| {
-            let world = near.map_or_else(|| recording.world_at(at), |(_, world)| world.clone());
-            self.0.insert(place, ChartSample::of(recording, &world, at, input.viewpoint()));
-            place
+        let index = self.0.binary_search_by_key(&at, |sample| sample.event);
+        let index = index.unwrap_or_else(|index| {
+            let world = keyframe.map_or_else(|| recording.world_at(at), |(_, world)| world.clone());
+            self.0.insert(index, ChartSample::of(recording, &world, at, input.viewpoint()));
+            index
         });
-        read.push(self.0[place].clone());
+        samples.push(self.0[index].clone());
     }
 }
 
 /// Is each lane read at its own events? A process knows no others of those it has heard of.
-pub(super) fn by_lane(input: &SceneInput<'_>) -> bool {
+pub(super) fn is_sampled_by_lane(input: &SceneInput<'_>) -> bool {
     !input.time_scale().axis.is_shared() || input.viewpoint().is_some()
 }
 
 /// The events of each lane that can be seen, and the one before; of many every second, fourth …
-fn own_events(input: &SceneInput<'_>, geometry: &DiagramGeometry) -> Set<u32> {
+fn lane_events(input: &SceneInput<'_>, geometry: &DiagramGeometry) -> Set<u32> {
     let (from, to) = geometry.window();
-    let columns = ((geometry.far() - geometry.near()) / GRAIN).max(1.0) as usize;
-    let most = (READ / usize::from(input.count())).clamp(4, columns.max(4));
+    let columns = ((geometry.far_edge() - geometry.near_edge()) / SAMPLE_PITCH_PX).max(1.0) as usize;
+    let max_per_lane = (MAX_LANE_SAMPLES / usize::from(input.process_count())).clamp(4, columns.max(4));
     let mut events = Set::new();
-    for process in ProcessId::all(input.count()) {
-        let [first, end] = [from, to].map(|place| input.time_scale().edge(process, place));
+    for process in ProcessId::all(input.process_count()) {
+        let [first, end] = [from, to].map(|place| input.time_scale().first_event_at(process, place));
         let history = input.recording.causal_order();
         let lane = history.events_of(process);
         let first = lane.partition_point(|own| *own < first).saturating_sub(1);
         let end = lane.partition_point(|own| *own < end);
-        let stride = (end.saturating_sub(first) / most).max(1).next_power_of_two();
+        let stride = (end.saturating_sub(first) / max_per_lane).max(1).next_power_of_two();
         for place in (first / stride * stride..end).step_by(stride).chain(end.checked_sub(1)) {
             events.insert(lane[place]);
         }
@@ -151,18 +151,18 @@ fn own_events(input: &SceneInput<'_>, geometry: &DiagramGeometry) -> Set<u32> {
 }
 
 /// Number of charts for this algorithm.
-pub fn count(input: &SceneInput<'_>) -> usize {
+pub fn chart_count(input: &SceneInput<'_>) -> usize {
     let algorithm = input.recording.algorithm();
-    before_measures(input) + algorithm.charted().len() + usize::from(!algorithm.ends_request().is_empty())
+    first_measure_row(input) + algorithm.charted().len() + usize::from(!algorithm.ends_request().is_empty())
 }
 
 /// The charts before those that an algorithm names: what is in flight, and who leads where somebody may.
-pub(super) fn before_measures(input: &SceneInput<'_>) -> usize {
+pub(super) fn first_measure_row(input: &SceneInput<'_>) -> usize {
     1 + usize::from(input.recording.algorithm().has_leader())
 }
 
 /// The next event at which this process tells of a result, and whether it is a good one.
-pub(super) fn result(input: &SceneInput<'_>, process: ProcessId, from: u32) -> Option<(u32, bool)> {
+pub(super) fn next_result(input: &SceneInput<'_>, process: ProcessId, from: u32) -> Option<(u32, bool)> {
     let events = input.recording.interesting();
     let later = &events[events.partition_point(|event| *event < from)..];
     let algorithm = input.recording.algorithm();

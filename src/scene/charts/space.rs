@@ -1,23 +1,23 @@
 //! Division of the room between diagram and charts: lanes first get what marks need, charts get the rest, down to a
 //! least height.
 
-use super::samples::count;
+use super::samples::chart_count;
 use crate::scene::input::geometry::{DiagramGeometry, Viewport};
 use crate::scene::input::scene_input::SceneInput;
 
 /// Distance of lanes at which marks have their full size, and the least one at which lanes can be told apart, for time
 /// that runs right and down.
-const EASY: f32 = 30.0;
-const CLOSE: [f32; 2] = [16.0, 30.0];
+const FULL_LANE_PITCH: f32 = 30.0;
+const MIN_LANE_PITCH: [f32; 2] = [16.0, 30.0];
 /// A chart at its highest and its lowest, under the diagram and beside it.
-const HIGH: [f32; 2] = [38.0, 58.0];
-const LOW: [f32; 2] = [22.0, 42.0];
+const MAX_CHART_SIZE: [f32; 2] = [38.0, 58.0];
+const MIN_CHART_SIZE: [f32; 2] = [22.0, 42.0];
 /// From one chart to the next.
 pub const GAP: f32 = 8.0;
 /// Share of the picture that charts may always take; then the least share of the diagram, and its least size in px.
-const PART: f32 = 0.4;
-const LEFT: f32 = 0.45;
-const LEAST: f32 = 120.0;
+const CHARTS_SHARE: f32 = 0.4;
+const MIN_DIAGRAM_SHARE: f32 = 0.45;
+const MIN_DIAGRAM_SIZE: f32 = 120.0;
 
 /// Space of the charts beside the diagram.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -34,17 +34,19 @@ impl ChartSpace {
     /// In a picture of this size. `None`: there is room for the diagram only.
     pub fn of(input: &SceneInput<'_>, view: Viewport, (width, height): (f32, f32)) -> Option<ChartSpace> {
         let side = usize::from(view.vertical);
-        let room = (if view.vertical { width } else { height }) / input.scale;
+        let space = (if view.vertical { width } else { height }) / input.scale;
         let gaps = f32::from(DiagramGeometry::of(input, view, width, height).lanes().max(2) - 1);
-        let around = if view.vertical { 108.0 } else { 110.0 };
-        let close = (around + gaps * CLOSE[side]).clamp(room * LEFT, room * (1.0 - PART)).max(LEAST);
-        let all = count(input);
-        let rows = (((room - close - GAP) / (LOW[side] + GAP)).max(0.0) as usize).min(all);
+        let margins = if view.vertical { 108.0 } else { 110.0 };
+        let min_diagram = (margins + gaps * MIN_LANE_PITCH[side])
+            .clamp(space * MIN_DIAGRAM_SHARE, space * (1.0 - CHARTS_SHARE))
+            .max(MIN_DIAGRAM_SIZE);
+        let all = chart_count(input);
+        let rows = (((space - min_diagram - GAP) / (MIN_CHART_SIZE[side] + GAP)).max(0.0) as usize).min(all);
         if rows == 0 {
             return None;
         }
-        let diagram = (around + gaps * EASY).max(room * LEFT);
-        let size = ((room - diagram - GAP) / rows as f32 - GAP).clamp(LOW[side], HIGH[side]);
+        let diagram = (margins + gaps * FULL_LANE_PITCH).max(space * MIN_DIAGRAM_SHARE);
+        let size = ((space - diagram - GAP) / rows as f32 - GAP).clamp(MIN_CHART_SIZE[side], MAX_CHART_SIZE[side]);
         let taken = rows as f32 * (size + GAP) + GAP;
         Some(ChartSpace { rows, size: size * input.scale, taken: taken * input.scale })
     }

@@ -3,8 +3,8 @@
 //!
 //! Everything is read off the worlds of a few moments ([`super::samples`]).
 
-use super::chart::{Chart, Flying};
-use super::samples::{ChartSample, ChartSamples, FLYING, before_measures, count, result};
+use super::chart::{Chart, InFlightSpan};
+use super::samples::{ChartSample, ChartSamples, FAMILY_FILLS, chart_count, first_measure_row, next_result};
 use super::space::ChartSpace;
 use crate::model::{self, ProcessId, Set};
 use crate::scene::draw::display_list::{Anchor, Dash, DisplayList, Fill, HitShape, HitTarget, Stroke, Text};
@@ -13,57 +13,67 @@ use crate::scene::draw::text::{Font, FontWeight, fit};
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::input::geometry::DiagramGeometry;
 use crate::scene::input::scene_input::{SceneInput, tint_of};
-use crate::scene::input::time_scale::FEW;
-use crate::scene::symbols::mark::NOT_YET;
+use crate::scene::input::time_scale::MAX_SCANNED_EVENTS;
+use crate::scene::symbols::mark::FUTURE_OPACITY;
 use crate::scene::words::sentence;
 use crate::sim::{Action, flags};
 use crate::trace::NEVER;
 
 /// Greatest number of processes with lines of their own.
-const LINES: u16 = 12;
+const MAX_LINES: u16 = 12;
 /// The pixels of a step of the messages in flight, where they are counted one by one.
-const FINE: f32 = 2.0;
+const COLUMN_PX: f32 = 2.0;
 
 /// Draws the charts for the events that the diagram shows, as a picture that is as long as the diagram.
 pub fn charts(
     input: &SceneInput<'_>,
     geometry: &DiagramGeometry,
-    share: ChartSpace,
+    space: ChartSpace,
     samples: &mut ChartSamples,
 ) -> DisplayList {
     let vertical = geometry.view.vertical;
-    let (width, height) = if vertical { (share.taken, geometry.height) } else { (geometry.width, share.taken) };
+    let (width, height) = if vertical { (space.taken, geometry.height) } else { (geometry.width, space.taken) };
     let mut list = DisplayList::new(width, height);
     if !geometry.has_room() {
         return list;
     }
     let (start, end) = if vertical { (pt(0.5, 0.0), pt(0.5, height)) } else { (pt(0.0, 0.5), pt(width, 0.5)) };
     list.line(start, end, Stroke::new(Tone::Hairline, 1.0));
-    let seen = input.time_scale().visible(geometry);
-    let read = samples.read(input, geometry, seen);
+    let visible_events = input.time_scale().visible_events(geometry);
+    let read = samples.read(input, geometry, visible_events);
     let shared = input.time_scale().axis.is_shared();
-    let mut chart = Chart { input, geometry, share, seen, read: &read, shared, head: 0.0, flying: Vec::new(), most: 1 };
-    let all = ProcessId::all(input.count());
-    chart.head = match (shared, input.viewpoint()) {
-        (true, _) => chart.inside(geometry.along(input.time_scale().own(input.moment))),
-        (false, Some(_)) => geometry.far(),
-        // Where lanes have got to different places, what has happened ends with the one that is furthest on.
-        (false, None) => all.map(|process| chart.now(process)).fold(geometry.near(), f32::max),
+    let mut chart = Chart {
+        input,
+        geometry,
+        space,
+        visible_events,
+        samples: &read,
+        is_axis_shared: shared,
+        playhead: 0.0,
+        in_flight: Vec::new(),
+        max_in_flight: 1,
     };
-    chart.flying = chart.counted(u32::MAX);
-    chart.most = chart.flying.iter().map(|step| step.2.iter().sum()).max().unwrap_or(0).max(1);
-    let (bands, bars) = (chart.bands(), chart.bars());
+    let all = ProcessId::all(input.process_count());
+    chart.playhead = match (shared, input.viewpoint()) {
+        (true, _) => chart.clamp_to_view(geometry.along(input.time_scale().position_of_event(input.moment))),
+        (false, Some(_)) => geometry.far_edge(),
+        // Where lanes have got to different places, what has happened ends with the one that is furthest on.
+        (false, None) => all.map(|process| chart.playhead_on(process)).fold(geometry.near_edge(), f32::max),
+    };
+    chart.in_flight = chart.count_in_flight(u32::MAX);
+    chart.max_in_flight = chart.in_flight.iter().map(|step| step.2.iter().sum()).max().unwrap_or(0).max(1);
+    let (bands, bars) = (chart.leader_bands(), chart.request_bars());
     for past in [true, false] {
-        list.faded(if past { 1.0 } else { NOT_YET }, |list| {
+        list.faded(if past { 1.0 } else { FUTURE_OPACITY }, |list| {
             let draw = |list: &mut DisplayList| {
-                chart.leaders(list, &bands, past);
+                chart.draw_leaders(list, &bands, past);
                 for measure in 0..input.recording.algorithm().charted().len() {
-                    chart.measure(list, measure, past);
+                    chart.draw_measure(list, measure, past);
                 }
-                bars.iter().for_each(|bar| chart.bar(list, bar, past));
+                bars.iter().for_each(|bar| chart.draw_bar(list, bar, past));
             };
-            chart.clipped(list, chart.head, past, |list| {
-                chart.fly(list, past);
+            chart.draw_clipped(list, chart.playhead, past, |list| {
+                chart.draw_in_flight(list, past);
                 if shared {
                     draw(list);
                 }
@@ -73,9 +83,10 @@ pub fn charts(
             }
         });
     }
-    chart.names(&mut list);
+    chart.draw_names(&mut list);
     if shared {
-        let (from, to) = (geometry.place(chart.head, 0.0), geometry.place(chart.head, share.taken));
+        let (from, to) =
+            (geometry.screen_point(chart.playhead, 0.0), geometry.screen_point(chart.playhead, space.taken));
         list.line(from, to, Stroke::new(Tone::Ink0, 1.5));
     }
     list
@@ -98,24 +109,24 @@ struct Bar {
     to: f32,
     row: usize,
     ignored: bool,
-    done: Option<(u32, bool)>,
+    result: Option<(u32, bool)>,
 }
 
 /// Greatest number of rows of requests.
-const BARS: usize = 4;
+const MAX_BAR_ROWS: usize = 4;
 
 impl Chart<'_> {
     /// The messages in flight of those that were sent by an event.
-    fn counted(&self, known: u32) -> Vec<Flying> {
+    fn count_in_flight(&self, last_event: u32) -> Vec<InFlightSpan> {
         let input = self.input;
-        if self.shared || self.seen.1 - self.seen.0 > FEW {
+        if self.is_axis_shared || self.visible_events.1 - self.visible_events.0 > MAX_SCANNED_EVENTS {
             let mut reached = f32::NEG_INFINITY;
             let mut place = |event: u32| {
-                reached = reached.max(self.geometry.along(input.time_scale().own(event as f32)));
+                reached = reached.max(self.geometry.along(input.time_scale().position_of_event(event as f32)));
                 reached
             };
-            let mut counted: Vec<Flying> = Vec::new();
-            for sample in self.read {
+            let mut counted: Vec<InFlightSpan> = Vec::new();
+            for sample in self.samples {
                 let from = place(sample.event);
                 if let Some(last) = counted.last_mut() {
                     last.1 = from;
@@ -123,24 +134,25 @@ impl Chart<'_> {
                 counted.push((from, from, sample.flying));
             }
             if let Some(last) = counted.last_mut() {
-                last.1 = place(self.seen.1.max(1));
+                last.1 = place(self.visible_events.1.max(1));
             }
             return counted;
         }
         // Between the event of one lane and that of another: each message by itself, in columns.
-        let near = self.geometry.near();
-        let columns = ((self.geometry.far() - near) / FINE).max(0.0) as usize;
-        let column = |along: f32| (((along - near) / FINE).round().max(0.0) as usize).min(columns);
+        let near = self.geometry.near_edge();
+        let columns = ((self.geometry.far_edge() - near) / COLUMN_PX).max(0.0) as usize;
+        let column = |along: f32| (((along - near) / COLUMN_PX).round().max(0.0) as usize).min(columns);
         let mut changes = vec![[0i32; 5]; columns + 1];
         let kinds = input.recording.algorithm().kinds();
-        for serial in input.messages_between(self.seen.0, self.seen.1) {
-            let Some(row) = input.recording.message(serial).filter(|row| row.sent <= known && row.ended != row.sent)
+        for serial in input.messages_between(self.visible_events.0, self.visible_events.1) {
+            let Some(row) =
+                input.recording.message(serial).filter(|row| row.sent <= last_event && row.ended != row.sent)
             else {
                 continue;
             };
-            let from = column(self.along(row.sent, row.id.from));
-            let open = row.ended == NEVER || row.ended > known;
-            let to = if open { columns } else { column(self.along(row.ended, row.id.to)) };
+            let from = column(self.event_px(row.sent, row.id.from));
+            let open = row.ended == NEVER || row.ended > last_event;
+            let to = if open { columns } else { column(self.event_px(row.ended, row.id.to)) };
             let family = kinds.get(usize::from(row.kind)).map_or(model::MessageFamily::Control, |kind| kind.family);
             if to > from {
                 changes[from][family as usize] += 1;
@@ -148,9 +160,9 @@ impl Chart<'_> {
             }
         }
         let mut flying = [0i32; 5];
-        let mut counted: Vec<Flying> = Vec::new();
+        let mut counted: Vec<InFlightSpan> = Vec::new();
         for (column, change) in changes.iter().enumerate() {
-            let along = near + column as f32 * FINE;
+            let along = near + column as f32 * COLUMN_PX;
             if let Some(last) = counted.last_mut() {
                 last.1 = along;
             }
@@ -163,41 +175,42 @@ impl Chart<'_> {
     }
 
     /// Stacked steps.
-    fn fly(&self, list: &mut DisplayList, past: bool) {
-        let Some(ground) = self.ground(0) else { return };
-        let told = (past && !self.shared).then(|| self.counted(self.input.event));
-        let flying = told.as_ref().unwrap_or(&self.flying);
-        let most = self.most as f32;
+    fn draw_in_flight(&self, list: &mut DisplayList, past: bool) {
+        let Some(offset) = self.row_offset(0) else { return };
+        let until_now = (past && !self.is_axis_shared).then(|| self.count_in_flight(self.input.event));
+        let flying = until_now.as_ref().unwrap_or(&self.in_flight);
+        let max_value = self.max_in_flight as f32;
         let mut up = vec![0.0; flying.len()];
-        for (family, (_, under, fill)) in FLYING.iter().enumerate() {
+        for (family, (_, under, fill)) in FAMILY_FILLS.iter().enumerate() {
             for fill in under.iter().chain([fill]) {
                 for ((start, end, counts), up) in flying.iter().zip(&up) {
-                    let high = self.share.size * counts[family] as f32 / most;
+                    let high = self.space.size * counts[family] as f32 / max_value;
                     if high > 0.0 && end > start {
-                        list.fill_rect(self.block(ground, (*start, *end), (*up, up + high)), *fill);
+                        list.fill_rect(self.rect(offset, (*start, *end), (*up, up + high)), *fill);
                     }
                 }
             }
             for ((.., counts), up) in flying.iter().zip(&mut up) {
-                *up += self.share.size * counts[family] as f32 / most;
+                *up += self.space.size * counts[family] as f32 / max_value;
             }
         }
-        self.base(list, ground, Tone::Ink1);
+        self.draw_baseline(list, offset, Tone::Ink1);
     }
 
-    fn base(&self, list: &mut DisplayList, ground: f32, tone: Tone) {
-        let (from, to) = (self.point(ground, self.geometry.near(), 0.0), self.point(ground, self.geometry.far(), 0.0));
+    fn draw_baseline(&self, list: &mut DisplayList, offset: f32, tone: Tone) {
+        let (from, to) =
+            (self.point(offset, self.geometry.near_edge(), 0.0), self.point(offset, self.geometry.far_edge(), 0.0));
         list.line(from, to, Stroke::new(tone, 1.0));
     }
 
     /// Leaderships, each with its start and its end. Processes that lead at once have rows of their own.
-    fn bands(&self) -> Vec<Band> {
+    fn leader_bands(&self) -> Vec<Band> {
         let mut bands: Vec<Band> = Vec::new();
         let leaders: Set<ProcessId> =
-            self.read.iter().flat_map(|sample| sample.leaders.iter().map(|(process, _)| *process)).collect();
+            self.samples.iter().flat_map(|sample| sample.leaders.iter().map(|(process, _)| *process)).collect();
         for process in leaders.iter().copied() {
             let mut open: Option<usize> = None;
-            for (from, to, sample) in self.course(process) {
+            for (from, to, sample) in self.sample_spans(process) {
                 let badge = sample.leaders.iter().find(|(leader, _)| *leader == process).map(|(_, badge)| *badge);
                 let Some(badge) = badge else {
                     open = None;
@@ -221,17 +234,17 @@ impl Chart<'_> {
     }
 
     /// A band for each leader, tinted and named by its term.
-    fn leaders(&self, list: &mut DisplayList, bands: &[Band], past: bool) {
-        let Some(ground) = self.ground(1).filter(|_| self.input.recording.algorithm().has_leader()) else { return };
+    fn draw_leaders(&self, list: &mut DisplayList, bands: &[Band], past: bool) {
+        let Some(offset) = self.row_offset(1).filter(|_| self.input.recording.algorithm().has_leader()) else { return };
         let font = Font::MARK.mono().weight(FontWeight::Strong).scaled(self.input.scale);
         let letter = crate::scene::words::short::badge_letter(self.input);
         let rows = bands.iter().map(|band| band.row + 1).max().unwrap_or(1);
-        let share = self.share.size / rows as f32;
+        let row_height = self.space.size / rows as f32;
         for Band { from, to, process, badge, row } in bands {
-            let up = (rows - 1 - row) as f32 * share;
-            let band = self.block(ground, (*from, *to), (up, up + share - 1.0));
+            let up = (rows - 1 - row) as f32 * row_height;
+            let band = self.rect(offset, (*from, *to), (up, up + row_height - 1.0));
             let (family, hatched) = tint_of((*badge).max(1));
-            self.on_lane(list, *process, past, |list| {
+            self.draw_on_lane(list, *process, past, |list| {
                 list.rect(band, 0.0, Some(Fill::Solid(Tone::Tint(family))), Some(Stroke::new(Tone::Ink1, 1.0)));
                 if hatched {
                     list.faded(0.3, |list| list.fill_rect(band, Fill::hatched(family)));
@@ -239,8 +252,8 @@ impl Chart<'_> {
                 let name = process.to_string();
                 let text = if *badge > 0 { format!("{process} · {letter}{badge}") } else { name.clone() };
                 let (left, top) = match self.geometry.view.vertical {
-                    true => (band.x + 3.0, self.inside(*from)),
-                    false => (self.inside(*from) + 4.0, band.y),
+                    true => (band.x + 3.0, self.clamp_to_view(*from)),
+                    false => (self.clamp_to_view(*from) + 4.0, band.y),
                 };
                 let (wide, high) = (band.right().min(self.geometry.width) - left - 4.0, band.bottom() - top);
                 let fits = |text: &String| self.input.measure.width(text, font) < wide && high > font.size;
@@ -254,15 +267,15 @@ impl Chart<'_> {
                 }
             });
         }
-        if self.shared || past {
-            self.nobody(list, ground, bands);
+        if self.is_axis_shared || past {
+            self.draw_leaderless(list, offset, bands);
         }
     }
 
     /// Dots where nobody leads.
-    fn nobody(&self, list: &mut DisplayList, ground: f32, bands: &[Band]) {
-        let mut from = self.geometry.near();
-        let far = self.geometry.far();
+    fn draw_leaderless(&self, list: &mut DisplayList, offset: f32, bands: &[Band]) {
+        let mut from = self.geometry.near_edge();
+        let far = self.geometry.far_edge();
         while from < far {
             // As far as one of the bands that cover this place goes, or to the next that begins.
             let covering = bands.iter().filter(|band| band.from <= from && band.to > from).map(|band| band.to);
@@ -271,31 +284,31 @@ impl Chart<'_> {
                 continue;
             }
             let next = bands.iter().map(|band| band.from).filter(|next| *next > from).fold(far, f32::min);
-            let middle = self.share.size / 2.0;
-            let (a, b) = (self.point(ground, from, middle), self.point(ground, next, middle));
+            let middle = self.space.size / 2.0;
+            let (a, b) = (self.point(offset, from, middle), self.point(offset, next, middle));
             list.line(a, b, Stroke::new(Tone::Ink2, 1.0).dash(Dash::Dots));
             from = next;
         }
     }
 
     /// Height of a value. Lines of one height lie beside each other.
-    fn height(&self, value: u32, most: u32, process: ProcessId) -> f32 {
-        (self.share.size - 8.0) * value as f32 / most as f32 + f32::from(process.0.min(LINES))
+    fn height(&self, value: u32, max_value: u32, process: ProcessId) -> f32 {
+        (self.space.size - 8.0) * value as f32 / max_value as f32 + f32::from(process.0.min(MAX_LINES))
     }
 
     /// A stepped line for each process, broken while it is down.
-    fn measure(&self, list: &mut DisplayList, measure: usize, past: bool) {
-        let Some(ground) = self.ground(before_measures(self.input) + measure) else { return };
-        let most = self.greatest(measure);
-        for process in self.lines() {
-            self.on_lane(list, process, past, |list| {
+    fn draw_measure(&self, list: &mut DisplayList, measure: usize, past: bool) {
+        let Some(offset) = self.row_offset(first_measure_row(self.input) + measure) else { return };
+        let max_value = self.max_value(measure);
+        for process in self.charted_processes() {
+            self.draw_on_lane(list, process, past, |list| {
                 let stroke = stroke(process);
                 let mut line: Vec<Point> = Vec::new();
-                for (start, end, sample) in self.course(process) {
+                for (start, end, sample) in self.sample_spans(process) {
                     match &sample.measures[process.index()] {
                         Some(values) => {
-                            let up = self.height(values[measure], most, process);
-                            line.extend([self.point(ground, start, up), self.point(ground, end, up)]);
+                            let up = self.height(values[measure], max_value, process);
+                            line.extend([self.point(offset, start, up), self.point(offset, end, up)]);
                         }
                         None if line.is_empty() => {}
                         None => list.polyline(std::mem::take(&mut line), stroke),
@@ -306,71 +319,71 @@ impl Chart<'_> {
                 }
             });
         }
-        if past || self.shared {
-            self.base(list, ground, Tone::Hairline);
+        if past || self.is_axis_shared {
+            self.draw_baseline(list, offset, Tone::Hairline);
         }
     }
 
-    fn lines(&self) -> impl Iterator<Item = ProcessId> + use<> {
-        ProcessId::all(self.input.count().min(LINES))
+    fn charted_processes(&self) -> impl Iterator<Item = ProcessId> + use<> {
+        ProcessId::all(self.input.process_count().min(MAX_LINES))
     }
 
-    fn greatest(&self, measure: usize) -> u32 {
-        let most = |sample: &ChartSample| sample.measures.iter().flatten().map(|values| values[measure]).max();
-        self.read.iter().filter_map(most).max().unwrap_or(0).max(1)
+    fn max_value(&self, measure: usize) -> u32 {
+        let max_value = |sample: &ChartSample| sample.measures.iter().flatten().map(|values| values[measure]).max();
+        self.samples.iter().filter_map(max_value).max().unwrap_or(0).max(1)
     }
 
     /// From handing in a request to the next result that its process tells of.
-    fn bars(&self) -> Vec<Bar> {
+    fn request_bars(&self) -> Vec<Bar> {
         let mut bars = Vec::new();
         if self.input.recording.algorithm().ends_request().is_empty() {
             return bars;
         }
-        let (near, far) = (self.geometry.near(), self.geometry.far());
-        let mut free = [f32::NEG_INFINITY; BARS];
+        let (near, far) = (self.geometry.near_edge(), self.geometry.far_edge());
+        let mut free = [f32::NEG_INFINITY; MAX_BAR_ROWS];
         // Those that began before the picture may still be open.
-        let acts = self.input.recording.acts(self.seen.0.saturating_sub(2_000), self.seen.1);
+        let acts = self.input.recording.acts(self.visible_events.0.saturating_sub(2_000), self.visible_events.1);
         for (event, action) in acts.iter().rev().take(400).rev() {
             let row = self.input.recording.row(*event);
             let (&Action::Request { process, .. }, Some(row)) = (action, row) else { continue };
             let ignored = row.has(flags::IGNORED);
-            let done = (!ignored).then(|| result(self.input, process, *event)).flatten();
-            let from = self.along(*event, process);
+            let done = (!ignored).then(|| next_result(self.input, process, *event)).flatten();
+            let from = self.event_px(*event, process);
             let to = match done {
                 _ if ignored => from + 6.0 * self.input.scale,
-                Some((event, _)) => self.along(event, process),
-                None => self.end(process),
+                Some((event, _)) => self.event_px(event, process),
+                None => self.line_end(process),
             };
             if to.max(from) < near || from > far {
                 continue;
             }
             let Some(row) = free.iter().position(|free| *free <= from) else { continue };
             free[row] = to + 2.0;
-            bars.push(Bar { event: *event, process, from, to, row, ignored, done });
+            bars.push(Bar { event: *event, process, from, to, row, ignored, result: done });
         }
         bars
     }
 
     /// Ragged while there is no result.
-    fn bar(&self, list: &mut DisplayList, bar: &Bar, past: bool) {
-        let Some(ground) = self.ground(count(self.input) - 1) else { return };
-        let known = if past { self.input.event } else { u32::MAX };
-        if bar.event > known {
+    fn draw_bar(&self, list: &mut DisplayList, bar: &Bar, past: bool) {
+        let Some(offset) = self.row_offset(chart_count(self.input) - 1) else { return };
+        let last_event = if past { self.input.event } else { u32::MAX };
+        if bar.event > last_event {
             return;
         }
-        let done = bar.done.filter(|(event, _)| *event <= known);
+        let done = bar.result.filter(|(event, _)| *event <= last_event);
         let to = if done.is_none() && !bar.ignored && past {
-            self.end(bar.process).min(self.now(bar.process))
+            self.line_end(bar.process).min(self.playhead_on(bar.process))
         } else {
             bar.to
         };
-        let high = self.share.size / BARS as f32;
-        let low = (BARS - 1 - bar.row) as f32 * high;
+        let high = self.space.size / MAX_BAR_ROWS as f32;
+        let low = (MAX_BAR_ROWS - 1 - bar.row) as f32 * high;
         let high = low + high - 1.0;
         let (from, to) = (bar.from, to.max(bar.from + 2.0));
-        let area = self.block(ground, (from, to), (low, high));
-        let at = |along: f32, up: f32| self.point(ground, along, up);
-        self.on_lane(list, bar.process, past, |list| match done {
+        let area = self.rect(offset, (from, to), (low, high));
+        let at = |along: f32, up: f32| self.point(offset, along, up);
+        self.draw_on_lane(list, bar.process, past, |list| match done {
             Some((_, good)) => {
                 let family = if good { Hue::Green } else { Hue::Red };
                 list.fill_rect(area, Fill::Solid(Tone::Tint(family)));
@@ -398,55 +411,60 @@ impl Chart<'_> {
                 Some((event, false)) => format!("It fails at step {event}."),
                 None => "No result yet.".to_owned(),
             };
-            let says = format!("{} {outcome}", sentence::event(self.input.recording, bar.event));
-            list.hit(HitShape::Rect(area), HitTarget::Event(bar.event), says);
+            let description = format!("{} {outcome}", sentence::event(self.input.recording, bar.event));
+            list.hit(HitShape::Rect(area), HitTarget::Event(bar.event), description);
         }
     }
 
     /// Writes the name and the greatest number of each chart at its left or over it, and the names of processes at the
     /// ends of lines.
-    fn names(&self, list: &mut DisplayList) {
+    fn draw_names(&self, list: &mut DisplayList) {
         let algorithm = self.input.recording.algorithm();
-        self.name(list, 0, "in flight", &format!("0–{}", self.most));
+        self.draw_name(list, 0, "in flight", &format!("0–{}", self.max_in_flight));
         if algorithm.has_leader() {
-            self.name(list, 1, "leader", "");
+            self.draw_name(list, 1, "leader", "");
         }
         for (measure, word) in algorithm.charted().iter().enumerate() {
-            self.name(list, before_measures(self.input) + measure, word, &format!("0–{}", self.greatest(measure)));
-            self.line_ends(list, measure);
+            self.draw_name(
+                list,
+                first_measure_row(self.input) + measure,
+                word,
+                &format!("0–{}", self.max_value(measure)),
+            );
+            self.label_line_ends(list, measure);
         }
         if !algorithm.ends_request().is_empty() {
-            self.name(list, count(self.input) - 1, "requests", "");
+            self.draw_name(list, chart_count(self.input) - 1, "requests", "");
         }
     }
 
-    fn name(&self, list: &mut DisplayList, row: usize, word: &str, range: &str) {
-        let Some(ground) = self.ground(row) else { return };
+    fn draw_name(&self, list: &mut DisplayList, row: usize, word: &str, range: &str) {
+        let Some(offset) = self.row_offset(row) else { return };
         let s = self.input.scale;
         let font = Font::MARK.scaled(s);
         for (line, (word, tone)) in [(word, Tone::Ink0), (range, Tone::Ink1)].into_iter().enumerate() {
             let at = match self.geometry.view.vertical {
-                true => pt(ground, (11.0 + 12.0 * line as f32) * s),
-                false => pt(6.0 * s, ground + (12.0 + (self.share.size / s - 24.0).clamp(8.0, 14.0) * line as f32) * s),
+                true => pt(offset, (11.0 + 12.0 * line as f32) * s),
+                false => pt(6.0 * s, offset + (12.0 + (self.space.size / s - 24.0).clamp(8.0, 14.0) * line as f32) * s),
             };
-            let room = if self.geometry.view.vertical { self.share.size + 6.0 * s } else { self.geometry.near() };
+            let room = if self.geometry.view.vertical { self.space.size + 6.0 * s } else { self.geometry.near_edge() };
             let word = fit(self.input.measure, word, font, room).into_owned();
             list.text(Text::new(word, at, font, tone));
         }
     }
 
-    fn line_ends(&self, list: &mut DisplayList, measure: usize) {
-        let Some(ground) = self.ground(before_measures(self.input) + measure) else { return };
+    fn label_line_ends(&self, list: &mut DisplayList, measure: usize) {
+        let Some(offset) = self.row_offset(first_measure_row(self.input) + measure) else { return };
         let s = self.input.scale;
         let font = Font::MARK.mono().weight(FontWeight::Strong).scaled(s);
-        let most = self.greatest(measure);
+        let max_value = self.max_value(measure);
         // Processes whose lines end at one height and place share a label.
         let mut ends: Vec<(f32, u32, String)> = Vec::new();
-        for process in self.lines() {
-            let course = self.course(process);
-            let Some((_, end, sample)) = course.last() else { continue };
+        for process in self.charted_processes() {
+            let spans = self.sample_spans(process);
+            let Some((_, end, sample)) = spans.last() else { continue };
             let Some(values) = &sample.measures[process.index()] else { continue };
-            let (end, value) = (end.min(self.geometry.far()), values[measure]);
+            let (end, value) = (end.min(self.geometry.far_edge()), values[measure]);
             match ends.iter_mut().find(|(at, other, _)| *other == value && (at - end).abs() < 30.0 * s) {
                 Some((at, _, names)) => {
                     *at = at.max(end);
@@ -457,15 +475,15 @@ impl Chart<'_> {
         }
         for (line, (end, value, names)) in ends.iter().enumerate() {
             let text = format!("{names} {value}");
-            let at = self.point(ground, end + 3.0, (self.share.size - 8.0) * *value as f32 / most as f32);
+            let at = self.point(offset, end + 3.0, (self.space.size - 8.0) * *value as f32 / max_value as f32);
             let text = |at| Text::new(text.clone(), at, font, Tone::Ink0).halo(Tone::Canvas);
             if self.geometry.view.vertical {
                 // One under the other, however far apart the lines end.
                 let line = (line as f32 + 0.8) * font.size;
-                list.text(text(pt(ground, (end + line).min(self.geometry.far() - line + font.size))));
+                list.text(text(pt(offset, (end + line).min(self.geometry.far_edge() - line + font.size))));
             } else {
-                let at = pt(at.x.min(self.geometry.far() - 2.0), at.y + font.baseline_offset() - 3.0);
-                let anchor = if at.x > self.geometry.far() - 60.0 * s { Anchor::End } else { Anchor::Start };
+                let at = pt(at.x.min(self.geometry.far_edge() - 2.0), at.y + font.baseline_offset() - 3.0);
+                let anchor = if at.x > self.geometry.far_edge() - 60.0 * s { Anchor::End } else { Anchor::Start };
                 list.text(text(at).anchor(anchor));
             }
         }
@@ -474,14 +492,14 @@ impl Chart<'_> {
 
 /// Lines are told apart by their dashes, by their widths and by where they end; the hue only helps.
 fn stroke(process: ProcessId) -> Stroke {
-    const LINES: [(Hue, Dash); 5] = [
+    const STYLES: [(Hue, Dash); 5] = [
         (Hue::Blue, Dash::None),
         (Hue::Amber, Dash::Of(9.0, 2.0)),
         (Hue::Green, Dash::Of(5.0, 2.0)),
         (Hue::Magenta, Dash::Of(2.5, 1.5)),
         (Hue::Slate, Dash::Of(14.0, 4.0)),
     ];
-    let (family, dash) = LINES[process.index() % LINES.len()];
-    let width = 1.5 + 0.75 * (process.index() / LINES.len()) as f32;
+    let (family, dash) = STYLES[process.index() % STYLES.len()];
+    let width = 1.5 + 0.75 * (process.index() / STYLES.len()) as f32;
     Stroke::new(Tone::Hue(family), width).dash(dash)
 }

@@ -12,7 +12,7 @@ use crate::scene::draw::theme::Tone;
 use crate::scene::input::geometry::DiagramGeometry;
 use crate::scene::input::scene_input::{AbandonedFuture, SceneInput};
 use crate::scene::input::time_scale::TimeScale;
-use crate::scene::symbols::mark::NOT_YET;
+use crate::scene::symbols::mark::FUTURE_OPACITY;
 use crate::sim::DeliveryStatus;
 use crate::trace::NEVER;
 
@@ -20,46 +20,46 @@ use crate::trace::NEVER;
 const OPACITY: f32 = 0.42;
 
 /// Draws the abandoned future, if there is one, under the shown run.
-pub fn ghost(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>) {
+pub fn draw_abandoned(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>) {
     let Some(abandoned) = &input.ghost else { return };
     list.faded(OPACITY, |list| {
-        beside(list, geometry, abandoned, &input.time_scale().over(abandoned.recording), f32::INFINITY)
+        draw_other_run(list, geometry, abandoned, &input.time_scale().over(abandoned.recording), f32::INFINITY)
     });
-    word(list, geometry, input, abandoned);
+    draw_fork_label(list, geometry, input, abandoned);
 }
 
 /// Offset from its lane at which an event of another run is drawn.
-pub(super) fn aside(geometry: &DiagramGeometry) -> Point {
-    geometry.place(0.0, (0.2 * geometry.pitch).min(9.0 * geometry.scale))
+pub(super) fn other_run_offset(geometry: &DiagramGeometry) -> Point {
+    geometry.screen_point(0.0, (0.2 * geometry.pitch).min(9.0 * geometry.scale))
 }
 
 /// Draws the events that only the other run has, at its places of the axis. Events after this moment are paler.
-pub(super) fn beside(
+pub(super) fn draw_other_run(
     list: &mut DisplayList,
     geometry: &DiagramGeometry,
     abandoned: &AbandonedFuture<'_>,
     time_scale: &TimeScale<'_>,
     moment: f32,
 ) {
-    let (from, to) = time_scale.visible(geometry);
+    let (from, to) = time_scale.visible_events(geometry);
     let events = &abandoned.events;
     let visible = &events[events.partition_point(|event| *event < from)..events.partition_point(|event| *event <= to)];
     let glyph_scale = geometry.glyph_scale();
-    let aside = aside(geometry);
+    let aside = other_run_offset(geometry);
     let at = |event: u32, process: ProcessId| {
-        let place = time_scale.place(event as f32, process);
+        let place = time_scale.position_on_lane(event as f32, process);
         geometry.point(place, process.0) + aside
     };
     let is_own = |event: u32| events.binary_search(&event).is_ok();
-    let strength = |event: u32| if event as f32 > moment { NOT_YET } else { 1.0 };
-    lanes(list, geometry, abandoned, &at);
+    let opacity = |event: u32| if event as f32 > moment { FUTURE_OPACITY } else { 1.0 };
+    draw_lanes(list, geometry, abandoned, &at);
     if !geometry.is_crowded() {
         for message in abandoned.recording.sent_between(from.max(abandoned.base + 1), to) {
             let Some(row) = abandoned.recording.message(message) else { continue };
             let arrives = matches!(row.fate, DeliveryStatus::Delivered | DeliveryStatus::Ignored) && row.ended != NEVER;
             if arrives && (is_own(row.sent) || is_own(row.ended)) {
                 let (start, end) = (at(row.sent, row.id.from), at(row.ended, row.id.to));
-                list.faded(strength(row.ended), |list| way(list, start, end, glyph_scale));
+                list.faded(opacity(row.ended), |list| draw_message(list, start, end, glyph_scale));
             }
         }
     }
@@ -67,7 +67,7 @@ pub(super) fn beside(
         let Some(row) = abandoned.recording.row(event) else { continue };
         let Some(process) = row.at_process().filter(|process| process.0 < geometry.lanes()) else { continue };
         let at = at(event, process);
-        list.faded(strength(event), |list| match geometry.is_crowded() {
+        list.faded(opacity(event), |list| match geometry.is_crowded() {
             true => list.circle(at, 1.6, None, Some(Stroke::new(Tone::Ink1, 0.75))),
             false => list.glyph(glyph_of(row, at, Tone::Ink1).size(13.0 * glyph_scale).hollow(true)),
         });
@@ -76,7 +76,7 @@ pub(super) fn beside(
 }
 
 /// A dotted line a little below each lane on which something would have happened.
-fn lanes(
+fn draw_lanes(
     list: &mut DisplayList,
     geometry: &DiagramGeometry,
     abandoned: &AbandonedFuture<'_>,
@@ -92,7 +92,7 @@ fn lanes(
 }
 
 /// A message that would have arrived.
-fn way(list: &mut DisplayList, from: Point, to: Point, glyph_scale: f32) {
+fn draw_message(list: &mut DisplayList, from: Point, to: Point, glyph_scale: f32) {
     let along = (to - from).unit();
     let tip = to - along * (6.0 * glyph_scale);
     list.line(from, tip, Stroke::new(Tone::Ink1, 1.25).dash(Dash::Dots));
@@ -101,24 +101,29 @@ fn way(list: &mut DisplayList, from: Point, to: Point, glyph_scale: f32) {
 }
 
 /// Marks the start of the abandoned future.
-fn word(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>, abandoned: &AbandonedFuture<'_>) {
-    let along = geometry.along(input.time_scale().own(abandoned.base as f32 + 0.5));
-    if along < geometry.near() || along > geometry.far() || geometry.is_crowded() {
+fn draw_fork_label(
+    list: &mut DisplayList,
+    geometry: &DiagramGeometry,
+    input: &SceneInput<'_>,
+    abandoned: &AbandonedFuture<'_>,
+) {
+    let along = geometry.along(input.time_scale().position_of_event(abandoned.base as f32 + 0.5));
+    if along < geometry.near_edge() || along > geometry.far_edge() || geometry.is_crowded() {
         return;
     }
     let (start, end) = geometry.extent();
     list.line(
-        geometry.place(along, start),
-        geometry.place(along, end),
+        geometry.screen_point(along, start),
+        geometry.screen_point(along, end),
         Stroke::new(Tone::Ink1, 1.0).dash(Dash::Of(1.0, 5.0)),
     );
     let font = Font::MARK.weight(FontWeight::Strong).scaled(geometry.scale);
     let text = fit(input.measure, &format!("was: {}", abandoned.name), font, 190.0 * geometry.scale).into_owned();
     // Beside the playhead, not under it.
-    let beside = geometry.along(input.time_scale().own(input.moment)).max(along) + 8.0 * geometry.scale;
-    let at = geometry.place(beside, end + 4.0 * geometry.scale);
+    let beside = geometry.along(input.time_scale().position_of_event(input.moment)).max(along) + 8.0 * geometry.scale;
+    let at = geometry.screen_point(beside, end + 4.0 * geometry.scale);
     let width = input.measure.width(&text, font);
-    let ground = Rect::new(at.x - 3.0, at.y - font.size, width + 6.0, font.size + 5.0);
-    list.rect(ground, 3.0, Some(Fill::Solid(Tone::Canvas)), Some(Stroke::new(Tone::Ink2, 1.0).dash(Dash::Dots)));
+    let background = Rect::new(at.x - 3.0, at.y - font.size, width + 6.0, font.size + 5.0);
+    list.rect(background, 3.0, Some(Fill::Solid(Tone::Canvas)), Some(Stroke::new(Tone::Ink2, 1.0).dash(Dash::Dots)));
     list.text(Text::new(text, at, font, Tone::Ink1));
 }

@@ -2,7 +2,7 @@
 
 use crate::model::{Map, ProcessId};
 use crate::scene::draw::path::Point;
-use crate::scene::input::delivery::{FAULTS, delayed, fault, is_held_back};
+use crate::scene::input::delivery::{MAX_FAULT_LOOKBACK, delayed, is_held_back, last_fault_event};
 use crate::scene::input::geometry::DiagramGeometry;
 use crate::scene::input::scene_input::SceneInput;
 use crate::scene::input::time_scale::TimeScale;
@@ -11,7 +11,7 @@ use crate::sim::{DeliveryStatus, EventKind, PendingEvent, flags};
 use crate::trace::{MessageRow, NEVER};
 
 /// Greatest number of visible messages among which overtaking is marked.
-const MANY: usize = 400;
+const MAX_MESSAGES_FOR_OVERTAKING: usize = 400;
 
 /// The fate of a message that is drawn from one point to another. Where it crosses an earlier one of its link that it
 /// overtook, `crossing` says.
@@ -26,14 +26,16 @@ pub fn fate(
         // What is known of the future, and no arrow that arrives where nothing does.
         return match row.fate {
             DeliveryStatus::Lost | DeliveryStatus::Dropped | DeliveryStatus::Omitted => ArrowState::Lost,
-            DeliveryStatus::Cut => ArrowState::Cut { seam: seam_at(input, row), along: geometry.time() },
+            DeliveryStatus::Cut => {
+                ArrowState::Cut { seam: seam_progress(input, row), along: geometry.time_direction() }
+            }
             _ => ArrowState::Delivered,
         };
     }
     if !ended {
         let message = input.world.has_obstacles().then(|| input.world.message(row.id)).flatten();
         return match message {
-            Some(message) if message.held => ArrowState::Held { steps: held_for(input, serial) },
+            Some(message) if message.held => ArrowState::Held { steps: steps_held(input, serial) },
             Some(message) if message.waits => ArrowState::Buffered { delivered: false },
             _ => ArrowState::InFlight,
         };
@@ -43,14 +45,14 @@ pub fn fate(
         DeliveryStatus::Corrupted => ArrowState::Forged,
         DeliveryStatus::Lost | DeliveryStatus::Dropped | DeliveryStatus::Omitted => ArrowState::Lost,
         DeliveryStatus::ReceiverDown => ArrowState::ReceiverDown,
-        DeliveryStatus::Cut => ArrowState::Cut { seam: seam_at(input, row), along: geometry.time() },
+        DeliveryStatus::Cut => ArrowState::Cut { seam: seam_progress(input, row), along: geometry.time_direction() },
         _ if row.forged => ArrowState::Forged,
         DeliveryStatus::Ignored => ArrowState::Ignored,
         _ if arrival().is_some_and(|row| row.has(flags::BUFFERED)) => {
             ArrowState::Buffered { delivered: geometry.is_crowded() || !is_held_back(input, row) }
         }
         _ if row.waited => ArrowState::Buffered { delivered: true },
-        _ => match (crossing, original(geometry, input, serial, row)) {
+        _ => match (crossing, original_arrival(geometry, input, serial, row)) {
             (Some(crossing), _) => ArrowState::Overtook { crossing },
             (None, Some(original)) => ArrowState::Delayed { original },
             (None, None) => ArrowState::Delivered,
@@ -58,43 +60,49 @@ pub fn fate(
     }
 }
 
-fn held_for(input: &SceneInput<'_>, serial: u32) -> u32 {
-    fault(input, serial, EventKind::Hold).map_or(0, |since| input.event - since)
+fn steps_held(input: &SceneInput<'_>, serial: u32) -> u32 {
+    last_fault_event(input, serial, EventKind::Hold).map_or(0, |since| input.event - since)
 }
 
 /// Original arrival of a message that was delayed by hand.
-pub fn original(geometry: &DiagramGeometry, input: &SceneInput<'_>, serial: u32, row: &MessageRow) -> Option<Point> {
+pub fn original_arrival(
+    geometry: &DiagramGeometry,
+    input: &SceneInput<'_>,
+    serial: u32,
+    row: &MessageRow,
+) -> Option<Point> {
     let delayed = delayed(input, serial, row)?;
     let before = input.recording.world_at(delayed.checked_sub(1)?);
-    let is_it = |waiting: &PendingEvent| matches!(waiting, PendingEvent::Message(message) if message.serial == serial);
-    let due = before.pending().iter().find(|pending| is_it(&pending.what))?.due;
+    let is_this_message =
+        |waiting: &PendingEvent| matches!(waiting, PendingEvent::Message(message) if message.serial == serial);
+    let due = before.pending().iter().find(|pending| is_this_message(&pending.what))?.due;
     let event = input.recording.last_event_before(due).max(delayed) as f32 + 0.5;
-    Some(geometry.point(input.time_scale().place(event.min(row.ended as f32 - 0.5), row.id.to), row.id.to.0))
+    Some(geometry.point(input.time_scale().position_on_lane(event.min(row.ended as f32 - 0.5), row.id.to), row.id.to.0))
 }
 
 /// Part of the way before the first seam that the message meets.
-pub(in crate::scene) fn seam_at(input: &SceneInput<'_>, row: &MessageRow) -> f32 {
+pub(in crate::scene) fn seam_progress(input: &SceneInput<'_>, row: &MessageRow) -> f32 {
     let world = input.recording.world_at(row.ended.min(input.recording.last()));
     let mut lanes = input.lanes();
-    let place = |lanes: &[_], process| lanes.iter().position(|lane| *lane == process).unwrap_or(0);
-    if place(&lanes, row.id.from) > place(&lanes, row.id.to) {
+    let index_of = |lanes: &[_], process| lanes.iter().position(|lane| *lane == process).unwrap_or(0);
+    if index_of(&lanes, row.id.from) > index_of(&lanes, row.id.to) {
         lanes.reverse();
     }
-    let way = &lanes[place(&lanes, row.id.from)..=place(&lanes, row.id.to)];
+    let crossed_lanes = &lanes[index_of(&lanes, row.id.from)..=index_of(&lanes, row.id.to)];
     let cut = |pair: &[_]| world.is_cut(pair[0], pair[1]) || world.is_cut(pair[1], pair[0]);
-    let crossed = way.windows(2).position(cut);
-    crossed.map_or(0.5, |crossed| (crossed as f32 + 0.5) / (way.len() - 1) as f32)
+    let crossed = crossed_lanes.windows(2).position(cut);
+    crossed.map_or(0.5, |crossed| (crossed as f32 + 0.5) / (crossed_lanes.len() - 1) as f32)
 }
 
 /// Part of the way between two points that the bar of a message keeps before the middle of a seam.
 pub fn before_seam(geometry: &DiagramGeometry, from: Point, to: Point) -> f32 {
-    let (way, time) = (to - from, geometry.time());
-    6.0 * geometry.scale / (way.x * time.y - way.y * time.x).abs().max(1.0)
+    let (path, time) = (to - from, geometry.time_direction());
+    6.0 * geometry.scale / (path.x * time.y - path.y * time.x).abs().max(1.0)
 }
 
 /// Target of a message that a seam stops, so that it meets the seam no earlier than the seam is there. Else a message
 /// that was on its way when the link was cut would seem to be stopped by nothing.
-pub fn aimed(
+pub fn target_at_seam(
     geometry: &DiagramGeometry,
     input: &SceneInput<'_>,
     row: &MessageRow,
@@ -104,27 +112,28 @@ pub fn aimed(
     let events = input.recording.interesting();
     let until = events.partition_point(|event| *event <= row.ended);
     let is_cut = |event: &u32| input.recording.row(*event).is_some_and(|row| row.kind == EventKind::Cut);
-    let cut = events[..until].iter().rev().take(FAULTS).copied().find(is_cut);
+    let cut = events[..until].iter().rev().take(MAX_FAULT_LOOKBACK).copied().find(is_cut);
     let Some(cut) = cut.filter(|cut| *cut > row.sent) else { return to };
-    let part = (seam - before_seam(geometry, from, to)).max(0.04);
-    let (stops, begins) = (from.lerp(to, part), geometry.along(input.time_scale().place(cut as f32 + 0.4, row.id.to)));
+    let progress = (seam - before_seam(geometry, from, to)).max(0.04);
+    let (stops, begins) =
+        (from.lerp(to, progress), geometry.along(input.time_scale().position_on_lane(cut as f32 + 0.4, row.id.to)));
     if geometry.along_of(stops) >= begins {
         return to;
     }
-    let stops = geometry.place(begins, if geometry.view.vertical { stops.x } else { stops.y });
-    from + (stops - from) * (1.0 / part)
+    let stops = geometry.screen_point(begins, if geometry.view.vertical { stops.x } else { stops.y });
+    from + (stops - from) * (1.0 / progress)
 }
 
 /// Message of a link: its number there, its serial, and both ends of its line.
-type OnLink = (u32, u32, u32, Point, Point);
+type LinkMessage = (u32, u32, u32, Point, Point);
 
 /// Messages that overtook an earlier one of their link, and where the two lines cross.
 pub fn overtakers(geometry: &DiagramGeometry, input: &SceneInput<'_>, serials: &[u32]) -> Vec<(u32, Point)> {
     let mut found = Vec::new();
-    if geometry.is_crowded() || serials.len() > MANY {
+    if geometry.is_crowded() || serials.len() > MAX_MESSAGES_FOR_OVERTAKING {
         return found;
     }
-    let mut links: Map<(ProcessId, ProcessId), Vec<OnLink>> = Map::new();
+    let mut links: Map<(ProcessId, ProcessId), Vec<LinkMessage>> = Map::new();
     for &serial in serials {
         let Some(row) = input.recording.message(serial) else { continue };
         let arrived = matches!(row.fate, DeliveryStatus::Delivered | DeliveryStatus::Ignored)
@@ -133,7 +142,7 @@ pub fn overtakers(geometry: &DiagramGeometry, input: &SceneInput<'_>, serials: &
         if !arrived || !input.has_ended(row) {
             continue;
         }
-        let (from, to) = ends(geometry, input.time_scale(), row);
+        let (from, to) = line_ends(geometry, input.time_scale(), row);
         let link = links.get_or_insert_with((row.id.from, row.id.to), Vec::new);
         if let Some(crossing) = link.iter().find_map(|&(nth, _, ended, a, b)| {
             // The earlier one was sent before, and arrived later.
@@ -146,8 +155,9 @@ pub fn overtakers(geometry: &DiagramGeometry, input: &SceneInput<'_>, serials: &
     found
 }
 
-fn ends(geometry: &DiagramGeometry, time_scale: &TimeScale<'_>, row: &MessageRow) -> (Point, Point) {
-    let end = |event: u32, process: ProcessId| geometry.point(time_scale.place(event as f32, process), process.0);
+fn line_ends(geometry: &DiagramGeometry, time_scale: &TimeScale<'_>, row: &MessageRow) -> (Point, Point) {
+    let end =
+        |event: u32, process: ProcessId| geometry.point(time_scale.position_on_lane(event as f32, process), process.0);
     (end(row.sent, row.id.from), end(row.ended, row.id.to))
 }
 

@@ -19,7 +19,7 @@ pub struct EdgeCaption {
 }
 
 /// Writes them one over the other, the first one lowest.
-pub fn write(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>, captions: &[EdgeCaption]) {
+pub fn draw(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>, captions: &[EdgeCaption]) {
     let s = geometry.scale;
     let (sign_font, font) = (Font::new(22.0).mono().weight(FontWeight::Strong).scaled(s), Font::BODY.scaled(s));
     let plot = geometry.plot();
@@ -27,10 +27,10 @@ pub fn write(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneIn
     // Under the axes whose places are no times stands a footnote.
     let mut bottom = geometry.height - if input.time_scale().axis.is_shared() { 4.0 } else { 20.0 } * s;
     for caption in captions {
-        let room = right - left - 24.0 * s;
+        let available_width = right - left - 24.0 * s;
         let sign = input.measure.width(&caption.sign, sign_font);
         let gap = if caption.sign.is_empty() || caption.text.is_empty() { 0.0 } else { 10.0 * s };
-        let text = fit(input.measure, &caption.text, font, room - sign - gap);
+        let text = fit(input.measure, &caption.text, font, available_width - sign - gap);
         let width = sign + gap + input.measure.width(&text, font) + 20.0 * s;
         let height = if caption.sign.is_empty() { 22.0 } else { 30.0 } * s;
         let middle = if geometry.view.vertical { (left + right) / 2.0 } else { caption.along };

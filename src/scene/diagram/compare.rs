@@ -10,15 +10,15 @@ use crate::scene::draw::text::{Font, FontWeight, fit};
 use crate::scene::draw::theme::Tone;
 use crate::scene::input::geometry::{DiagramGeometry, Viewport};
 use crate::scene::input::scene_input::{AbandonedFuture, SceneInput};
-use crate::scene::symbols::badge::diamond;
+use crate::scene::symbols::badge::draw_diamond;
 use crate::trace::{ComparedSide, EventMatch, RunComparison};
 
 /// The width of the strip that stands for everything before the divergence, and the heights of the lines of words.
 pub const FOLD: f32 = 64.0;
-const TITLE: f32 = 26.0;
-const STAMP: f32 = 24.0;
+const TITLE_HEIGHT: f32 = 26.0;
+const VERDICT_HEIGHT: f32 = 24.0;
 /// Least width of a step at which marks carry the number of their run, px.
-const LEGIBLE: f32 = 9.0;
+const MIN_STEP_PX_FOR_NUMBER: f32 = 9.0;
 
 /// Two moments of two runs, to be drawn.
 pub struct ComparedMoments<'a> {
@@ -42,19 +42,21 @@ pub fn compare(
     height: f32,
 ) -> (DisplayList, DiagramGeometry) {
     let scale = moments.looks[0].scale;
-    let (title, stamp) = (TITLE * scale, if moments.twin.is_some() { STAMP * scale } else { 0.0 });
-    let half = ((height - 2.0 * title - stamp) / 2.0).max(60.0);
-    let tops = [title, title + half + stamp + title];
+    let (title, verdict_height) =
+        (TITLE_HEIGHT * scale, if moments.twin.is_some() { VERDICT_HEIGHT * scale } else { 0.0 });
+    let half = ((height - 2.0 * title - verdict_height) / 2.0).max(60.0);
+    let tops = [title, title + half + verdict_height + title];
     let geometry = DiagramGeometry::of(&moments.looks[0], view, width, half);
     let mut list = DisplayList::new(width, height);
-    if geometry.far() < geometry.near() + FOLD {
+    if geometry.far_edge() < geometry.near_edge() + FOLD {
         // There is room for no diagram.
         for (side, top) in tops.into_iter().enumerate() {
-            title_line(&mut list, moments, side, Rect::new(0.0, top - title, width, title));
+            draw_title(&mut list, moments, side, Rect::new(0.0, top - title, width, title));
         }
         return (list, geometry);
     }
-    let pin = geometry.along(moments.looks[0].time_scale().own(moments.comparison.base as f32)) + 0.5 * view.per_step;
+    let divergence_x = geometry.along(moments.looks[0].time_scale().position_of_event(moments.comparison.base as f32))
+        + 0.5 * view.per_step;
     for (side, top) in tops.into_iter().enumerate() {
         if let Some((process, _)) = &moments.twin {
             let band = geometry.pitch.min(26.0 * scale);
@@ -62,8 +64,8 @@ pub fn compare(
             list.faded(0.5, |list| list.fill_rect(Rect::new(0.0, across, width, band), Fill::Solid(Tone::Selection)));
         }
         let mut picture = space_time(&moments.looks[side], view, width, half);
-        marks(&mut picture, &geometry, moments, side, pt(0.0, 15.0 * geometry.glyph_scale()));
-        fold(&mut picture, &geometry, moments, side, pin);
+        draw_differences(&mut picture, &geometry, moments, side, pt(0.0, 15.0 * geometry.glyph_scale()));
+        draw_shared_prefix(&mut picture, &geometry, moments, side, divergence_x);
         if side == 1 {
             picture.hits.retain(|hit| matches!(hit.id, HitTarget::Event(_) | HitTarget::Process(_)));
             for hit in &mut picture.hits {
@@ -73,16 +75,16 @@ pub fn compare(
             }
         }
         list.place(picture, pt(0.0, top));
-        title_line(&mut list, moments, side, Rect::new(0.0, top - title, width, title));
+        draw_title(&mut list, moments, side, Rect::new(0.0, top - title, width, title));
     }
-    tops.into_iter().for_each(|top| divide(&mut list, &geometry, pin, top));
-    ties(&mut list, &geometry, moments, tops);
-    if let Some((_, words)) = &moments.twin {
+    tops.into_iter().for_each(|top| draw_divergence(&mut list, &geometry, divergence_x, top));
+    connect_counterparts(&mut list, &geometry, moments, tops);
+    if let Some((_, verdict)) = &moments.twin {
         let font = Font::SECONDARY.weight(FontWeight::Strong).scaled(scale);
-        let at = pt(12.0 * scale, tops[0] + half + stamp / 2.0 + font.baseline_offset());
-        let words = fit(moments.looks[0].measure, words, font, width - 24.0 * scale);
-        list.fill_rect(Rect::new(0.0, tops[0] + half, width, stamp), Fill::Solid(Tone::Raised));
-        list.text(Text::new(words, at, font, Tone::Ink0));
+        let at = pt(12.0 * scale, tops[0] + half + verdict_height / 2.0 + font.baseline_offset());
+        let verdict = fit(moments.looks[0].measure, verdict, font, width - 24.0 * scale);
+        list.fill_rect(Rect::new(0.0, tops[0] + half, width, verdict_height), Fill::Solid(Tone::Raised));
+        list.text(Text::new(verdict, at, font, Tone::Ink0));
     }
     (list, geometry)
 }
@@ -97,74 +99,80 @@ pub fn overlay(
     height: f32,
 ) -> (DisplayList, DiagramGeometry) {
     let scale = moments.looks[0].scale;
-    let top = 2.0 * TITLE * scale;
+    let top = 2.0 * TITLE_HEIGHT * scale;
     let below = (height - top).max(60.0);
     let geometry = DiagramGeometry::of(&moments.looks[0], view, width, below);
     let mut list = DisplayList::new(width, height);
-    if geometry.far() >= geometry.near() + FOLD {
-        let pin =
-            geometry.along(moments.looks[0].time_scale().own(moments.comparison.base as f32)) + 0.5 * view.per_step;
+    if geometry.far_edge() >= geometry.near_edge() + FOLD {
+        let divergence_x = geometry
+            .along(moments.looks[0].time_scale().position_of_event(moments.comparison.base as f32))
+            + 0.5 * view.per_step;
         let mut picture = space_time(&moments.looks[0], view, width, below);
-        let (two, seen) = (&moments.looks[1], picture.hits.len());
+        let (second, first_hit) = (&moments.looks[1], picture.hits.len());
         picture.group(ItemGroup::Clip(geometry.plot()), |list| {
-            super::abandoned::beside(list, &geometry, other, two.time_scale(), two.moment);
+            super::abandoned::draw_other_run(list, &geometry, other, second.time_scale(), second.moment);
         });
-        picture.clip_hits(seen, &geometry.plot());
-        let aside = pt(0.0, 15.0 * geometry.glyph_scale());
-        marks(&mut picture, &geometry, moments, 0, aside * -1.0);
-        marks(&mut picture, &geometry, moments, 1, super::abandoned::aside(&geometry) + aside);
-        fold(&mut picture, &geometry, moments, 0, pin);
+        picture.clip_hits(first_hit, &geometry.plot());
+        let offset = pt(0.0, 15.0 * geometry.glyph_scale());
+        draw_differences(&mut picture, &geometry, moments, 0, offset * -1.0);
+        draw_differences(&mut picture, &geometry, moments, 1, super::abandoned::other_run_offset(&geometry) + offset);
+        draw_shared_prefix(&mut picture, &geometry, moments, 0, divergence_x);
         list.place(picture, pt(0.0, top));
-        divide(&mut list, &geometry, pin, top);
+        draw_divergence(&mut list, &geometry, divergence_x, top);
     }
     for side in [0, 1] {
-        title_line(&mut list, moments, side, Rect::new(0.0, side as f32 * TITLE * scale, width, TITLE * scale));
+        draw_title(
+            &mut list,
+            moments,
+            side,
+            Rect::new(0.0, side as f32 * TITLE_HEIGHT * scale, width, TITLE_HEIGHT * scale),
+        );
     }
     (list, geometry)
 }
 
 /// Marks the place where the runs part.
-fn divide(list: &mut DisplayList, geometry: &DiagramGeometry, pin: f32, top: f32) {
-    if pin > geometry.near() && pin < geometry.far() {
+fn draw_divergence(list: &mut DisplayList, geometry: &DiagramGeometry, divergence_x: f32, top: f32) {
+    if divergence_x > geometry.near_edge() && divergence_x < geometry.far_edge() {
         let (scale, (start, end)) = (geometry.scale, geometry.extent());
         let stroke = Stroke::new(Tone::Ink0, 2.0).dash(Dash::Of(6.0, 4.0));
-        list.line(pt(pin, top + start - 10.0 * scale), pt(pin, top + end + 6.0 * scale), stroke);
-        diamond(list, pt(pin, top + start - 14.0 * scale), 8.0 * scale, Some("≠"), scale);
+        list.line(pt(divergence_x, top + start - 10.0 * scale), pt(divergence_x, top + end + 6.0 * scale), stroke);
+        draw_diamond(list, pt(divergence_x, top + start - 14.0 * scale), 8.0 * scale, Some("≠"), scale);
     }
 }
 
 /// "1 main, step 23: B receives …".
-fn title_line(list: &mut DisplayList, moments: &ComparedMoments<'_>, side: ComparedSide, row: Rect) {
+fn draw_title(list: &mut DisplayList, moments: &ComparedMoments<'_>, side: ComparedSide, row: Rect) {
     let input = &moments.looks[side];
     let scale = input.scale;
     list.fill_rect(row, Fill::Solid(Tone::Panel));
     let (strong, font) = (Font::BODY.weight(FontWeight::Strong).scaled(scale), Font::SECONDARY.scaled(scale));
     let baseline = row.y + row.h / 2.0 + strong.baseline_offset();
-    diamond(list, pt(20.0 * scale, row.y + row.h / 2.0), 9.0 * scale, Some(NUMBERS[side]), scale);
+    draw_diamond(list, pt(20.0 * scale, row.y + row.h / 2.0), 9.0 * scale, Some(RUN_NUMBERS[side]), scale);
     let (name, first) = &moments.titles[side];
     let name = fit(input.measure, name, strong, row.w * 0.34).into_owned();
     let mut x = 36.0 * scale;
-    let after = input.measure.width(&name, strong);
+    let name_width = input.measure.width(&name, strong);
     list.text(Text::new(name, pt(x, baseline), strong, Tone::Ink0));
-    x += after + 12.0 * scale;
+    x += name_width + 12.0 * scale;
     let rest = format!("step {}, {}.  {first}", input.event, input.world.now());
     let rest = fit(input.measure, &rest, font, row.w - x - 12.0 * scale);
     list.text(Text::new(rest, pt(x, baseline), font, Tone::Ink1));
 }
 
 /// Names of the first and the second run. Letters would look like processes.
-pub(in crate::scene) const NUMBERS: [&str; 2] = ["1", "2"];
+pub(in crate::scene) const RUN_NUMBERS: [&str; 2] = ["1", "2"];
 
 /// Draws the events that both runs share as one strip before the pin.
-fn fold(
+fn draw_shared_prefix(
     list: &mut DisplayList,
     geometry: &DiagramGeometry,
     moments: &ComparedMoments<'_>,
     side: ComparedSide,
-    pin: f32,
+    divergence_x: f32,
 ) {
-    let right = pin.min(geometry.far());
-    let near = geometry.near() - 4.0;
+    let right = divergence_x.min(geometry.far_edge());
+    let near = geometry.near_edge() - 4.0;
     if right <= near {
         return;
     }
@@ -191,61 +199,66 @@ fn fold(
         HitShape::Segment(_, to) => to.x >= right,
         HitShape::Rect(_) => true,
     });
-    let says = format!("Steps 0 to {base} are the same run.");
-    list.hit(HitShape::Rect(strip), HitTarget::Handle(0), says);
+    let description = format!("Steps 0 to {base} are the same run.");
+    list.hit(HitShape::Rect(strip), HitTarget::Handle(0), description);
 }
 
 /// A rhombus with its number under what only one run has, ≠ under what comes out differently, = under what leads to the
 /// same state again.
-fn marks(
+fn draw_differences(
     list: &mut DisplayList,
     geometry: &DiagramGeometry,
     moments: &ComparedMoments<'_>,
     side: ComparedSide,
-    aside: Point,
+    offset: Point,
 ) {
     let input = &moments.looks[side];
-    let (from, to) = input.time_scale().visible(geometry);
+    let (from, to) = input.time_scale().visible_events(geometry);
     if geometry.is_crowded() {
         return;
     }
     let glyph_scale = geometry.glyph_scale();
-    let words = geometry.view.per_step >= LEGIBLE;
+    let shows_numbers = geometry.view.per_step >= MIN_STEP_PX_FOR_NUMBER;
     list.group(ItemGroup::Clip(geometry.plot()), |list| {
         let to = to.min(moments.comparison.last(side));
         for (event, row) in input.recording.rows(from.max(moments.comparison.base + 1), to) {
             let Some(process) = row.at_process().filter(|process| process.0 < geometry.lanes()) else { continue };
-            let step = input.time_scale().own(event as f32);
+            let step = input.time_scale().position_of_event(event as f32);
             // What is visible goes one event further than the picture, for its arrows; a mark has no place there.
-            if !input.shows(row) || geometry.along(step) > geometry.far() + 6.0 * geometry.scale {
+            if !input.shows(row) || geometry.along(step) > geometry.far_edge() + 6.0 * geometry.scale {
                 continue;
             }
-            let at = geometry.point(step, process.0) + aside;
+            let at = geometry.point(step, process.0) + offset;
             let future = event as f32 > input.moment;
             let (opacity, radius) = if future { (0.6, 4.5) } else { (1.0, 6.5) };
-            let number = (words && !future).then(|| NUMBERS[side]);
+            let number = (shows_numbers && !future).then(|| RUN_NUMBERS[side]);
             list.faded(opacity, |list| match moments.comparison.pairing(side, event) {
                 EventMatch::Same(_) => {}
-                EventMatch::Only => diamond(list, at, radius * glyph_scale.max(0.7), number, glyph_scale.max(0.8)),
-                EventMatch::Differs(_) => sign(list, at, "≠", glyph_scale),
-                EventMatch::Again(_) => sign(list, at, "=", glyph_scale),
+                EventMatch::Only => draw_diamond(list, at, radius * glyph_scale.max(0.7), number, glyph_scale.max(0.8)),
+                EventMatch::Differs(_) => draw_sign(list, at, "≠", glyph_scale),
+                EventMatch::Again(_) => draw_sign(list, at, "=", glyph_scale),
             });
         }
     });
 }
 
-fn sign(list: &mut DisplayList, at: Point, text: &str, glyph_scale: f32) {
+fn draw_sign(list: &mut DisplayList, at: Point, text: &str, glyph_scale: f32) {
     let font = Font::BODY.weight(FontWeight::Id).scaled(glyph_scale.max(0.8));
     list.text(Text::new(text, pt(at.x, at.y + font.baseline_offset()), font, Tone::Ink0).middle().halo(Tone::Canvas));
 }
 
 /// Lines between events that have one local history: those of the process that is asked about, and of what is chosen.
-fn ties(list: &mut DisplayList, geometry: &DiagramGeometry, moments: &ComparedMoments<'_>, tops: [f32; 2]) {
+fn connect_counterparts(
+    list: &mut DisplayList,
+    geometry: &DiagramGeometry,
+    moments: &ComparedMoments<'_>,
+    tops: [f32; 2],
+) {
     let at = |side: ComparedSide, event: u32| {
         let input = &moments.looks[side];
         let process = input.recording.row(event)?.at_process().filter(|process| process.0 < geometry.lanes())?;
-        let at = geometry.point(input.time_scale().own(event as f32), process.0);
-        (at.x >= geometry.near() && at.x <= geometry.far()).then_some(at + pt(0.0, tops[side]))
+        let at = geometry.point(input.time_scale().position_of_event(event as f32), process.0);
+        (at.x >= geometry.near_edge() && at.x <= geometry.far_edge()).then_some(at + pt(0.0, tops[side]))
     };
     let mut draw = |one: u32, other: u32, text: &str, bold: bool| {
         let (Some(from), Some(to)) = (at(0, one), at(1, other)) else { return };
@@ -258,7 +271,7 @@ fn ties(list: &mut DisplayList, geometry: &DiagramGeometry, moments: &ComparedMo
         list.text(Text::new(text, pt(middle.x, middle.y), font, Tone::Ink0).middle().halo(Tone::Panel));
     };
     let input = &moments.looks[0];
-    let (from, to) = input.time_scale().visible(geometry);
+    let (from, to) = input.time_scale().visible_events(geometry);
     if let Some((process, _)) = &moments.twin {
         for (event, row) in input.recording.rows(from.max(moments.comparison.base + 1), to.min(input.event)) {
             if process_of(row) != Some(*process) {

@@ -13,8 +13,8 @@ use crate::scene::symbols::badge;
 impl CutOverlay {
     /// Place where the line of the cut meets a lane: between the last event inside and the first outside, as near to
     /// the anchor as can be.
-    fn place(&self, input: &SceneInput<'_>, process: ProcessId) -> f32 {
-        let at = |moment: f32| input.time_scale().place(moment, process);
+    fn position_on(&self, input: &SceneInput<'_>, process: ProcessId) -> f32 {
+        let at = |moment: f32| input.time_scale().position_on_lane(moment, process);
         let (last, next) = self.lanes.get(process.index()).copied().unwrap_or_default();
         let low = at(last as f32);
         let high = next.map(|next| at(next as f32));
@@ -30,22 +30,23 @@ impl CutOverlay {
 }
 
 /// The line from before the first lane to behind the last one.
-fn points(geometry: &DiagramGeometry, input: &SceneInput<'_>, cut: &CutOverlay) -> Vec<Point> {
+fn line_points(geometry: &DiagramGeometry, input: &SceneInput<'_>, cut: &CutOverlay) -> Vec<Point> {
     let (start, end) = geometry.extent();
-    let along = |process| geometry.along(cut.place(input, process));
+    let along = |process| geometry.along(cut.position_on(input, process));
     let lanes = input.lanes();
     let mut points = Vec::with_capacity(lanes.len() + 2);
-    points.extend(lanes.first().map(|first| geometry.place(along(*first), start)));
-    points.extend(lanes.iter().map(|process| geometry.place(along(*process), geometry.across(process.0))));
-    points.extend(lanes.last().map(|last| geometry.place(along(*last), end)));
+    points.extend(lanes.first().map(|first| geometry.screen_point(along(*first), start)));
+    points.extend(lanes.iter().map(|process| geometry.screen_point(along(*process), geometry.across(process.0))));
+    points.extend(lanes.last().map(|last| geometry.screen_point(along(*last), end)));
     points
 }
 
 /// Tints what lies on its past side; under everything.
 pub fn tint(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>, cut: &CutOverlay) {
-    let mut points = points(geometry, input, cut);
+    let mut points = line_points(geometry, input, cut);
     let (start, end) = geometry.extent();
-    points.extend([geometry.place(geometry.near(), end), geometry.place(geometry.near(), start)]);
+    points
+        .extend([geometry.screen_point(geometry.near_edge(), end), geometry.screen_point(geometry.near_edge(), start)]);
     list.faded(0.08, |list| list.fill_path(Path::polygon(&points), Fill::Solid(cut.tone())));
 }
 
@@ -56,27 +57,29 @@ pub fn draw(
     input: &SceneInput<'_>,
     cut: &CutOverlay,
 ) -> EdgeCaption {
-    let points = points(geometry, input, cut);
+    let points = line_points(geometry, input, cut);
     let dash = if cut.torn.is_empty() { Dash::None } else { Dash::Slow };
     list.polyline(points.clone(), Stroke::new(cut.tone(), 3.0).dash(dash).round());
     // Small where steps are narrow, so that events can still be seen between two of them.
     let (s, radius) = (geometry.scale, (geometry.view.per_step * 0.33).clamp(4.0, 6.5 * geometry.scale));
     for serial in &cut.torn {
         if let Some(row) = input.recording.message(*serial) {
-            let at = |event: u32, lane: ProcessId| geometry.point(input.time_scale().place(event as f32, lane), lane.0);
+            let at = |event: u32, lane: ProcessId| {
+                geometry.point(input.time_scale().position_on_lane(event as f32, lane), lane.0)
+            };
             let middle = at(row.sent, row.id.from).lerp(at(row.ended, row.id.to), 0.5);
-            badge::back_badge(list, middle, s, Tone::Hue(Hue::Red));
+            badge::draw_backwards_sign(list, middle, s, Tone::Hue(Hue::Red));
         }
     }
     // Where lanes stand too close for handles there are the keys.
     for (process, &at) in input.lanes().into_iter().zip(points.iter().skip(1)).filter(|_| !geometry.is_crowded()) {
         let chosen = input.selection == Selection::Process(process);
-        let ground = if chosen || input.hover == Some(HitTarget::Handle(u32::from(process.0))) {
+        let fill = if chosen || input.hover == Some(HitTarget::Handle(u32::from(process.0))) {
             Tone::Selection
         } else {
             Tone::Canvas
         };
-        list.circle(at, radius, Some(Fill::Solid(ground)), Some(Stroke::new(cut.tone(), 2.5)));
+        list.circle(at, radius, Some(Fill::Solid(fill)), Some(Stroke::new(cut.tone(), 2.5)));
         let label = format!(
             "Handle of the cut at {process}, right after step {}. Drag it along the lane, or select {process} and press < or >.",
             cut.lanes[process.index()].0

@@ -12,7 +12,7 @@ use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::input::geometry::DiagramGeometry;
 use crate::scene::input::scene_input::{SceneInput, tint_of};
 use crate::scene::symbols::batch::MarkBatch;
-use crate::scene::symbols::mark::NOT_YET;
+use crate::scene::symbols::mark::FUTURE_OPACITY;
 use crate::scene::symbols::mark::fault_icon;
 use crate::scene::words::sentence;
 use crate::scene::words::short::badge_letter;
@@ -20,13 +20,13 @@ use crate::sim::{EventKind, EventRow, ProcessStatus, flags};
 use crate::trace::density::{CLASSES, ClassCounts, EventClass, ProcessCondition};
 
 /// Greatest number of visible events that are counted one by one.
-const ONE_BY_ONE: u32 = 32_768;
+const MAX_SCANNED_EVENTS: u32 = 32_768;
 /// Least width of a column, px.
-const COLUMN: f32 = 4.0;
+const MIN_COLUMN_WIDTH: f32 = 4.0;
 /// Bars of all lanes together, at most.
-const BARS: f32 = 3_000.0;
+const MAX_BARS: f32 = 3_000.0;
 /// Least distance between pins of one kind on one lane, px. Closer events share a pin.
-const APART: f32 = 10.0;
+const MIN_PIN_GAP: f32 = 10.0;
 
 /// Fills of the event classes. Hue is not the only difference: hatches and the order in which classes are stacked tell,
 /// too.
@@ -51,24 +51,24 @@ struct Cell {
     decision: Option<u32>,
 }
 
-const EMPTY: Cell = Cell { counts: [0; CLASSES], decision: None };
+const EMPTY_CELL: Cell = Cell { counts: [0; CLASSES], decision: None };
 
 /// Lasting conditions of a lane, each with the place where it starts.
-type Runs = Vec<(f32, ProcessCondition)>;
+type ConditionSpans = Vec<(f32, ProcessCondition)>;
 
 /// Draws the lanes between two events.
 pub fn draw(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>, from: u32, to: u32) {
-    let visible = VisibleColumns::of(geometry, input, from, to);
+    let visible = VisibleColumns::new(geometry, input, from, to);
     let mut batch = MarkBatch::default();
     for group in 0..visible.groups {
-        visible.lasting(list, group);
+        visible.draw_lane(list, group);
     }
-    visible.bars(&mut batch);
-    batch.write(list);
+    visible.draw_bars(&mut batch);
+    batch.draw(list);
     for group in 0..visible.groups {
-        visible.decisions(list, group);
+        visible.draw_decisions(list, group);
     }
-    visible.pins(list, from, to);
+    visible.draw_pins(list, from, to);
 }
 
 /// The columns in sight.
@@ -77,37 +77,37 @@ struct VisibleColumns<'a> {
     input: &'a SceneInput<'a>,
     groups: usize,
     /// Processes in a group.
-    each: u16,
+    group_size: u16,
     /// Pixels of a column, and how many there are.
-    width: f32,
+    column_width: f32,
     columns: usize,
     /// Group by group.
     cells: Vec<Cell>,
-    runs: Vec<Runs>,
+    conditions: Vec<ConditionSpans>,
     /// The middle of each group's lanes, and how thick its strip is.
     strips: Vec<(f32, f32)>,
 }
 
 impl<'a> VisibleColumns<'a> {
-    fn of(geometry: &'a DiagramGeometry, input: &'a SceneInput<'a>, from: u32, to: u32) -> VisibleColumns<'a> {
+    fn new(geometry: &'a DiagramGeometry, input: &'a SceneInput<'a>, from: u32, to: u32) -> VisibleColumns<'a> {
         let density = input.recording.density();
-        let (groups, each) = (density.groups(), density.group_size());
-        let length = (geometry.far() - geometry.near()).max(1.0);
-        let width = COLUMN.max(length * groups as f32 / BARS).max(length / 2_000.0);
+        let (groups, group_size) = (density.groups(), density.group_size());
+        let length = (geometry.far_edge() - geometry.near_edge()).max(1.0);
+        let width = MIN_COLUMN_WIDTH.max(length * groups as f32 / MAX_BARS).max(length / 2_000.0);
         let columns = (length / width).ceil() as usize;
         drop(density);
         let mut visible = VisibleColumns {
             geometry,
             input,
             groups,
-            each,
-            width,
+            group_size,
+            column_width: width,
             columns,
-            cells: vec![EMPTY; columns * groups],
-            runs: vec![Runs::new(); groups],
-            strips: (0..groups).map(|group| strip(geometry, group as u16 * each, each)).collect(),
+            cells: vec![EMPTY_CELL; columns * groups],
+            conditions: vec![ConditionSpans::new(); groups],
+            strips: (0..groups).map(|group| strip(geometry, group as u16 * group_size, group_size)).collect(),
         };
-        if to - from <= ONE_BY_ONE {
+        if to - from <= MAX_SCANNED_EVENTS {
             visible.count_events(from, to)
         } else {
             visible.count_from_index()
@@ -115,55 +115,55 @@ impl<'a> VisibleColumns<'a> {
         visible
     }
 
-    fn column(&self, place: f32) -> Option<usize> {
-        let column = (self.geometry.along(place) - self.geometry.near()) / self.width;
+    fn column_at(&self, position: f32) -> Option<usize> {
+        let column = (self.geometry.along(position) - self.geometry.near_edge()) / self.column_width;
         (column >= 0.0 && column < self.columns as f32).then_some(column as usize)
     }
 
     /// Changes that are nearer to each other than a line is wide are drawn as the last of them.
-    fn changes(&mut self, group: usize, along: f32, condition: ProcessCondition) {
-        let runs = &mut self.runs[group];
-        match runs.last_mut() {
+    fn push_condition(&mut self, group: usize, along: f32, condition: ProcessCondition) {
+        let spans = &mut self.conditions[group];
+        match spans.last_mut() {
             Some((_, last)) if *last == condition => {}
             Some((start, last)) if along - *start < 3.0 => *last = condition,
-            _ => runs.push((along, condition)),
+            _ => spans.push((along, condition)),
         }
     }
 
     /// The first event in each column, and the first behind the last column, on the lane of a process.
-    fn edges(&self, process: ProcessId) -> Vec<u32> {
+    fn boundary_events(&self, process: ProcessId) -> Vec<u32> {
         let edge = |column: usize| {
-            let place = self.geometry.place(self.start(column), 0.0);
-            self.input.time_scale().edge(process, self.geometry.step_at(place))
+            let place = self.geometry.screen_point(self.column_start(column), 0.0);
+            self.input.time_scale().first_event_at(process, self.geometry.step_at(place))
         };
         (0..=self.columns).map(edge).collect()
     }
 
-    fn start(&self, column: usize) -> f32 {
-        self.geometry.near() + column as f32 * self.width
+    fn column_start(&self, column: usize) -> f32 {
+        self.geometry.near_edge() + column as f32 * self.column_width
     }
 
     fn count_events(&mut self, from: u32, to: u32) {
         let (recording, time_scale) = (self.input.recording, self.input.time_scale());
         let density = recording.density();
-        let (near, block) = (self.geometry.near(), from / density.block_len() * density.block_len());
+        let (near, block) = (self.geometry.near_edge(), from / density.block_len() * density.block_len());
         let mut now: Vec<ProcessCondition> = (0..self.groups).map(|group| density.condition(group, block)).collect();
         // On other axes a column begins elsewhere on each lane.
-        let edges = time_scale.axis.is_shared().then(|| self.edges(ProcessId(0)));
+        let edges = time_scale.axis.is_shared().then(|| self.boundary_events(ProcessId(0)));
         let mut passed = 0;
         for (event, tag) in density.tags(block, to + 1) {
             let Some(group) = tag.group() else { continue };
-            let place = || recording.row(event).map(|row| (time_scale.place_of(event, row), row));
+            let position = || recording.row(event).map(|row| (time_scale.position_of_row(event, row), row));
             if tag.changed()
-                && let Some((place, row)) = place()
+                && let Some((position, row)) = position()
             {
                 let before = now[group];
                 now[group] = before.after(row);
                 if event > from {
-                    if self.runs[group].is_empty() {
-                        self.changes(group, near, before);
+                    if self.conditions[group].is_empty() {
+                        self.push_condition(group, near, before);
                     }
-                    self.changes(group, self.geometry.along(place).max(near), now[group]);
+                    self.push_condition(group, self.geometry.along(position).max(near), now[group]);
                 }
             }
             if event <= from {
@@ -176,7 +176,7 @@ impl<'a> VisibleColumns<'a> {
                     }
                     passed.checked_sub(1)
                 }
-                None => place().and_then(|(place, _)| self.column(place)),
+                None => position().and_then(|(position, _)| self.column_at(position)),
             };
             let Some(column) = column.filter(|column| *column < self.columns) else { continue };
             let cell = &mut self.cells[group * self.columns + column];
@@ -189,8 +189,8 @@ impl<'a> VisibleColumns<'a> {
             }
         }
         for (group, condition) in now.into_iter().enumerate() {
-            if self.runs[group].is_empty() {
-                self.changes(group, near, condition);
+            if self.conditions[group].is_empty() {
+                self.push_condition(group, near, condition);
             }
         }
     }
@@ -198,17 +198,17 @@ impl<'a> VisibleColumns<'a> {
     fn count_from_index(&mut self) {
         let density = self.input.recording.density();
         let shared = self.input.time_scale().axis.is_shared();
-        let mut at = self.edges(ProcessId(0));
+        let mut boundaries = self.boundary_events(ProcessId(0));
         for group in 0..self.groups {
             if !shared && group > 0 {
-                at = self.edges(ProcessId(group as u16 * self.each));
+                boundaries = self.boundary_events(ProcessId(group as u16 * self.group_size));
             }
-            let mut before = density.counts_before(group, at[0]);
+            let mut before = density.counts_before(group, boundaries[0]);
             for column in 0..self.columns {
-                if column == 0 || at[column + 1] > at[column] {
-                    self.changes(group, self.start(column), density.condition(group, at[column]));
+                if column == 0 || boundaries[column + 1] > boundaries[column] {
+                    self.push_condition(group, self.column_start(column), density.condition(group, boundaries[column]));
                 }
-                let after = density.counts_before(group, at[column + 1]);
+                let after = density.counts_before(group, boundaries[column + 1]);
                 self.cells[group * self.columns + column].counts =
                     std::array::from_fn(|class| after[class].saturating_sub(before[class]));
                 before = after;
@@ -218,78 +218,85 @@ impl<'a> VisibleColumns<'a> {
 
     /// Rectangle along a strip, `up` px above its baseline and `high` px high.
     fn area(&self, group: usize, (from, to): (f32, f32), up: f32, high: f32) -> Rect {
-        let (across, thick) = self.strips[group];
-        let ground = across + thick / 2.0;
+        let (across, thickness) = self.strips[group];
+        let ground = across + thickness / 2.0;
         if self.geometry.view.vertical {
-            Rect::new(across - thick / 2.0 + up, from, high, to - from)
+            Rect::new(across - thickness / 2.0 + up, from, high, to - from)
         } else {
             Rect::new(from, ground - up - high, to - from, high)
         }
     }
 
     /// Position across the lanes, `up` pixels above the ground line of a lane.
-    fn above(&self, group: usize, up: f32) -> f32 {
-        let (across, thick) = self.strips[group];
-        if self.geometry.view.vertical { across - thick / 2.0 + up } else { across + thick / 2.0 - up }
+    fn across_at_height(&self, group: usize, up: f32) -> f32 {
+        let (across, thickness) = self.strips[group];
+        if self.geometry.view.vertical { across - thickness / 2.0 + up } else { across + thickness / 2.0 - up }
     }
 
     /// Place of the playhead on a lane.
-    fn head(&self, group: usize) -> f32 {
+    fn playhead_on(&self, group: usize) -> f32 {
         let time_scale = self.input.time_scale();
-        self.geometry.along(time_scale.place(self.input.moment, ProcessId(group as u16 * self.each))) + 0.5
+        self.geometry.along(time_scale.position_on_lane(self.input.moment, ProcessId(group as u16 * self.group_size)))
+            + 0.5
     }
 
     /// The lane itself: terms as its ground, then the line, and the rail of a leader.
-    fn lasting(&self, list: &mut DisplayList, group: usize) {
-        let (geometry, head) = (self.geometry, self.head(group));
-        let thick = self.strips[group].1;
-        let runs = &self.runs[group];
-        for (place, (start, condition)) in runs.iter().enumerate() {
-            let end = runs.get(place + 1).map_or(geometry.far(), |(next, _)| *next).min(geometry.far());
+    fn draw_lane(&self, list: &mut DisplayList, group: usize) {
+        let (geometry, playhead) = (self.geometry, self.playhead_on(group));
+        let thickness = self.strips[group].1;
+        let spans = &self.conditions[group];
+        for (index, (start, condition)) in spans.iter().enumerate() {
+            let end = spans.get(index + 1).map_or(geometry.far_edge(), |(next, _)| *next).min(geometry.far_edge());
             if end <= *start {
                 continue;
             }
-            let whole = self.area(group, (*start, end), 0.0, thick);
-            if condition.badge > 0 && self.each == 1 && condition.status == ProcessStatus::Up {
+            let whole = self.area(group, (*start, end), 0.0, thickness);
+            if condition.badge > 0 && self.group_size == 1 && condition.status == ProcessStatus::Up {
                 let (hue, hatched) = tint_of(condition.badge);
                 list.fill_rect(whole, Fill::Solid(Tone::Wash(hue)));
                 if hatched {
                     list.faded(0.25, |list| list.fill_rect(whole, Fill::hatched(hue)));
                 }
             }
-            let fresh = place > 0 && runs[place - 1].1.badge != condition.badge;
-            if fresh
+            let is_new_badge = index > 0 && spans[index - 1].1.badge != condition.badge;
+            if is_new_badge
                 && condition.badge > 0
                 && end - start > 26.0 * geometry.scale
                 && geometry.pitch > 36.0 * geometry.scale
             {
                 let font = Font::MARK.mono().weight(FontWeight::Strong).scaled(geometry.scale);
-                let at = geometry.place(start + 3.0, self.above(group, -8.0 * geometry.scale))
+                let at = geometry.screen_point(start + 3.0, self.across_at_height(group, -8.0 * geometry.scale))
                     + pt(0.0, font.baseline_offset());
                 let text = format!("{}{}", badge_letter(self.input), condition.badge);
                 list.text(Text::new(text, at, font, Tone::Ink0).halo(Tone::Canvas));
             }
-            let middle = head.max(*start).min(end);
-            for (from, to, opacity) in [(*start, middle, 1.0), (middle, end, NOT_YET)] {
+            let middle = playhead.max(*start).min(end);
+            for (from, to, opacity) in [(*start, middle, 1.0), (middle, end, FUTURE_OPACITY)] {
                 if from < to {
-                    list.faded(opacity, |list| self.condition(list, group, (from, to), *condition));
+                    list.faded(opacity, |list| self.draw_condition(list, group, (from, to), *condition));
                 }
             }
-            let (across, kind) = (self.above(group, thick + 9.0 * geometry.scale), GlyphKind::Crown);
+            let (across, kind) = (self.across_at_height(group, thickness + 9.0 * geometry.scale), GlyphKind::Crown);
             if condition.role == RoleStyle::Leader && end - start > 14.0 && geometry.pitch > 24.0 {
-                let at = geometry.place(start.max(geometry.near() + 8.0), across);
+                let at = geometry.screen_point(start.max(geometry.near_edge() + 8.0), across);
                 list.glyph(Glyph::new(kind, at, Tone::Hue(Hue::Amber)).size(13.0 * geometry.scale));
             }
         }
     }
 
-    fn condition(&self, list: &mut DisplayList, group: usize, (from, to): (f32, f32), condition: ProcessCondition) {
-        let (geometry, thick) = (self.geometry, self.strips[group].1);
+    fn draw_condition(
+        &self,
+        list: &mut DisplayList,
+        group: usize,
+        (from, to): (f32, f32),
+        condition: ProcessCondition,
+    ) {
+        let (geometry, thickness) = (self.geometry, self.strips[group].1);
         let line = |list: &mut DisplayList, up: f32, stroke| {
-            let across = self.above(group, up);
-            list.line(geometry.place(from, across), geometry.place(to, across), stroke);
+            let across = self.across_at_height(group, up);
+            list.line(geometry.screen_point(from, across), geometry.screen_point(to, across), stroke);
         };
-        let band = self.area(group, (from, to), 0.0, thick);
+        let band = self.area(group, (from, to), 0.0, thickness);
         match condition.status {
             ProcessStatus::Crashed => {
                 list.faded(0.6, |list| list.fill_rect(band, Fill::CROSS));
@@ -302,37 +309,37 @@ impl<'a> VisibleColumns<'a> {
             }
             ProcessStatus::Up => line(list, 0.0, Stroke::new(Tone::Ink0, 1.0)),
         }
-        let broad = (thick * 0.2).clamp(1.0, 3.0);
+        let rail_width = (thickness * 0.2).clamp(1.0, 3.0);
         let stroke = match condition.role {
-            RoleStyle::Leader => Stroke::new(Tone::Hue(Hue::Amber), broad),
-            RoleStyle::Candidate => Stroke::new(Tone::Hue(Hue::Magenta), broad).dash(Dash::Candidate),
-            RoleStyle::Holder => Stroke::new(Tone::Hue(Hue::Magenta), broad * 1.6),
-            RoleStyle::Informed => Stroke::new(Tone::Hue(Hue::Green), broad),
-            RoleStyle::Coordinator => Stroke::new(Tone::Hue(Hue::Slate), broad * 0.5),
-            RoleStyle::Retired => Stroke::new(Tone::Ink2, broad * 0.5).dash(Dash::Dots),
+            RoleStyle::Leader => Stroke::new(Tone::Hue(Hue::Amber), rail_width),
+            RoleStyle::Candidate => Stroke::new(Tone::Hue(Hue::Magenta), rail_width).dash(Dash::Candidate),
+            RoleStyle::Holder => Stroke::new(Tone::Hue(Hue::Magenta), rail_width * 1.6),
+            RoleStyle::Informed => Stroke::new(Tone::Hue(Hue::Green), rail_width),
+            RoleStyle::Coordinator => Stroke::new(Tone::Hue(Hue::Slate), rail_width * 0.5),
+            RoleStyle::Retired => Stroke::new(Tone::Ink2, rail_width * 0.5).dash(Dash::Dots),
             RoleStyle::Plain => return,
         };
-        line(list, thick + broad, stroke);
+        line(list, thickness + rail_width, stroke);
     }
 
     /// The counts: how high a bar is says how many, on a scale of doublings.
-    fn bars(&self, batch: &mut MarkBatch) {
+    fn draw_bars(&self, batch: &mut MarkBatch) {
         let shown = |class: EventClass| class != EventClass::Below || !self.input.folded;
         let total = |counts: &ClassCounts| -> u32 {
             FILLS.iter().filter(|(class, ..)| shown(*class)).map(|(class, ..)| counts[*class as usize]).sum()
         };
         // A round number, so that the scale does not change with every shift.
-        let most = self.cells.iter().map(|cell| total(&cell.counts)).max().unwrap_or(0).next_power_of_two();
-        let scale = 1.0 / libm::log2f(1.0 + most as f32);
+        let max_count = self.cells.iter().map(|cell| total(&cell.counts)).max().unwrap_or(0).next_power_of_two();
+        let scale = 1.0 / libm::log2f(1.0 + max_count as f32);
         for group in 0..self.groups {
-            let (thick, head) = (self.strips[group].1, self.head(group));
+            let (thickness, playhead) = (self.strips[group].1, self.playhead_on(group));
             // Bars of one class that meet, as high as each other, are one.
             let mut open: [Option<(f32, f32, f32, f32)>; FILLS.len()] = [None; FILLS.len()];
-            let close = |batch: &mut MarkBatch, place: usize, bar: Option<(f32, f32, f32, f32)>| {
+            let close = |batch: &mut MarkBatch, index: usize, bar: Option<(f32, f32, f32, f32)>| {
                 let Some((start, end, up, high)) = bar else { return };
-                let (_, ground, fill) = FILLS[place];
-                let middle = head.max(start).min(end);
-                for (from, to, opacity) in [(start, middle, 1.0), (middle, end, NOT_YET)] {
+                let (_, ground, fill) = FILLS[index];
+                let middle = playhead.max(start).min(end);
+                for (from, to, opacity) in [(start, middle, 1.0), (middle, end, FUTURE_OPACITY)] {
                     if from < to {
                         let rect = self.area(group, (from, to), up, high);
                         batch.area(opacity, rect, ground, fill);
@@ -342,39 +349,39 @@ impl<'a> VisibleColumns<'a> {
             for column in 0..self.columns {
                 let counts = &self.cells[group * self.columns + column].counts;
                 let all = total(counts);
-                let height = thick * libm::log2f(1.0 + all as f32) * scale;
-                let start = self.start(column);
-                let end = (start + self.width).min(self.geometry.far());
+                let height = thickness * libm::log2f(1.0 + all as f32) * scale;
+                let start = self.column_start(column);
+                let end = (start + self.column_width).min(self.geometry.far_edge());
                 let mut up = 0.0;
-                for (place, (class, ..)) in FILLS.iter().enumerate() {
+                for (index, (class, ..)) in FILLS.iter().enumerate() {
                     let count = if shown(*class) { counts[*class as usize] } else { 0 };
                     let high = if count == 0 { 0.0 } else { (height * count as f32 / all as f32).max(1.0) };
                     let high = (high * 2.0).round() / 2.0;
-                    match &mut open[place] {
+                    match &mut open[index] {
                         Some((_, until, at, tall)) if *at == up && *tall == high => *until = end,
                         bar => {
-                            close(batch, place, bar.take());
+                            close(batch, index, bar.take());
                             *bar = (high > 0.0).then_some((start, end, up, high));
                         }
                     }
                     up += high;
                 }
             }
-            for (place, bar) in open.into_iter().enumerate() {
-                close(batch, place, bar);
+            for (index, bar) in open.into_iter().enumerate() {
+                close(batch, index, bar);
             }
         }
     }
 
     /// A star where decisions begin, and a line as long as they go on.
-    fn decisions(&self, list: &mut DisplayList, group: usize) {
-        let (geometry, input, thick) = (self.geometry, self.input, self.strips[group].1);
-        let across = self.above(group, thick * 0.5);
-        let size = (geometry.pitch * f32::from(self.each) * 0.5).max(7.0).min(13.0 * geometry.scale);
-        let near = |column: usize| geometry.near() + (column as f32 + 0.5) * self.width;
+    fn draw_decisions(&self, list: &mut DisplayList, group: usize) {
+        let (geometry, input, thickness) = (self.geometry, self.input, self.strips[group].1);
+        let across = self.across_at_height(group, thickness * 0.5);
+        let size = (geometry.pitch * f32::from(self.group_size) * 0.5).max(7.0).min(13.0 * geometry.scale);
+        let centre_of = |column: usize| geometry.near_edge() + (column as f32 + 0.5) * self.column_width;
         let cells = &self.cells[group * self.columns..(group + 1) * self.columns];
         let decided = |cell: &Cell| cell.counts[EventClass::Decision as usize] > 0;
-        let gap = (size * 1.2 / self.width).ceil() as usize;
+        let gap = (size * 1.2 / self.column_width).ceil() as usize;
         let mut column = 0;
         while let Some(first) = cells[column..].iter().position(decided).map(|place| place + column) {
             // Those that a star of their own would cover go with it.
@@ -383,25 +390,29 @@ impl<'a> VisibleColumns<'a> {
                 last += next + 1;
             }
             let along = match cells[first].decision {
-                Some(event) => geometry.along(self.input.time_scale().own(event as f32)),
-                None => near(first),
+                Some(event) => geometry.along(self.input.time_scale().position_of_event(event as f32)),
+                None => centre_of(first),
             };
             let green = Tone::Hue(Hue::Green);
-            let opacity = if along > self.head(group) { 0.6 } else { 1.0 };
+            let opacity = if along > self.playhead_on(group) { 0.6 } else { 1.0 };
             list.faded(opacity, |list| {
                 if last > first {
                     list.line(
-                        geometry.place(along, across),
-                        geometry.place(near(last), across),
+                        geometry.screen_point(along, across),
+                        geometry.screen_point(centre_of(last), across),
                         Stroke::new(green, 2.0),
                     );
                 }
-                list.glyph(Glyph::new(GlyphKind::Star, geometry.place(along, across), green).size(size));
+                list.glyph(Glyph::new(GlyphKind::Star, geometry.screen_point(along, across), green).size(size));
             });
             let known = |event: &u32| input.recording.row(*event).is_some_and(|row| self.is_known(*event, row));
             if let Some(event) = cells[first].decision.filter(known) {
                 let label = sentence::event_label(self.input, event);
-                list.hit(HitShape::Circle(geometry.place(along, across), size / 2.0), HitTarget::Event(event), label);
+                list.hit(
+                    HitShape::Circle(geometry.screen_point(along, across), size / 2.0),
+                    HitTarget::Event(event),
+                    label,
+                );
             }
             column = last + 1;
         }
@@ -414,45 +425,45 @@ impl<'a> VisibleColumns<'a> {
     }
 
     /// Draws the marks that no zoom hides. Pins of one kind on one lane that would cover each other share one.
-    fn pins(&self, list: &mut DisplayList, from: u32, to: u32) {
+    fn draw_pins(&self, list: &mut DisplayList, from: u32, to: u32) {
         let (geometry, input) = (self.geometry, self.input);
         let top = geometry.extent().0;
         let lanes = usize::from(geometry.lanes());
-        let mut taken = vec![f32::NEG_INFINITY; (lanes + 1) * PINS];
+        let mut last_pins = vec![f32::NEG_INFINITY; (lanes + 1) * PIN_KINDS];
         let density = input.recording.density();
         for &event in density.rare(from.saturating_sub(1), to) {
             let Some(row) = input.recording.row(event).filter(|row| self.is_known(event, row)) else { continue };
             let process = row.at_process().filter(|process| usize::from(process.0) < lanes);
             let along = geometry.along(match process {
-                Some(_) => input.time_scale().place_of(event, row),
-                None => input.time_scale().own(event as f32),
+                Some(_) => input.time_scale().position_of_row(event, row),
+                None => input.time_scale().position_of_event(event as f32),
             });
-            if along < geometry.near() - APART || along > geometry.far() + APART {
+            if along < geometry.near_edge() - MIN_PIN_GAP || along > geometry.far_edge() + MIN_PIN_GAP {
                 continue;
             }
             let lane = process.map_or(lanes, |process| process.index());
-            for (kind, tone, place) in pins_of(row) {
-                let free = &mut taken[lane * PINS + place];
-                if along - *free < APART && along >= *free {
+            for (kind, tone, kind_index) in pins_of(row) {
+                let last_pin = &mut last_pins[lane * PIN_KINDS + kind_index];
+                if along - *last_pin < MIN_PIN_GAP && along >= *last_pin {
                     continue;
                 }
-                *free = along;
+                *last_pin = along;
                 let opacity = if event as f32 > input.moment { 0.6 } else { 1.0 };
                 if kind == GlyphKind::Violation {
                     let (start, end) = geometry.extent();
                     let line = Stroke::new(tone, 2.0);
-                    list.line(geometry.place(along, start), geometry.place(along, end), line);
-                    let at = geometry.place(along, start - 4.0 * geometry.scale);
+                    list.line(geometry.screen_point(along, start), geometry.screen_point(along, end), line);
+                    let at = geometry.screen_point(along, start - 4.0 * geometry.scale);
                     list.glyph(Glyph::new(kind, at, tone).size(18.0 * geometry.scale));
                     list.hit(HitShape::Circle(at, 9.0), HitTarget::Event(event), sentence::event_label(input, event));
                     continue;
                 }
-                let ground = process.map_or(top, |process| geometry.across(process.0));
+                let across = process.map_or(top, |process| geometry.across(process.0));
                 let size = (geometry.pitch * 0.8).max(8.0).min(13.0 * geometry.scale);
                 let at = match kind {
                     // Beside what was done.
-                    GlyphKind::UserTab => geometry.place(along, ground) - pt(size * 0.45, size * 0.45),
-                    _ => geometry.place(along, ground),
+                    GlyphKind::UserTab => geometry.screen_point(along, across) - pt(size * 0.45, size * 0.45),
+                    _ => geometry.screen_point(along, across),
                 };
                 list.faded(opacity, |list| list.glyph(Glyph::new(kind, at, tone).size(size)));
                 list.hit(
@@ -473,7 +484,7 @@ fn strip(geometry: &DiagramGeometry, first: u16, lanes: u16) -> (f32, f32) {
 }
 
 /// Kinds of pins.
-const PINS: usize = 8;
+const PIN_KINDS: usize = 8;
 
 /// The pins of an event that must be seen, each with its number.
 fn pins_of(row: &EventRow) -> impl Iterator<Item = (GlyphKind, Tone, usize)> + use<> {

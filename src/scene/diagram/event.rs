@@ -10,7 +10,7 @@ use crate::scene::symbols::mark::MarkState;
 use crate::sim::{EventKind, EventRow, flags};
 
 /// Length of the tabs that stick out of the marks of a crowd.
-pub(super) const TAB: f32 = 2.6;
+pub(super) const TAB_LENGTH: f32 = 2.6;
 
 /// The mark of an event.
 pub(in crate::scene) fn glyph_of(row: &EventRow, at: Point, tone: Tone) -> Glyph {
@@ -43,13 +43,13 @@ pub(in crate::scene) fn glyph_of(row: &EventRow, at: Point, tone: Tone) -> Glyph
 }
 
 /// State of the mark of an event.
-pub(super) fn state_of(input: &SceneInput<'_>, event: u32) -> MarkState {
+pub(super) fn mark_state(input: &SceneInput<'_>, event: u32) -> MarkState {
     if input.selection == Selection::Event(event) {
         MarkState::Selected
     } else if input.hover == Some(HitTarget::Event(event)) {
         MarkState::Hovered
-    } else if let Some(standing) = input.event_state(event) {
-        standing
+    } else if let Some(causal_state) = input.event_state(event) {
+        causal_state
     } else if event as f32 > input.moment {
         MarkState::NotYet
     } else {

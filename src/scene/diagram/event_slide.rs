@@ -18,12 +18,16 @@ pub fn draw(
     let MovedEvent { event, process, to } = slide.shift;
     let (s, lane) = (geometry.scale, process.0);
     let across = geometry.across(lane) + (14.0 * s).min(geometry.pitch * 0.4);
-    let within = |place: f32| geometry.along(place).max(geometry.near() - 20.0).min(geometry.far() + 20.0);
+    let within = |place: f32| geometry.along(place).max(geometry.near_edge() - 20.0).min(geometry.far_edge() + 20.0);
     let (first, last) = (within(slide.room.0 as f32), within(slide.room.1 as f32));
     let (line, bar) = (Stroke::new(Tone::Focus, 1.5), 5.0 * s);
-    list.line(geometry.place(first, across), geometry.place(last, across), line);
+    list.line(geometry.screen_point(first, across), geometry.screen_point(last, across), line);
     for end in [first, last] {
-        list.line(geometry.place(end, across - bar), geometry.place(end, across + bar), Stroke::new(Tone::Focus, 3.0));
+        list.line(
+            geometry.screen_point(end, across - bar),
+            geometry.screen_point(end, across + bar),
+            Stroke::new(Tone::Focus, 3.0),
+        );
     }
     let origin = geometry.point(event as f32, lane);
     if to != event {
@@ -32,16 +36,16 @@ pub fn draw(
     let along = geometry.along(to as f32);
     if let Some(by) = slide.blocked {
         let by_lane = input.recording.row(by).and_then(|row| row.at_process()).unwrap_or(process);
-        let at = geometry.point(input.time_scale().place(by as f32, by_lane), by_lane.0);
+        let at = geometry.point(input.time_scale().position_on_lane(by as f32, by_lane), by_lane.0);
         let red = Stroke::new(Tone::Hue(Hue::Red), 4.0);
         if by_lane == process {
-            list.line(at, geometry.place(along, geometry.across(lane)), red);
+            list.line(at, geometry.screen_point(along, geometry.across(lane)), red);
         }
         list.circle(at, 12.0 * geometry.glyph_scale(), None, Some(Stroke { width: 2.5, ..red }));
     }
     let edge = if slide.blocked.is_some() { Tone::Hue(Hue::Red) } else { Tone::Focus };
     EdgeCaption {
-        along: along.max(geometry.near()).min(geometry.far()),
+        along: along.max(geometry.near_edge()).min(geometry.far_edge()),
         sign: String::new(),
         text: slide.sentence.clone(),
         edge,

@@ -10,7 +10,7 @@ use crate::scene::input::timestamps::{TimestampKind, own_timestamp};
 use crate::sim::EventRow;
 
 /// Greatest number of processes for which a vector is shown whole.
-const WRITTEN: u16 = 8;
+const MAX_VECTOR_LEN: u16 = 8;
 /// Adds the timestamp of an event to the labels.
 pub fn stamp(
     geometry: &DiagramGeometry,
@@ -20,15 +20,15 @@ pub fn stamp(
     labels: &mut LabelLayout<'_>,
 ) {
     let Some((stamp, cache)) = input.stamps else { return };
-    let (recording, down) = (input.recording, geometry.view.vertical);
+    let (recording, is_vertical) = (input.recording, geometry.view.vertical);
     let Some(point) = recording.causal_order().point(event) else { return };
     if stamp == TimestampKind::Physical {
-        let shows = recording.clock(event, point.process).0 / MILLISECOND;
-        return labels.stamp(format!("{shows} ms"), at, down);
+        let millis = recording.clock(event, point.process).0 / MILLISECOND;
+        return labels.stamp(format!("{millis} ms"), at, is_vertical);
     }
     let timestamp = match stamp {
         _ if !recording.causal_order().is_counted(point) => None,
-        _ if stamp == TimestampKind::opening(&**recording.algorithm()) => own_timestamp(recording, event),
+        _ if stamp == TimestampKind::default_for(&**recording.algorithm()) => own_timestamp(recording, event),
         TimestampKind::None | TimestampKind::Physical => None,
         TimestampKind::Lamport => Some(Timestamp::Lamport(row.lamport.into())),
         TimestampKind::Vector => {
@@ -38,16 +38,16 @@ pub fn stamp(
     };
     match timestamp {
         None => {}
-        Some(Timestamp::Lamport(clock)) => labels.stamp(format!("L{clock}"), at, down),
+        Some(Timestamp::Lamport(clock)) => labels.stamp(format!("L{clock}"), at, is_vertical),
         Some(Timestamp::Hybrid(HybridTimestamp { latest, count })) => {
-            labels.stamp(format!("{}.{count}", latest / MILLISECOND), at, down);
+            labels.stamp(format!("{}.{count}", latest / MILLISECOND), at, is_vertical);
         }
-        Some(Timestamp::Vector(vector)) if input.count() > WRITTEN => {
-            labels.stamp(format!("V{}", vector.of(point.process)), at, down);
+        Some(Timestamp::Vector(vector)) if input.process_count() > MAX_VECTOR_LEN => {
+            labels.stamp(format!("V{}", vector.of(point.process)), at, is_vertical);
         }
         Some(Timestamp::Vector(vector)) => {
-            let written = geometry.view.per_step >= 40.0 * geometry.scale;
-            labels.columns(vector.0, point.process.index(), written, at, down);
+            let shows_numbers = geometry.view.per_step >= 40.0 * geometry.scale;
+            labels.columns(vector.0, point.process.index(), shows_numbers, at, is_vertical);
         }
     }
 }

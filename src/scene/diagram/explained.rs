@@ -9,10 +9,10 @@ use crate::scene::input::geometry::{DiagramGeometry, Viewport};
 use crate::scene::input::scene_input::SceneInput;
 
 /// Opacity of everything that is not part of the explanation.
-const BESIDE: f32 = 0.3;
+const DIMMED_OPACITY: f32 = 0.3;
 
 /// Lights these events in a finished diagram, in their order from 1 on, and the messages that lead from one to a later one.
-pub fn light(list: &mut DisplayList, input: &SceneInput<'_>, view: Viewport, events: &[u32]) {
+pub fn highlight(list: &mut DisplayList, input: &SceneInput<'_>, view: Viewport, events: &[u32]) {
     let geometry = DiagramGeometry::of(input, view, list.width, list.height);
     if events.is_empty() || !geometry.has_room() {
         return;
@@ -20,29 +20,30 @@ pub fn light(list: &mut DisplayList, input: &SceneInput<'_>, view: Viewport, eve
     let scale = geometry.scale;
     let at = |event: u32| -> Option<Point> {
         let process = input.recording.row(event)?.at_process()?;
-        Some(geometry.point(input.time_scale().place(event as f32, process), process.0))
+        Some(geometry.point(input.time_scale().position_on_lane(event as f32, process), process.0))
     };
-    list.items.insert(0, DrawItem::Push(ItemGroup::Opacity(BESIDE)));
+    list.items.insert(0, DrawItem::Push(ItemGroup::Opacity(DIMMED_OPACITY)));
     list.items.push(DrawItem::Pop);
     // Names and lifelines stay: without them the numbers would stand nowhere.
     let mut names = DisplayList::new(list.width, list.height);
-    lanes::names(&mut names, &geometry, input);
+    lanes::draw_names(&mut names, &geometry, input);
     list.items.append(&mut names.items);
     list.items.push(DrawItem::Push(ItemGroup::Clip(geometry.plot())));
     for process in input.lanes() {
         let across = geometry.across(process.0);
-        let (from, to) = (geometry.place(geometry.near(), across), geometry.place(geometry.far(), across));
+        let (from, to) =
+            (geometry.screen_point(geometry.near_edge(), across), geometry.screen_point(geometry.far_edge(), across));
         list.line(from, to, Stroke::new(Tone::Ink0, 1.5 * scale));
     }
-    for message in ways(input, events) {
+    for message in connecting_messages(input, events) {
         let Some(row) = input.recording.message(message) else { continue };
-        let from = geometry.point(input.time_scale().place(row.sent as f32, row.id.from), row.id.from.0);
-        let to = geometry.point(input.time_scale().place(row.ended as f32, row.id.to), row.id.to.0);
+        let from = geometry.point(input.time_scale().position_on_lane(row.sent as f32, row.id.from), row.id.from.0);
+        let to = geometry.point(input.time_scale().position_on_lane(row.ended as f32, row.id.to), row.id.to.0);
         let (along, side) = ((to - from).unit(), (to - from).unit().perp());
         let tip = to - along * (if events.contains(&row.ended) { 12.0 } else { 4.0 } * scale);
         list.line(from, tip, Stroke::new(Tone::Hue(Hue::Blue), 3.0 * scale));
-        for way in [1.0, -1.0] {
-            let back = tip - along * (8.0 * scale) + side * (4.5 * scale * way);
+        for sign in [1.0, -1.0] {
+            let back = tip - along * (8.0 * scale) + side * (4.5 * scale * sign);
             list.line(tip, back, Stroke::new(Tone::Hue(Hue::Blue), 3.0 * scale).round());
         }
     }
@@ -57,13 +58,13 @@ pub fn light(list: &mut DisplayList, input: &SceneInput<'_>, view: Viewport, eve
 
 /// The messages on the shortest causal path from each of the events to those that it has influenced, and none of the others
 /// on the way.
-fn ways(input: &SceneInput<'_>, events: &[u32]) -> Vec<u32> {
+fn connecting_messages(input: &SceneInput<'_>, events: &[u32]) -> Vec<u32> {
     let history = input.recording.causal_order();
     let mut messages = Vec::new();
     let points: Vec<_> = events.iter().filter_map(|event| history.point(*event)).collect();
-    for (place, from) in points.iter().enumerate() {
-        for (until, to) in points.iter().enumerate().skip(place + 1) {
-            let between = &points[place + 1..until];
+    for (index, from) in points.iter().enumerate() {
+        for (until, to) in points.iter().enumerate().skip(index + 1) {
+            let between = &points[index + 1..until];
             let passes = |by: &_| history.precedes(*from, *by) && history.precedes(*by, *to);
             if !history.precedes(*from, *to) || between.iter().any(passes) {
                 continue;

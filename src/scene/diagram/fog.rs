@@ -6,7 +6,7 @@ use crate::scene::draw::path::Point;
 use crate::scene::draw::theme::Tone;
 use crate::scene::input::geometry::DiagramGeometry;
 use crate::scene::input::scene_input::{SceneInput, family_of};
-use crate::scene::words::knowledge::{HEARSAY, age};
+use crate::scene::words::knowledge::{HEARSAY_OPACITY, age};
 use crate::scene::words::sentence;
 use crate::trace::MessageRow;
 
@@ -14,13 +14,15 @@ use crate::trace::MessageRow;
 pub fn draw_fog(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>) {
     let Some(viewpoint) = input.viewpoint() else { return };
     let half = (geometry.pitch / 2.0).min(26.0 * geometry.scale);
-    for process in ProcessId::all(input.count()) {
+    for process in ProcessId::all(input.process_count()) {
         let own = process == viewpoint.process;
         let from = match viewpoint.last_heard(process) {
-            Some(heard) => input.time_scale().place(heard.event as f32, process) + if own { 0.55 } else { 0.45 },
+            Some(heard) => {
+                input.time_scale().position_on_lane(heard.event as f32, process) + if own { 0.55 } else { 0.45 }
+            }
             None => geometry.view.first - 1.0,
         };
-        let far = geometry.step_at(geometry.place(geometry.far() + 12.0 * geometry.scale, 0.0));
+        let far = geometry.step_at(geometry.screen_point(geometry.far_edge() + 12.0 * geometry.scale, 0.0));
         let across = geometry.across(process.0);
         let band = geometry.span(from, far, across - half, 2.0 * half);
         if band.w <= 0.0 || band.h <= 0.0 {
@@ -31,7 +33,8 @@ pub fn draw_fog(list: &mut DisplayList, geometry: &DiagramGeometry, input: &Scen
         // The edge of what is known.
         if viewpoint.last_heard(process).is_some() && !own {
             let at = geometry.along(from);
-            let (a, b) = (geometry.place(at, across - half * 0.7), geometry.place(at, across + half * 0.7));
+            let (a, b) =
+                (geometry.screen_point(at, across - half * 0.7), geometry.screen_point(at, across + half * 0.7));
             list.line(a, b, Stroke::new(Tone::Ink2, 1.0).dash(Dash::Dots));
         }
     }
@@ -42,13 +45,13 @@ pub fn ages(geometry: &DiagramGeometry, input: &SceneInput<'_>) -> Vec<(Point, S
     let Some(viewpoint) = input.viewpoint().filter(|_| geometry.pitch > 24.0 * geometry.scale) else {
         return Vec::new();
     };
-    let others = ProcessId::all(input.count()).filter(|other| *other != viewpoint.process);
+    let others = ProcessId::all(input.process_count()).filter(|other| *other != viewpoint.process);
     let at = |other: ProcessId| {
-        let along = viewpoint.last_heard(other).map_or(geometry.near() + 8.0, |heard| {
-            geometry.along(input.time_scale().place(heard.event as f32, other) + 0.6)
+        let along = viewpoint.last_heard(other).map_or(geometry.near_edge() + 8.0, |heard| {
+            geometry.along(input.time_scale().position_on_lane(heard.event as f32, other) + 0.6)
         });
-        let along = along.max(geometry.near() + 4.0);
-        geometry.place(along, geometry.across(other.0))
+        let along = along.max(geometry.near_edge() + 4.0);
+        geometry.screen_point(along, geometry.across(other.0))
     };
     others.map(|other| (at(other), age(viewpoint, other))).collect()
 }
@@ -63,11 +66,11 @@ pub fn draw_departure(
     s: f32,
 ) {
     let tone = family_of(input.recording.algorithm().kinds(), row).tone();
-    let way = to - from;
+    let path = to - from;
     let length = from.distance(to).max(1.0);
-    let (start, end) = (from + way * (8.0 * s / length), from + way * ((34.0 * s).min(length * 0.45) / length));
+    let (start, end) = (from + path * (8.0 * s / length), from + path * ((34.0 * s).min(length * 0.45) / length));
     let middle = start.lerp(end, 0.55);
     list.line(start, middle, Stroke::new(tone, 1.5 * s));
-    list.faded(HEARSAY, |list| list.line(middle, end, Stroke::new(tone, 1.5 * s).dash(Dash::Dots)));
+    list.faded(HEARSAY_OPACITY, |list| list.line(middle, end, Stroke::new(tone, 1.5 * s).dash(Dash::Dots)));
     list.hit(HitShape::Segment(start, end), HitTarget::Message(serial), sentence::message(input, serial));
 }

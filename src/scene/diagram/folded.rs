@@ -13,24 +13,24 @@ pub fn draw(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInp
     let (start, end) = geometry.extent();
     let s = geometry.scale;
     let font = Font::MARK.scaled(s);
-    let begin = folds.runs.partition_point(|run| run.last < from);
-    for run in folds.runs[begin..].iter().take_while(|run| run.first <= to) {
+    let begin = folds.stretches.partition_point(|run| run.last < from);
+    for run in folds.stretches[begin..].iter().take_while(|run| run.first <= to) {
         let (a, b) = (folds.place(run.first) - 0.3, folds.place(run.last) + 0.3);
         let band = geometry.span(a, b, start, end - start);
         list.fill_rect(band, Fill::Solid(Tone::Raised));
         let count = format!("×{}", run.last - run.first + 1);
         let middle = geometry.along((a + b) / 2.0);
-        let at = geometry.place(middle, start - 8.0 * s);
+        let at = geometry.screen_point(middle, start - 8.0 * s);
         let width = input.measure.width(&count, font) + 6.0 * s;
         let pill = Rect::centred(at, width, 14.0 * s);
         list.rect(pill, 7.0 * s, Some(Fill::Solid(Tone::Canvas)), Some(Stroke::new(Tone::Ink2, 1.0)));
         list.text(Text::new(count, at + pt(0.0, font.baseline_offset()), font, Tone::Ink0).middle());
-        let says = format!(
+        let description = format!(
             "Steps {} to {}: {} events of single processes and heartbeats, folded. Click to unfold.",
             run.first,
             run.last,
             run.last - run.first + 1
         );
-        list.hit(HitShape::Rect(pill), HitTarget::Fold(run.first), says);
+        list.hit(HitShape::Rect(pill), HitTarget::Fold(run.first), description);
     }
 }

@@ -8,28 +8,28 @@ use crate::scene::draw::theme::Tone;
 use crate::scene::input::geometry::DiagramGeometry;
 use crate::scene::input::scene_input::SceneInput;
 use crate::scene::symbols::arrow::ArrowPresence;
-use crate::scene::symbols::mark::NOT_YET;
+use crate::scene::symbols::mark::FUTURE_OPACITY;
 use crate::sim::{EventKind, NO_MESSAGE};
 use crate::trace::MessageRow;
 
 /// Greatest number of hidden events that are searched for one arrow.
-const LIMIT: u32 = 256;
+const MAX_SEARCHED_EVENTS: u32 = 256;
 
 /// From a message that left a shown lane to one that arrived on another.
-struct Path<'a> {
+struct HiddenPath<'a> {
     input: &'a SceneInput<'a>,
     /// Receiver at the end of the path.
     to: ProcessId,
     /// Senders at the start of the path: of each process the latest message, by its serial.
     sources: Vec<(ProcessId, u32)>,
-    left: u32,
+    fuel: u32,
     through: Vec<ProcessId>,
 }
 
-impl Path<'_> {
+impl HiddenPath<'_> {
     /// Follows what reached a hidden process before it sent at `event`, back to where its last message to the same
     /// receiver carried on already.
-    fn back(&mut self, process: ProcessId, event: u32) {
+    fn trace_back(&mut self, process: ProcessId, event: u32) {
         if !self.through.contains(&process) {
             self.through.push(process);
         }
@@ -37,12 +37,12 @@ impl Path<'_> {
         let lane = history.events_of(process);
         let until = lane.partition_point(|own| *own <= event);
         for &own in lane[..until].iter().rev() {
-            self.left = self.left.saturating_sub(1);
-            let Some(row) = recording.row(own).filter(|_| self.left > 0) else { return };
+            self.fuel = self.fuel.saturating_sub(1);
+            let Some(row) = recording.row(own).filter(|_| self.fuel > 0) else { return };
             let sends = row.first_sent..row.first_sent + u32::from(row.sent);
-            let told =
+            let reached_receiver =
                 |serial: u32| recording.message(serial).is_some_and(|sent| sent.id.to == self.to && arrived(sent));
-            if own < event && sends.into_iter().any(told) {
+            if own < event && sends.into_iter().any(reached_receiver) {
                 return;
             }
             let Some(message) = recording.message(row.message).filter(|_| row.kind == EventKind::Deliver) else {
@@ -50,7 +50,7 @@ impl Path<'_> {
             };
             let from = message.id.from;
             if self.input.is_hidden(from) {
-                self.back(from, message.sent);
+                self.trace_back(from, message.sent);
             } else if from != self.to && !self.sources.iter().any(|(source, _)| *source == from) {
                 self.sources.push((from, row.message));
             }
@@ -73,32 +73,33 @@ pub fn draw(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInp
         let Some(last) = received.filter(|last| input.is_hidden(last.id.from) && !input.is_hidden(last.id.to)) else {
             continue;
         };
-        let mut path = Path { input, to: last.id.to, sources: Vec::new(), left: LIMIT, through: Vec::new() };
-        path.back(last.id.from, last.sent);
+        let mut path =
+            HiddenPath { input, to: last.id.to, sources: Vec::new(), fuel: MAX_SEARCHED_EVENTS, through: Vec::new() };
+        path.trace_back(last.id.from, last.sent);
         let names: Vec<String> = path.through.iter().map(ToString::to_string).collect();
         for (source, serial) in path.sources {
             let Some(first) = input.recording.message(serial).filter(|_| serial != NO_MESSAGE) else { continue };
             let presence = if event as f32 > input.moment { ArrowPresence::Future } else { ArrowPresence::Full };
-            let a = geometry.point(input.time_scale().place(first.sent as f32, source), source.0);
-            let b = geometry.point(input.time_scale().place(event as f32, last.id.to), last.id.to.0);
-            edge(list, geometry, (a, b), presence);
-            let says = format!(
+            let a = geometry.point(input.time_scale().position_on_lane(first.sent as f32, source), source.0);
+            let b = geometry.point(input.time_scale().position_on_lane(event as f32, last.id.to), last.id.to.0);
+            draw_arrow(list, geometry, (a, b), presence);
+            let description = format!(
                 "Through {}: what {source} sent at step {} could have influenced what {} received at step {event}.",
                 names.join(", "),
                 first.sent,
                 last.id.to
             );
-            list.hit(HitShape::Segment(a, b), HitTarget::Message(row.message), says);
+            list.hit(HitShape::Segment(a, b), HitTarget::Message(row.message), description);
         }
     }
 }
 
-fn edge(list: &mut DisplayList, geometry: &DiagramGeometry, (a, b): (Point, Point), presence: ArrowPresence) {
+fn draw_arrow(list: &mut DisplayList, geometry: &DiagramGeometry, (a, b): (Point, Point), presence: ArrowPresence) {
     let s = geometry.glyph_scale();
     let along = (b - a).unit();
     let tip = b - along * (5.0 * s);
     let (back, side) = (tip - along * (7.0 * s), along.perp() * (3.4 * s));
-    list.faded(if presence == ArrowPresence::Future { NOT_YET } else { 1.0 }, |list| {
+    list.faded(if presence == ArrowPresence::Future { FUTURE_OPACITY } else { 1.0 }, |list| {
         list.line(a + along * (5.0 * s), tip, Stroke::new(Tone::Ink1, 1.5).dash(Dash::CandidateRing));
         list.polyline(vec![back + side, tip, back - side], Stroke::new(Tone::Ink1, 1.5));
     });

@@ -26,33 +26,33 @@ struct PendingLabel {
     kind: LabelKind,
     text: String,
     /// Before the text and struck through: what it was.
-    was: String,
+    old_text: String,
     /// Instead of the text, the components of a vector clock, which is the own one, and are they written out?
-    columns: Option<(Vec<u32>, usize, bool)>,
-    places: Vec<Rect>,
+    vector: Option<(Vec<u32>, usize, bool)>,
+    candidates: Vec<Rect>,
 }
 
 /// The width of a column without a number.
-const COLUMN: f32 = 6.0;
+const COLUMN_WIDTH: f32 = 6.0;
 
 /// Columns as high as their numbers are great among each other.
-fn columns(list: &mut DisplayList, area: Rect, values: &[u32], own: usize, (written, s): (bool, f32)) {
-    let wide = area.w / values.len().max(1) as f32;
-    let most = values.iter().copied().max().unwrap_or(1).max(1);
-    let (foot, room) = (area.bottom(), 9.0 * s);
+fn draw_vector(list: &mut DisplayList, area: Rect, values: &[u32], own_index: usize, (shows_numbers, s): (bool, f32)) {
+    let column_width = area.w / values.len().max(1) as f32;
+    let max_value = values.iter().copied().max().unwrap_or(1).max(1);
+    let (foot, max_height) = (area.bottom(), 9.0 * s);
     let font = Font::new(9.5).mono().scaled(s);
     list.rect(area.inflate(1.0), 2.0, Some(Fill::Solid(Tone::Canvas)), None);
-    for (place, value) in values.iter().enumerate() {
-        let x = area.x + wide * place as f32;
-        let high = (room * *value as f32 / most as f32).max(if *value > 0 { 1.5 } else { 0.0 });
-        let tone = if place == own { Tone::Hue(Hue::Blue) } else { Tone::Ink2 };
-        list.fill_rect(Rect::new(x + 1.0, foot - high, wide - 2.0, high), Fill::Solid(tone));
-        if written {
-            let at = pt(x + wide / 2.0, area.y + 6.0 * s + font.baseline_offset());
+    for (index, value) in values.iter().enumerate() {
+        let x = area.x + column_width * index as f32;
+        let high = (max_height * *value as f32 / max_value as f32).max(if *value > 0 { 1.5 } else { 0.0 });
+        let tone = if index == own_index { Tone::Hue(Hue::Blue) } else { Tone::Ink2 };
+        list.fill_rect(Rect::new(x + 1.0, foot - high, column_width - 2.0, high), Fill::Solid(tone));
+        if shows_numbers {
+            let at = pt(x + column_width / 2.0, area.y + 6.0 * s + font.baseline_offset());
             list.text(Text::new(value.to_string(), at, font, Tone::Ink0).middle());
         }
-        if place == own {
-            list.rect(Rect::new(x, area.y, wide, area.h), 1.5, None, Some(Stroke::new(Tone::Ink0, 1.0)));
+        if index == own_index {
+            list.rect(Rect::new(x, area.y, column_width, area.h), 1.5, None, Some(Stroke::new(Tone::Ink0, 1.0)));
         }
     }
 }
@@ -87,37 +87,37 @@ impl<'a> LabelLayout<'a> {
     }
 
     /// To the right of a point, under or over it, or to its left.
-    pub fn beside(&mut self, kind: LabelKind, text: String, at: Point) {
+    pub fn add_beside(&mut self, kind: LabelKind, text: String, at: Point) {
         let rows = [0.0, 14.0, -14.0].map(|shift| shift * self.input.scale);
         self.add_label(kind, (String::new(), text), at, 10.0, &rows, false);
     }
 
     /// Writes beside a point a text that was replaced, struck through, and the text in its place.
-    pub fn instead(&mut self, was: String, is: String, at: Point) {
+    pub fn add_replacement(&mut self, was: String, is: String, at: Point) {
         let rows = [0.0, 14.0, -14.0].map(|shift| shift * self.input.scale);
         self.add_label(LabelKind::Loss, (was, is), at, 10.0, &rows, false);
     }
 
     /// At a distance over a point or under it: words that belong to a lane with rails and washes of its own.
-    pub fn off_lane(&mut self, kind: LabelKind, text: String, at: Point, rows: [f32; 2]) {
+    pub fn add_off_lane(&mut self, kind: LabelKind, text: String, at: Point, rows: [f32; 2]) {
         self.add_label(kind, (String::new(), text), at, 3.0, &rows, true);
     }
 
     /// Under a point or over it, or beside it where time runs down.
-    pub fn stamp(&mut self, text: String, at: Point, down: bool) {
+    pub fn stamp(&mut self, text: String, at: Point, is_vertical: bool) {
         let font = self.font(LabelKind::Stamp);
         let size = (self.input.measure.width(&text, font), font.size * 1.1);
         let was = String::new();
-        self.around(
-            PendingLabel { kind: LabelKind::Stamp, text, was, columns: None, places: Vec::new() },
+        self.add_around(
+            PendingLabel { kind: LabelKind::Stamp, text, old_text: was, vector: None, candidates: Vec::new() },
             at,
             size,
-            down,
+            is_vertical,
         );
     }
 
-    /// A vector clock as small columns, the own one boxed; `written`: with the numbers on them.
-    pub fn columns(&mut self, values: Vec<u32>, own: usize, written: bool, at: Point, down: bool) {
+    /// A vector clock as small columns, the own one boxed; `shows_numbers`: with the numbers on them.
+    pub fn columns(&mut self, values: Vec<u32>, own_index: usize, shows_numbers: bool, at: Point, is_vertical: bool) {
         let s = self.input.scale;
         let digits = values
             .iter()
@@ -132,25 +132,26 @@ impl<'a> LabelLayout<'a> {
             })
             .max()
             .unwrap_or(1);
-        let wide = if written { 3.0 + 5.6 * digits as f32 } else { COLUMN };
-        let size = (values.len() as f32 * wide * s, if written { 21.0 } else { 13.0 } * s);
-        let (text, was, columns) = (String::new(), String::new(), Some((values, own, written)));
-        let label = PendingLabel { kind: LabelKind::Stamp, text, was, columns, places: Vec::new() };
-        self.around(label, at, size, down);
+        let column_width = if shows_numbers { 3.0 + 5.6 * digits as f32 } else { COLUMN_WIDTH };
+        let size = (values.len() as f32 * column_width * s, if shows_numbers { 21.0 } else { 13.0 } * s);
+        let (text, was, columns) = (String::new(), String::new(), Some((values, own_index, shows_numbers)));
+        let label =
+            PendingLabel { kind: LabelKind::Stamp, text, old_text: was, vector: columns, candidates: Vec::new() };
+        self.add_around(label, at, size, is_vertical);
     }
 
-    fn around(&mut self, label: PendingLabel, at: Point, (w, h): (f32, f32), down: bool) {
+    fn add_around(&mut self, label: PendingLabel, at: Point, (w, h): (f32, f32), is_vertical: bool) {
         let s = self.input.scale;
         let off = 10.0 * s + h / 2.0;
         let aside = 11.0 * s + w / 2.0;
         let below = [pt(0.0, off), pt(0.0, -off), pt(aside, off), pt(-aside, off), pt(aside, -off), pt(-aside, -off)];
         let beside =
             [pt(aside, 0.0), pt(-aside, 0.0), pt(aside, off), pt(-aside, off), pt(aside, -off), pt(-aside, -off)];
-        let centres = if down { beside } else { below };
+        let centres = if is_vertical { beside } else { below };
         let areas = centres.map(|by| Rect::centred(at + by, w, h));
         let Rect { x, y, w, h } = self.bounds;
         let inside = |area: &Rect| area.x >= x && area.right() <= x + w && area.y >= y && area.bottom() <= y + h;
-        self.pending.push(PendingLabel { places: areas.into_iter().filter(inside).collect(), ..label });
+        self.pending.push(PendingLabel { candidates: areas.into_iter().filter(inside).collect(), ..label });
     }
 
     fn font(&self, kind: LabelKind) -> Font {
@@ -174,25 +175,28 @@ impl<'a> LabelLayout<'a> {
         by_row: bool,
     ) {
         let font = self.font(kind);
-        let width = self.input.measure.width(&text, font) + self.advance(&was, font);
+        let width = self.input.measure.width(&text, font) + self.old_text_width(&was, font);
         let gap = gap * self.input.scale;
         let Rect { x, y, w, h } = self.bounds;
-        let mut places = Vec::new();
-        for turn in 0..2 * rows.len() {
-            let (row, left) =
-                if by_row { (rows[turn / 2], turn % 2 == 1) } else { (rows[turn % rows.len()], turn >= rows.len()) };
+        let mut candidates = Vec::new();
+        for attempt in 0..2 * rows.len() {
+            let (row, left) = if by_row {
+                (rows[attempt / 2], attempt % 2 == 1)
+            } else {
+                (rows[attempt % rows.len()], attempt >= rows.len())
+            };
             let start = if left { at.x - gap - width } else { at.x + gap };
             let area = Rect::new(start, at.y + row - font.size * 0.55, width, font.size * 1.1);
             let inside = area.x >= x && area.right() <= x + w && area.y >= y && area.bottom() <= y + h;
             if inside {
-                places.push(area);
+                candidates.push(area);
             }
         }
-        self.pending.push(PendingLabel { kind, text, was, columns: None, places });
+        self.pending.push(PendingLabel { kind, text, old_text: was, vector: None, candidates });
     }
 
     /// Width of the old text before the new one.
-    fn advance(&self, was: &str, font: Font) -> f32 {
+    fn old_text_width(&self, was: &str, font: Font) -> f32 {
         if was.is_empty() { 0.0 } else { self.input.measure.width(was, font) + 5.0 * self.input.scale }
     }
 
@@ -201,22 +205,22 @@ impl<'a> LabelLayout<'a> {
         let pending = std::mem::take(&mut self.pending);
         for kind in [LabelKind::Act, LabelKind::Loss, LabelKind::Lane, LabelKind::Message, LabelKind::Stamp] {
             for label in pending.iter().filter(|label| label.kind == kind) {
-                let Some(place) = self.placer.place_clear(&label.places) else { continue };
+                let Some(index) = self.placer.place_clear(&label.candidates) else { continue };
                 let font = self.font(kind);
                 let tone = match kind {
                     LabelKind::Loss => Tone::TextHue(Hue::Red),
                     LabelKind::Lane | LabelKind::Stamp => Tone::Ink0,
                     LabelKind::Act | LabelKind::Message => Tone::Ink1,
                 };
-                let area = label.places[place];
-                if let Some((values, own, written)) = &label.columns {
-                    columns(list, area, values, *own, (*written, self.input.scale));
+                let area = label.candidates[index];
+                if let Some((values, own_index, shows_numbers)) = &label.vector {
+                    draw_vector(list, area, values, *own_index, (*shows_numbers, self.input.scale));
                     continue;
                 }
                 let mut at = pt(area.x, area.centre().y + font.baseline_offset());
-                if !label.was.is_empty() {
-                    list.text(Text::new(label.was.as_str(), at, font, Tone::Ink1).halo(Tone::Canvas).strike());
-                    at.x += self.advance(&label.was, font);
+                if !label.old_text.is_empty() {
+                    list.text(Text::new(label.old_text.as_str(), at, font, Tone::Ink1).halo(Tone::Canvas).strike());
+                    at.x += self.old_text_width(&label.old_text, font);
                 }
                 list.text(Text::new(label.text.as_str(), at, font, tone).halo(Tone::Canvas));
             }

@@ -8,16 +8,16 @@ use crate::scene::draw::theme::Tone;
 use crate::scene::input::geometry::DiagramGeometry;
 use crate::scene::input::groups::groups;
 use crate::scene::input::scene_input::{SceneInput, Selection};
-use crate::scene::words::short::rough;
+use crate::scene::words::short::short_duration;
 
 /// The names of the lanes, their groups while the network is cut, and the ground that the pointer can hit.
-pub fn names(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>) {
-    let last = ProcessId(input.count().saturating_sub(1)).to_string();
-    let room = if geometry.view.vertical { input.measure.width(&last, Font::MARK) + 5.0 } else { 14.0 };
-    let sparse = (room * geometry.scale / geometry.pitch).ceil().max(1.0) as u16;
+pub fn draw_names(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>) {
+    let last = ProcessId(input.process_count().saturating_sub(1)).to_string();
+    let space = if geometry.view.vertical { input.measure.width(&last, Font::MARK) + 5.0 } else { 14.0 };
+    let name_stride = (space * geometry.scale / geometry.pitch).ceil().max(1.0) as u16;
     let lanes = input.lanes();
-    brackets(list, geometry, input, &lanes);
-    for (place, &process) in lanes.iter().enumerate() {
+    draw_group_brackets(list, geometry, input, &lanes);
+    for (index, &process) in lanes.iter().enumerate() {
         let across = geometry.across(process.0);
         let thickness = geometry.pitch.clamp(2.0, 40.0 * geometry.scale);
         let lane = if geometry.view.vertical {
@@ -27,26 +27,26 @@ pub fn names(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneIn
         };
         let label = if geometry.is_crowded() { String::new() } else { format!("process {process}") };
         list.hit(HitShape::Rect(lane), HitTarget::Lane(process.0), label);
-        if place % usize::from(sparse) != 0 {
+        if index % usize::from(name_stride) != 0 {
             continue;
         }
         let chosen = input.selection == Selection::Process(process);
-        let font = if sparse > 1 { Font::MARK } else { Font::LANE }.scaled(geometry.scale);
-        let middle = geometry.place(if geometry.view.vertical { 15.0 } else { 40.0 } * geometry.scale, across);
+        let font = if name_stride > 1 { Font::MARK } else { Font::LANE }.scaled(geometry.scale);
+        let middle = geometry.screen_point(if geometry.view.vertical { 15.0 } else { 40.0 } * geometry.scale, across);
         let name = Rect::centred(middle, 30.0 * geometry.scale, 24.0 * geometry.scale);
         if chosen {
             list.rect(name, 6.0 * geometry.scale, Some(Fill::Solid(Tone::Selection)), None);
         }
         let crashed = input.world.host(process).is_some_and(|host| host.state.is_none());
         let tone = if crashed { Tone::Ink2 } else { Tone::Ink0 };
-        let written = process.to_string();
-        let room = if geometry.view.vertical { geometry.pitch - 4.0 } else { 58.0 * geometry.scale };
-        let (font, written) = fit_name(input.measure, &written, font, room);
+        let name_text = process.to_string();
+        let space = if geometry.view.vertical { geometry.pitch - 4.0 } else { 58.0 * geometry.scale };
+        let (font, name_text) = fit_name(input.measure, &name_text, font, space);
         // A long name ends before its lane begins.
-        let end = middle.x + input.measure.width(&written, font) / 2.0;
-        let beyond = if geometry.view.vertical { 0.0 } else { (end - 62.0 * geometry.scale).max(0.0) };
-        let at = middle + pt(-beyond, font.baseline_offset());
-        list.text(Text::new(written, at, font, tone).middle());
+        let end = middle.x + input.measure.width(&name_text, font) / 2.0;
+        let overhang = if geometry.view.vertical { 0.0 } else { (end - 62.0 * geometry.scale).max(0.0) };
+        let at = middle + pt(-overhang, font.baseline_offset());
+        list.text(Text::new(name_text, at, font, tone).middle());
         list.hit(HitShape::Rect(name), HitTarget::Process(process.0), format!("process {process}"));
         if let Some((text, badge)) = skew(geometry, input, process) {
             let (font, middle) = (skew_font(geometry), badge.centre());
@@ -65,20 +65,25 @@ pub fn skew(geometry: &DiagramGeometry, input: &SceneInput<'_>, process: Process
     let has_room = geometry.pitch >= 36.0 * geometry.scale && input.viewpoint().is_none();
     let clock = input.world.clock(process).filter(|_| has_room)?;
     let truth = input.world.true_time();
-    let apart = clock.0.abs_diff(truth.0);
-    if apart < MILLISECOND {
+    let error = clock.0.abs_diff(truth.0);
+    if error < MILLISECOND {
         return None;
     }
-    let text = format!("{}{}", if clock > truth { "+" } else { "−" }, rough(apart));
+    let text = format!("{}{}", if clock > truth { "+" } else { "−" }, short_duration(error));
     let s = geometry.scale;
     let width = input.measure.width(&text, skew_font(geometry)) + 6.0 * s;
-    let at = geometry.place(if geometry.view.vertical { 31.0 } else { 0.0 } * s, geometry.across(process.0));
+    let at = geometry.screen_point(if geometry.view.vertical { 31.0 } else { 0.0 } * s, geometry.across(process.0));
     let middle = if geometry.view.vertical { at } else { pt(2.0 * s + width / 2.0, at.y + 19.0 * s) };
     Some((text, Rect::centred(middle, width, 13.0 * s)))
 }
 
 /// A bracket beside neighbouring lanes of one group while links are cut, and its letter.
-fn brackets(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>, lanes: &[ProcessId]) {
+fn draw_group_brackets(
+    list: &mut DisplayList,
+    geometry: &DiagramGeometry,
+    input: &SceneInput<'_>,
+    lanes: &[ProcessId],
+) {
     let groups = groups(input);
     if groups.is_empty() || geometry.is_crowded() || input.viewpoint().is_some() {
         return;

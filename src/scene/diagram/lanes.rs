@@ -1,7 +1,7 @@
 //! Lanes of the processes with their condition, role and term, and the lines where links between lanes are cut.
 
 use super::labels::LabelLayout;
-use super::spans::{broken, catching_up};
+use super::spans::{catching_up, link_state_changes};
 use crate::model::{ProcessId, RoleStyle};
 use crate::scene::draw::display_list::{Dash, DisplayList, Fill, Glyph, Hatch, Stroke};
 use crate::scene::draw::glyph::GlyphKind;
@@ -10,16 +10,16 @@ use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::input::geometry::DiagramGeometry;
 use crate::scene::input::scene_input::{SceneInput, tint_of};
 use crate::scene::symbols::batch::MarkBatch;
-use crate::scene::symbols::mark::{NOT_YET, seam};
+use crate::scene::symbols::mark::{FUTURE_OPACITY, seam};
 use crate::scene::words::short::{badge_letter, speed};
 use crate::sim::{EventKind, ProcessStatus, World};
 
-pub use super::lane_names::{names, skew};
+pub use super::lane_names::{draw_names, skew};
 
 /// Distance below which one line covers another, px.
-const COVERED: f32 = 0.7;
+const MIN_LINE_GAP: f32 = 0.7;
 /// Distance between the crowns along a leader's lane, in steps.
-const REPEAT: f32 = 40.0;
+const CROWN_INTERVAL: f32 = 40.0;
 
 /// A stretch of a lane over which nothing lasting changes.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -28,7 +28,7 @@ struct Stretch {
     to: f32,
     status: ProcessStatus,
     /// Duration of every step in percent of the usual one.
-    percent: u32,
+    duration_percent: u32,
     byzantine: bool,
     role: RoleStyle,
     superseded: bool,
@@ -45,14 +45,14 @@ struct Stretch {
 
 impl Stretch {
     /// Same stretch with places instead of moments.
-    fn placed(self, place: impl Fn(f32) -> f32) -> Stretch {
+    fn map_ends(self, place: impl Fn(f32) -> f32) -> Stretch {
         Stretch { from: place(self.from), to: place(self.to), ..self }
     }
 
     /// Does the same hold in both?
-    fn is_like(&self, other: &Stretch) -> bool {
+    fn has_same_state(&self, other: &Stretch) -> bool {
         let lasting = |stretch: &Stretch| {
-            let Stretch { status, percent, byzantine, role, superseded, badge, .. } = *stretch;
+            let Stretch { status, duration_percent: percent, byzantine, role, superseded, badge, .. } = *stretch;
             (status, percent, byzantine, role, superseded, badge)
         };
         lasting(self) == lasting(other)
@@ -72,52 +72,58 @@ pub fn draw(
     geometry: &DiagramGeometry,
     input: &SceneInput<'_>,
     (from, to): (u32, u32),
-    words: &mut LabelLayout<'_>,
+    label_layout: &mut LabelLayout<'_>,
 ) -> Vec<LaneLabel> {
     if geometry.is_crowded() {
-        crowd(list, geometry, input, from, to);
+        draw_crowded(list, geometry, input, from, to);
         return Vec::new();
     }
-    let worlds = changes(input, from, to);
+    let worlds = worlds_at_changes(input, from, to);
     let letter = badge_letter(input);
     let mut labels = Vec::new();
-    let wordy = geometry.pitch > 30.0 * geometry.scale && geometry.view.per_step >= 7.0;
+    let shows_labels = geometry.pitch > 30.0 * geometry.scale && geometry.view.per_step >= 7.0;
     for process in input.lanes() {
         let stretches = stretches(input, process, &worlds, to);
-        let place = |moment| input.time_scale().place(moment, process);
+        let position_of = |moment| input.time_scale().position_on_lane(moment, process);
         for stretch in &stretches {
-            wash(list, geometry, process, &stretch.placed(place));
+            draw_term_background(list, geometry, process, &stretch.map_ends(position_of));
         }
         for stretch in &stretches {
-            for (from, to, future) in split(stretch, input.moment) {
-                let part = Stretch { from, to, ..*stretch }.placed(place);
-                list.faded(if future { NOT_YET } else { 1.0 }, |list| {
-                    lifeline(list, geometry, process, &part, future);
-                    rail(list, geometry, process, &part);
+            for (from, to, future) in split_at_playhead(stretch, input.moment) {
+                let part = Stretch { from, to, ..*stretch }.map_ends(position_of);
+                list.faded(if future { FUTURE_OPACITY } else { 1.0 }, |list| {
+                    draw_lifeline(list, geometry, process, &part, future);
+                    draw_role_rail(list, geometry, process, &part);
                 });
             }
             let begun = stretch.from <= input.moment;
-            let placed = stretch.placed(place);
-            list.faded(if begun { 1.0 } else { NOT_YET }, |list| rail_signs(list, geometry, process, &placed, words));
-            let along = geometry.along(place(stretch.from)).max(geometry.near());
+            let placed = stretch.map_ends(position_of);
+            list.faded(if begun { 1.0 } else { FUTURE_OPACITY }, |list| {
+                draw_role_signs(list, geometry, process, &placed, label_layout)
+            });
+            let along = geometry.along(position_of(stretch.from)).max(geometry.near_edge());
             let known = input.viewpoint().is_none_or(|viewpoint| !viewpoint.never_heard_of(process));
-            if known && wordy && along <= geometry.far() && stretch.from <= input.moment {
+            if known && shows_labels && along <= geometry.far_edge() && stretch.from <= input.moment {
                 let badge = stretch.fresh_badge && stretch.badge > 0;
                 let texts = [
                     badge.then(|| format!("{letter}{}", stretch.badge)),
-                    stretch.fresh_speed.then(|| speed(stretch.percent)),
+                    stretch.fresh_speed.then(|| speed(stretch.duration_percent)),
                 ];
                 labels.extend(texts.into_iter().flatten().map(|text| LaneLabel { along, process, text }));
             }
         }
     }
-    seams(list, geometry, input, &worlds, to);
+    draw_seams(list, geometry, input, &worlds, to);
     labels
 }
 
 /// The worlds in which a lasting condition is different from before, each with its event. The first stands for what
 /// was so when the picture begins.
-pub(in crate::scene) fn changes(input: &SceneInput<'_>, from: u32, to: u32) -> Vec<(u32, std::rc::Rc<World>)> {
+pub(in crate::scene) fn worlds_at_changes(
+    input: &SceneInput<'_>,
+    from: u32,
+    to: u32,
+) -> Vec<(u32, std::rc::Rc<World>)> {
     use crate::sim::flags::{BADGE, CRASHED, ROLE};
     let mut worlds = vec![(from, input.recording.world_at(from))];
     for (event, row) in input.recording.rows(from + 1, to) {
@@ -154,20 +160,20 @@ fn stretches(
             from: *event as f32,
             to: to as f32 + 0.7,
             status: host.status(),
-            percent: host.percent,
+            duration_percent: host.percent,
             byzantine: input.viewpoint().is_none() && host.is_byzantine(),
             role: world.style(process),
             superseded: input.is_superseded(world, process),
             badge,
             fresh_badge: stretches.last().is_none_or(|last| last.badge != badge),
-            fresh_speed: stretches.last().map_or(100, |last| last.percent) != host.percent,
+            fresh_speed: stretches.last().map_or(100, |last| last.duration_percent) != host.percent,
             fresh_role: false,
             catching_up: false,
         };
         let rail = |stretch: &Stretch| (stretch.role, stretch.superseded);
         let next = Stretch { fresh_role: stretches.last().is_none_or(|last| rail(last) != rail(&next)), ..next };
         match stretches.last_mut() {
-            Some(last) if next.is_like(last) => {}
+            Some(last) if next.has_same_state(last) => {}
             Some(last) => {
                 last.to = next.from;
                 stretches.push(next);
@@ -175,12 +181,12 @@ fn stretches(
             None => stretches.push(next),
         }
     }
-    split_where_heard(input, process, stretches)
+    split_at_catch_up(input, process, stretches)
 }
 
 /// Splits the stretches of a process where it has caught up after a recovery, that is, where it first hears from
 /// another one.
-fn split_where_heard(input: &SceneInput<'_>, process: ProcessId, stretches: Vec<Stretch>) -> Vec<Stretch> {
+fn split_at_catch_up(input: &SceneInput<'_>, process: ProcessId, stretches: Vec<Stretch>) -> Vec<Stretch> {
     let mut split = Vec::with_capacity(stretches.len());
     for stretch in stretches {
         let up = stretch.status == ProcessStatus::Up;
@@ -200,12 +206,12 @@ fn split_where_heard(input: &SceneInput<'_>, process: ProcessId, stretches: Vec<
 }
 
 /// Splits a stretch at the playhead: the past, and the future.
-fn split(stretch: &Stretch, moment: f32) -> impl Iterator<Item = (f32, f32, bool)> + use<> {
+fn split_at_playhead(stretch: &Stretch, moment: f32) -> impl Iterator<Item = (f32, f32, bool)> + use<> {
     let middle = moment.max(stretch.from).min(stretch.to);
     [(stretch.from, middle, false), (middle, stretch.to, true)].into_iter().filter(|(from, to, _)| from < to)
 }
 
-fn wash(list: &mut DisplayList, geometry: &DiagramGeometry, process: ProcessId, stretch: &Stretch) {
+fn draw_term_background(list: &mut DisplayList, geometry: &DiagramGeometry, process: ProcessId, stretch: &Stretch) {
     if stretch.badge == 0 {
         return;
     }
@@ -218,14 +224,20 @@ fn wash(list: &mut DisplayList, geometry: &DiagramGeometry, process: ProcessId, 
     }
 }
 
-fn lifeline(list: &mut DisplayList, geometry: &DiagramGeometry, process: ProcessId, stretch: &Stretch, future: bool) {
+fn draw_lifeline(
+    list: &mut DisplayList,
+    geometry: &DiagramGeometry,
+    process: ProcessId,
+    stretch: &Stretch,
+    future: bool,
+) {
     let across = geometry.across(process.0);
     let (from, to) =
-        (geometry.along(stretch.from).max(geometry.near()), geometry.along(stretch.to).min(geometry.far()));
+        (geometry.along(stretch.from).max(geometry.near_edge()), geometry.along(stretch.to).min(geometry.far_edge()));
     if from >= to {
         return;
     }
-    let (a, b) = (geometry.place(from, across), geometry.place(to, across));
+    let (a, b) = (geometry.screen_point(from, across), geometry.screen_point(to, across));
     let width = (2.0 * geometry.glyph_scale() / geometry.scale).clamp(0.6, 2.0);
     match stretch.status {
         ProcessStatus::Crashed => {
@@ -239,12 +251,12 @@ fn lifeline(list: &mut DisplayList, geometry: &DiagramGeometry, process: Process
             let band = geometry.span(stretch.from, stretch.to, across - thick / 2.0, thick);
             list.faded(0.6, |list| list.fill_rect(band, Fill::Hatch(Hatch::Diagonal, Tone::Hue(Hue::Amber))));
             for side in [-2.0, 2.0] {
-                let shift = geometry.place(0.0, side * geometry.scale);
+                let shift = geometry.screen_point(0.0, side * geometry.scale);
                 list.line(a + shift, b + shift, Stroke::new(Tone::Ink0, 1.25));
             }
         }
         ProcessStatus::Up => {
-            let dash = match (future, stretch.percent) {
+            let dash = match (future, stretch.duration_percent) {
                 (true, _) => Dash::Dots,
                 (false, _) if stretch.catching_up => Dash::CatchUp,
                 (false, 100) => Dash::None,
@@ -262,12 +274,13 @@ fn lifeline(list: &mut DisplayList, geometry: &DiagramGeometry, process: Process
 
 /// Draws lanes that are too close for rails and bands: the line itself tells the condition. It is read from the rows of
 /// the events, so that nothing is replayed; and lines that look alike are drawn together.
-fn crowd(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>, from: u32, to: u32) {
+fn draw_crowded(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>, from: u32, to: u32) {
     use crate::sim::flags::{CRASHED, ROLE};
     let world = input.recording.world_at(from);
     let condition =
         |process| (world.host(process).map_or(ProcessStatus::Up, |host| host.status()), world.style(process));
-    let mut lanes: Vec<_> = ProcessId::all(input.count()).map(|process| (from as f32, condition(process))).collect();
+    let mut lanes: Vec<_> =
+        ProcessId::all(input.process_count()).map(|process| (from as f32, condition(process))).collect();
     let mut batch = MarkBatch::default();
     // The last line before the playhead, and beyond it: where lanes stand closer than lines are wide, one is enough for
     // neighbours in the same state.
@@ -279,22 +292,22 @@ fn crowd(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<
         let across = geometry.across(process.0);
         let middle = input.moment.max(start).min(end);
         for (start, end, future) in [(start, middle, false), (middle, end, true)] {
-            let along = |moment| geometry.along(input.time_scale().place(moment, process));
-            let (a, b) = (along(start).max(geometry.near()), along(end).min(geometry.far()));
+            let along = |moment| geometry.along(input.time_scale().position_on_lane(moment, process));
+            let (a, b) = (along(start).max(geometry.near_edge()), along(end).min(geometry.far_edge()));
             if start < end && a < b {
                 let stroke = thin_stroke(geometry, status, role, future);
-                let opacity = if future { NOT_YET } else { 1.0 };
+                let opacity = if future { FUTURE_OPACITY } else { 1.0 };
                 let before = &mut last[usize::from(future)];
-                if (across - before.0).abs() < COVERED && (a, b, stroke) == (before.1, before.2, before.3) {
+                if (across - before.0).abs() < MIN_LINE_GAP && (a, b, stroke) == (before.1, before.2, before.3) {
                     continue;
                 }
                 *before = (across, a, b, stroke);
-                batch.line(opacity, geometry.place(a, across), geometry.place(b, across), stroke);
+                batch.line(opacity, geometry.screen_point(a, across), geometry.screen_point(b, across), stroke);
             }
         }
     };
     for (event, row) in input.recording.rows(from + 1, to) {
-        let Some(process) = row.at_process().filter(|process| process.0 < input.count()) else { continue };
+        let Some(process) = row.at_process().filter(|process| process.0 < input.process_count()) else { continue };
         let (start, before) = lanes[process.index()];
         let status = match row.kind {
             EventKind::Crash => ProcessStatus::Crashed,
@@ -310,10 +323,10 @@ fn crowd(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<
             lanes[process.index()] = (event as f32, after);
         }
     }
-    for (process, (start, condition)) in ProcessId::all(input.count()).zip(lanes) {
+    for (process, (start, condition)) in ProcessId::all(input.process_count()).zip(lanes) {
         draw(process, start, to as f32 + 0.7, condition);
     }
-    batch.write(list);
+    batch.draw(list);
 }
 
 /// Width of the line of a process with a role, where lanes are too close for rails.
@@ -322,16 +335,16 @@ pub fn breadth(geometry: &DiagramGeometry) -> f32 {
 }
 
 fn thin_stroke(geometry: &DiagramGeometry, status: ProcessStatus, role: RoleStyle, future: bool) -> Stroke {
-    let broad = breadth(geometry);
+    let role_width = breadth(geometry);
     let (tone, width) = match (status, role) {
         (ProcessStatus::Crashed, _) => (Tone::Hue(Hue::Red), 0.75),
-        (ProcessStatus::Paused, _) => (Tone::Hue(Hue::Amber), broad * 0.7),
-        (_, RoleStyle::Leader) => (Tone::Hue(Hue::Amber), broad),
-        (_, RoleStyle::Informed) => (Tone::Hue(Hue::Green), broad),
-        (_, RoleStyle::Holder) => (Tone::Hue(Hue::Magenta), broad),
-        (_, RoleStyle::Candidate) => (Tone::Hue(Hue::Magenta), broad * 0.5),
-        (_, RoleStyle::Coordinator) => (Tone::Ink0, broad * 0.7),
-        (_, RoleStyle::Retired) => (Tone::Ink2, broad * 0.7),
+        (ProcessStatus::Paused, _) => (Tone::Hue(Hue::Amber), role_width * 0.7),
+        (_, RoleStyle::Leader) => (Tone::Hue(Hue::Amber), role_width),
+        (_, RoleStyle::Informed) => (Tone::Hue(Hue::Green), role_width),
+        (_, RoleStyle::Holder) => (Tone::Hue(Hue::Magenta), role_width),
+        (_, RoleStyle::Candidate) => (Tone::Hue(Hue::Magenta), role_width * 0.5),
+        (_, RoleStyle::Coordinator) => (Tone::Ink0, role_width * 0.7),
+        (_, RoleStyle::Retired) => (Tone::Ink2, role_width * 0.7),
         (_, RoleStyle::Plain) => (Tone::Hairline, 0.75),
     };
     let absent = status == ProcessStatus::Crashed || (future && role == RoleStyle::Plain);
@@ -339,18 +352,18 @@ fn thin_stroke(geometry: &DiagramGeometry, status: ProcessStatus, role: RoleStyl
 }
 
 /// Leading, wanting to lead, being in the critical section: a rail beside the lifeline.
-fn rail(list: &mut DisplayList, geometry: &DiagramGeometry, process: ProcessId, stretch: &Stretch) {
+fn draw_role_rail(list: &mut DisplayList, geometry: &DiagramGeometry, process: ProcessId, stretch: &Stretch) {
     if stretch.status == ProcessStatus::Crashed {
         return;
     }
     let offset = (9.0 * geometry.scale).min(geometry.pitch * 0.3);
     let (from, to) =
-        (geometry.along(stretch.from).max(geometry.near()), geometry.along(stretch.to).min(geometry.far()));
+        (geometry.along(stretch.from).max(geometry.near_edge()), geometry.along(stretch.to).min(geometry.far_edge()));
     if from >= to {
         return;
     }
     let beside = geometry.across(process.0) - offset;
-    let (a, b) = (geometry.place(from, beside), geometry.place(to, beside));
+    let (a, b) = (geometry.screen_point(from, beside), geometry.screen_point(to, beside));
     let amber = Stroke::new(Tone::Hue(Hue::Amber), 3.0);
     let magenta = Stroke::new(Tone::Hue(Hue::Magenta), 3.0);
     match stretch.role {
@@ -359,8 +372,10 @@ fn rail(list: &mut DisplayList, geometry: &DiagramGeometry, process: ProcessId, 
         RoleStyle::Coordinator => list.line(a, b, Stroke::new(Tone::Hue(Hue::Slate), 1.25)),
         RoleStyle::Candidate => list.line(a, b, magenta.dash(Dash::Candidate)),
         RoleStyle::Holder => {
-            let (a, b) =
-                (geometry.place(from, geometry.across(process.0)), geometry.place(to, geometry.across(process.0)));
+            let (a, b) = (
+                geometry.screen_point(from, geometry.across(process.0)),
+                geometry.screen_point(to, geometry.across(process.0)),
+            );
             list.line(a, b, Stroke::new(Tone::Hue(Hue::Magenta), 6.0));
         }
         RoleStyle::Informed => list.line(a, b, Stroke::new(Tone::Hue(Hue::Green), 3.0)),
@@ -370,12 +385,12 @@ fn rail(list: &mut DisplayList, geometry: &DiagramGeometry, process: ProcessId, 
 }
 
 /// Writes the text of a rail at its start, and on a long one again and again.
-fn rail_signs(
+fn draw_role_signs(
     list: &mut DisplayList,
     geometry: &DiagramGeometry,
     process: ProcessId,
     stretch: &Stretch,
-    words: &mut LabelLayout<'_>,
+    label_layout: &mut LabelLayout<'_>,
 ) {
     if stretch.status == ProcessStatus::Crashed {
         return;
@@ -388,19 +403,19 @@ fn rail_signs(
         _ => return,
     };
     let mut sign = |along: f32| {
-        let at = geometry.place(along, beside - 9.0 * geometry.scale);
+        let at = geometry.screen_point(along, beside - 9.0 * geometry.scale);
         list.glyph(Glyph::new(kind, at, kind.tone()).size(16.0 * geometry.scale));
-        words.block(at, 15.0 * geometry.scale);
+        label_layout.block(at, 15.0 * geometry.scale);
     };
-    let (start, to) = (geometry.along(stretch.from), geometry.along(stretch.to).min(geometry.far()));
-    if to <= geometry.near() {
+    let (start, to) = (geometry.along(stretch.from), geometry.along(stretch.to).min(geometry.far_edge()));
+    if to <= geometry.near_edge() {
         return;
     }
-    if stretch.fresh_role && start >= geometry.near() - 24.0 {
-        sign(start.max(geometry.near() + 8.0));
+    if stretch.fresh_role && start >= geometry.near_edge() - 24.0 {
+        sign(start.max(geometry.near_edge() + 8.0));
     }
-    let every = REPEAT * geometry.view.per_step;
-    let mut next = start + ((geometry.near() - start) / every).floor().max(0.0) * every + every;
+    let every = CROWN_INTERVAL * geometry.view.per_step;
+    let mut next = start + ((geometry.near_edge() - start) / every).floor().max(0.0) * every + every;
     while kind != GlyphKind::Hand && next < to - 20.0 {
         sign(next);
         next += every;
@@ -408,7 +423,7 @@ fn rail_signs(
 }
 
 /// A seam lies between two neighbouring lanes while the link between their processes is cut.
-fn seams(
+fn draw_seams(
     list: &mut DisplayList,
     geometry: &DiagramGeometry,
     input: &SceneInput<'_>,
@@ -418,21 +433,26 @@ fn seams(
     for (lane, pair) in (1..).zip(input.lanes().windows(2)) {
         let &[before, after] = pair else { continue };
         // Between the two lanes, so also along them.
-        let place = |moment| input.time_scale().place(moment, before).midpoint(input.time_scale().place(moment, after));
+        let place = |moment| {
+            input
+                .time_scale()
+                .position_on_lane(moment, before)
+                .midpoint(input.time_scale().position_on_lane(moment, after))
+        };
         let along = |moment| geometry.along(place(moment));
         let across = geometry.lane(lane) - geometry.pitch / 2.0;
-        let changes = broken(input, (before, after), worlds, to);
+        let changes = link_state_changes(input, (before, after), worlds, to);
         for (place, (event, state)) in changes.iter().enumerate() {
             let until = changes.get(place + 1).map_or(to as f32 + 0.7, |(event, _)| *event as f32);
             if *state == (false, false) {
                 continue;
             }
             let middle = input.moment.max(*event as f32).min(until);
-            for (start, end, opacity) in [(*event as f32, middle, 1.0), (middle, until, NOT_YET)] {
-                let (a, b) = (along(start).max(geometry.near()), along(end).min(geometry.far()));
+            for (start, end, opacity) in [(*event as f32, middle, 1.0), (middle, until, FUTURE_OPACITY)] {
+                let (a, b) = (along(start).max(geometry.near_edge()), along(end).min(geometry.far_edge()));
                 if a < b {
-                    let ends = (geometry.place(a, across), geometry.place(b, across));
-                    list.faded(opacity, |list| one_seam(list, geometry, ends, *state));
+                    let ends = (geometry.screen_point(a, across), geometry.screen_point(b, across));
+                    list.faded(opacity, |list| draw_directed_seam(list, geometry, ends, *state));
                 }
             }
         }
@@ -440,13 +460,18 @@ fn seams(
 }
 
 /// A seam; where only one direction is cut, arrows go through it in the other.
-fn one_seam(list: &mut DisplayList, geometry: &DiagramGeometry, (a, b): (Point, Point), (there, back): (bool, bool)) {
+fn draw_directed_seam(
+    list: &mut DisplayList,
+    geometry: &DiagramGeometry,
+    (a, b): (Point, Point),
+    (is_cut_forward, is_cut_back): (bool, bool),
+) {
     seam(list, a, b, geometry.scale);
-    if there == back {
+    if is_cut_forward == is_cut_back {
         return;
     }
     let s = geometry.scale;
-    let open = geometry.place(0.0, if there { -1.0 } else { 1.0 });
+    let open = geometry.screen_point(0.0, if is_cut_forward { -1.0 } else { 1.0 });
     let (length, along) = (a.distance(b), (b - a).unit());
     let mut at = (14.0 * s).min(length / 2.0);
     while at < length {

@@ -1,23 +1,23 @@
 //! Messages in the diagram: an arrow with a label, or a thin line where lanes or steps are close.
 
-use super::event::{TAB, glyph_of, state_of};
+use super::event::{TAB_LENGTH, glyph_of, mark_state};
 use super::labels::LabelLayout;
 use super::{arrow_states, fog, labels, timeline};
 use crate::scene::draw::display_list::{Dash, DisplayList, Fill, HitShape, HitTarget, Stroke};
-use crate::scene::draw::glyph::LOST_AT;
+use crate::scene::draw::glyph::PROGRESS_AT_LOSS;
 use crate::scene::draw::path::{Point, pt};
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::input::geometry::{DetailLevel, DiagramGeometry};
 use crate::scene::input::scene_input::{SceneInput, Selection, family_of, verdict_of};
 use crate::scene::symbols::arrow::{ArrowEmphasis, ArrowPresence, ArrowSpec, ArrowState, arrow};
 use crate::scene::symbols::batch::MarkBatch;
-use crate::scene::symbols::mark::{BESIDE, reach};
+use crate::scene::symbols::mark::{CONCURRENT_OPACITY, reach};
 use crate::scene::words::{forged, sentence};
 use crate::sim::DeliveryStatus;
 use crate::trace::{MessageRow, NEVER};
 
 /// Least width of a step at which thin messages have lines, px.
-const DENSE: f32 = 4.0;
+const MIN_STEP_PX_FOR_LINES: f32 = 4.0;
 
 /// Draws one message. `overtakers`: messages that overtook another one, each with the point where the lines cross.
 pub(super) fn draw(
@@ -30,7 +30,8 @@ pub(super) fn draw(
     (labels, batch): (&mut LabelLayout<'_>, &mut MarkBatch),
 ) {
     let (sent, moment) = (row.sent as f32, input.moment);
-    let (start, end) = (input.time_scale().place(sent, row.id.from), input.time_scale().end_of(input, serial, row));
+    let (start, end) =
+        (input.time_scale().position_on_lane(sent, row.id.from), input.time_scale().end_of(input, serial, row));
     // A clock may be so wrong that the other end is days off: the arrow leaves the picture on that lane.
     let (near, far) = geometry.window();
     let within = |place: f32| place.clamp(near - geometry.steps(), far + geometry.steps());
@@ -48,11 +49,11 @@ pub(super) fn draw(
     let crossing = || overtakers.iter().find(|(other, _)| *other == serial).map(|(_, at)| *at);
     let fate = arrow_states::fate(geometry, input, (serial, row), crossing());
     let to = match fate {
-        ArrowState::Cut { seam, .. } => arrow_states::aimed(geometry, input, row, (from, to), seam),
+        ArrowState::Cut { seam, .. } => arrow_states::target_at_seam(geometry, input, row, (from, to), seam),
         _ => to,
     };
     let progress = match fate {
-        ArrowState::Lost => LOST_AT,
+        ArrowState::Lost => PROGRESS_AT_LOSS,
         ArrowState::Cut { seam, .. } => (seam - arrow_states::before_seam(geometry, from, to)).max(0.04),
         // What is still to be sent is drawn with the whole of its way.
         _ if sent > moment => 1.0,
@@ -62,7 +63,7 @@ pub(super) fn draw(
     let aside = (to - from).unit().perp() * (5.0 * glyph_scale * f32::from(row.id.copy));
     let from = from + aside;
     if geometry.is_crowded() || level < DetailLevel::Marks {
-        return thin_message(list, geometry, input, (serial, row), (from, to), progress, batch);
+        return draw_thin_message(list, geometry, input, (serial, row), (from, to), progress, batch);
     }
     let emphasis = input.message_emphasis(row);
     let presence = match emphasis {
@@ -71,12 +72,16 @@ pub(super) fn draw(
         _ => ArrowPresence::Full,
     };
     let spec = ArrowSpec {
-        from_reach: if row.sent == 0 { 0.0 } else { end_reach(geometry, input, row.sent) },
-        to_reach: if row.ended == NEVER || !ended { 4.0 * glyph_scale } else { end_reach(geometry, input, row.ended) },
+        from_reach: if row.sent == 0 { 0.0 } else { end_clearance(geometry, input, row.sent) },
+        to_reach: if row.ended == NEVER || !ended {
+            4.0 * glyph_scale
+        } else {
+            end_clearance(geometry, input, row.ended)
+        },
         verdict: verdict_of(row.sign).filter(|_| geometry.view.per_step >= 8.0 && glyph_scale > 0.6),
         fate,
         progress,
-        original: if ended { None } else { arrow_states::original(geometry, input, serial, row) },
+        original: if ended { None } else { arrow_states::original_arrival(geometry, input, serial, row) },
         presence,
         emphasis: emphasis.unwrap_or_default(),
         scale: glyph_scale.max(0.45),
@@ -90,7 +95,7 @@ pub(super) fn draw(
     arrow(list, &spec);
     labels.avoid(from, if ended { spec.end() } else { to });
     if sent <= moment {
-        label(geometry, input, (serial, row), &spec, selected || hovered || level == DetailLevel::Words, labels);
+        add_labels(geometry, input, (serial, row), &spec, selected || hovered || level == DetailLevel::Words, labels);
     }
     let visible_end = match fate {
         ArrowState::Cut { .. } | ArrowState::Lost => spec.end(),
@@ -98,7 +103,7 @@ pub(super) fn draw(
         _ => from.lerp(to, progress),
     };
     list.hit(HitShape::Segment(from, visible_end), HitTarget::Message(serial), "");
-    timeline::backwards(list, geometry, input, (serial, row), (from, visible_end), labels);
+    timeline::mark_if_backwards(list, geometry, input, (serial, row), (from, visible_end), labels);
     if !ended && sent <= moment {
         // The token is the thing to grab, so it is a target of its own above the line.
         list.hit(
@@ -110,7 +115,7 @@ pub(super) fn draw(
 }
 
 /// Adds the labels of a message that has been sent. A loss or a forgery has one even if none `is_wanted`.
-fn label(
+fn add_labels(
     geometry: &DiagramGeometry,
     input: &SceneInput<'_>,
     (serial, row): (u32, &MessageRow),
@@ -120,17 +125,17 @@ fn label(
 ) {
     let ArrowSpec { from, to, fate, .. } = *spec;
     if row.id.copy > 0 {
-        labels.beside(labels::LabelKind::Lane, format!("×{}", row.id.copy + 1), from.lerp(to, 0.25));
+        labels.add_beside(labels::LabelKind::Lane, format!("×{}", row.id.copy + 1), from.lerp(to, 0.25));
     }
     let at_end = matches!(row.fate, DeliveryStatus::ReceiverDown | DeliveryStatus::Corrupted);
     let lost = (matches!(row.fate, DeliveryStatus::Lost | DeliveryStatus::Dropped | DeliveryStatus::Omitted) || at_end)
         && input.has_ended(row);
-    let told = forged::is_told(input, serial, row);
-    if (lost || told || is_wanted) && geometry.pitch > 24.0 {
+    let shows_forgery = forged::is_shown(input, serial, row);
+    if (lost || shows_forgery || is_wanted) && geometry.pitch > 24.0 {
         let at = match fate {
             // In the middle of what there is of it.
             ArrowState::Cut { .. } => from.lerp(spec.end(), 0.5),
-            _ => from.lerp(to, if lost { LOST_AT } else { 0.5 }),
+            _ => from.lerp(to, if lost { PROGRESS_AT_LOSS } else { 0.5 }),
         };
         let short = input.recording.algorithm().kinds().get(usize::from(row.kind)).map_or("", |kind| kind.short);
         let what = match row.fate {
@@ -138,13 +143,13 @@ fn label(
             DeliveryStatus::Omitted => "omitted",
             _ => "lost",
         };
-        let lie = told.then(|| forged::lie(input, serial)).flatten();
+        let lie = shows_forgery.then(|| forged::lie(input, serial)).flatten();
         match lie {
-            Some(lie) => labels.instead(lie.was, lie.is, at),
+            Some(lie) => labels.add_replacement(lie.was, lie.is, at),
             None if lost => {
-                labels.beside(labels::LabelKind::Loss, format!("{short} {what}"), if at_end { to } else { at })
+                labels.add_beside(labels::LabelKind::Loss, format!("{short} {what}"), if at_end { to } else { at })
             }
-            None => labels.beside(labels::LabelKind::Message, short.to_owned(), at),
+            None => labels.add_beside(labels::LabelKind::Message, short.to_owned(), at),
         }
     }
 }
@@ -154,14 +159,14 @@ fn spec_end(spec: &ArrowSpec<'_>, ended: bool) -> Point {
 }
 
 /// Distance that an arrow must keep from the mark at one of its ends.
-fn end_reach(geometry: &DiagramGeometry, input: &SceneInput<'_>, event: u32) -> f32 {
+fn end_clearance(geometry: &DiagramGeometry, input: &SceneInput<'_>, event: u32) -> f32 {
     let Some(row) = input.recording.row(event) else { return 0.0 };
     let glyph = glyph_of(row, pt(0.0, 0.0), Tone::Ink0).size(16.0 * geometry.glyph_scale());
-    reach(&glyph, state_of(input, event), geometry.glyph_scale())
+    reach(&glyph, mark_state(input, event), geometry.glyph_scale())
 }
 
 /// A message where lanes stand too close for arrows: a thin line, and a dot where it is.
-fn thin_message(
+fn draw_thin_message(
     list: &mut DisplayList,
     geometry: &DiagramGeometry,
     input: &SceneInput<'_>,
@@ -185,41 +190,41 @@ fn thin_message(
         (true, true) => 0.4,
         (true, false) => 0.8,
     };
-    let carried = input.message_emphasis(row);
-    let (opacity, tone) = match carried {
-        None => (opacity * BESIDE, family.tone()),
+    let causal_emphasis = input.message_emphasis(row);
+    let (opacity, tone) = match causal_emphasis {
+        None => (opacity * CONCURRENT_OPACITY, family.tone()),
         Some(ArrowEmphasis::Offending) => (1.0, Tone::Hue(Hue::Red)),
         Some(emphasis) => (opacity, emphasis.tone().unwrap_or(family.tone())),
     };
-    let side = geometry.time() * TAB;
-    let token = |batch: &mut MarkBatch, radius: f32| match carried {
-        None => batch.ring(2.0 * BESIDE, here, radius, tone),
+    let side = geometry.time_direction() * TAB_LENGTH;
+    let token = |batch: &mut MarkBatch, radius: f32| match causal_emphasis {
+        None => batch.ring(2.0 * CONCURRENT_OPACITY, here, radius, tone),
         Some(ArrowEmphasis::Past) => {
-            batch.tab(here, side * -1.0, radius, tone);
+            batch.causal_tab(here, side * -1.0, radius, tone);
             batch.token(1.0, here, radius, family, tone);
         }
         Some(ArrowEmphasis::Future) => {
-            batch.tab(here, side, radius, tone);
+            batch.causal_tab(here, side, radius, tone);
             batch.token(1.0, here, radius, family, tone);
         }
         Some(_) => batch.token(1.0, here, radius, family, tone),
     };
     // Where steps stand too close for arrows, hundreds of lines would hide each other: only where messages are is shown.
-    let torn = carried == Some(ArrowEmphasis::Offending);
-    let lines = chosen || torn || geometry.view.per_step >= DENSE;
-    let width = if chosen || torn { 2.0 } else { 0.75 };
-    if lines {
+    let violates_cut = causal_emphasis == Some(ArrowEmphasis::Offending);
+    let draws_lines = chosen || violates_cut || geometry.view.per_step >= MIN_STEP_PX_FOR_LINES;
+    let width = if chosen || violates_cut { 2.0 } else { 0.75 };
+    if draws_lines {
         batch.line(opacity, from, here, Stroke::new(tone, width));
     }
     if lost && row.fate == DeliveryStatus::Cut {
         // As with an arrow, a bar along the seam.
-        let half = geometry.time() * (3.0 * geometry.scale);
+        let half = geometry.time_direction() * (3.0 * geometry.scale);
         batch.line(if sent { opacity.max(0.8) } else { opacity }, here - half, here + half, Stroke::new(tone, 1.75));
     } else if lost {
         batch.dot(if sent { 1.0 } else { opacity }, here, 1.8, Fill::Solid(Tone::Hue(Hue::Red)));
     }
     if sent && !ended {
-        if lines {
+        if draws_lines {
             batch.line(0.4, here, to, Stroke::new(tone, 0.75).dash(Dash::Flight));
             token(batch, 2.2);
         } else {
@@ -227,7 +232,7 @@ fn thin_message(
         }
         list.hit(HitShape::Circle(here, 4.0), HitTarget::Message(serial), "");
     }
-    if lines {
+    if draws_lines {
         list.hit(HitShape::Segment(from, here), HitTarget::Message(serial), "");
     }
 }

@@ -14,25 +14,27 @@ use crate::scene::input::geometry::DiagramGeometry;
 use crate::scene::input::scene_input::SceneInput;
 
 /// Draws the way under the marks: broad as if with a highlighter, and in it the lanes that it follows.
-pub fn way(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>, pair: &PairOverlay) {
+pub fn draw_path(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>, pair: &PairOverlay) {
     let s = geometry.glyph_scale();
-    let at =
-        |event: u32, process: ProcessId| geometry.point(input.time_scale().place(event as f32, process), process.0);
+    let at = |event: u32, process: ProcessId| {
+        geometry.point(input.time_scale().position_on_lane(event as f32, process), process.0)
+    };
     let visible = |from: u32, to: u32, process: ProcessId, other: ProcessId| {
-        let along = |event, process| geometry.along(input.time_scale().place(event as f32, process));
+        let along = |event, process| geometry.along(input.time_scale().position_on_lane(event as f32, process));
         let (a, b) = (along(from, process), along(to, other));
-        a.max(b) >= geometry.near() && a.min(b) <= geometry.far()
+        a.max(b) >= geometry.near_edge() && a.min(b) <= geometry.far_edge()
     };
     let (broad, line) = (Stroke::new(Tone::Selection, 12.0 * s.max(0.6)).round(), Stroke::new(Tone::Ink0, 4.0));
-    let stays: Vec<_> = pair.stays().into_iter().filter(|(who, from, to)| visible(*from, *to, *who, *who)).collect();
+    let lane_segments: Vec<_> =
+        pair.lane_segments().into_iter().filter(|(who, from, to)| visible(*from, *to, *who, *who)).collect();
     let seen = |hop: &&CausalHop| visible(hop.sent.event, hop.received.event, hop.sent.process, hop.received.process);
     let ends = |hop: &CausalHop| (at(hop.sent.event, hop.sent.process), at(hop.received.event, hop.received.process));
     let hops: Vec<_> = pair.hops.iter().filter(seen).map(ends).collect();
-    let stays: Vec<_> = stays.iter().map(|(who, from, to)| (at(*from, *who), at(*to, *who))).collect();
-    for (from, to) in stays.iter().chain(&hops) {
+    let lane_segments: Vec<_> = lane_segments.iter().map(|(who, from, to)| (at(*from, *who), at(*to, *who))).collect();
+    for (from, to) in lane_segments.iter().chain(&hops) {
         list.line(*from, *to, broad);
     }
-    for (from, to) in &stays {
+    for (from, to) in &lane_segments {
         list.line(*from, *to, line);
     }
     // Elsewhere the arrows themselves are 4 px wide.
@@ -49,16 +51,20 @@ pub fn draw(
     pair: &PairOverlay,
     labels: &mut LabelLayout<'_>,
 ) -> Option<EdgeCaption> {
-    let pinned = end(list, geometry, input, pair.pinned, true, labels);
-    if let Some(place) = pinned.filter(|_| geometry.pitch > 24.0) {
-        labels.beside(LabelKind::Act, "pinned".to_owned(), geometry.point(place, lane(input, pair.pinned)));
+    let pinned = draw_endpoint(list, geometry, input, pair.pinned, true, labels);
+    if let Some(position) = pinned.filter(|_| geometry.pitch > 24.0) {
+        labels.add_beside(LabelKind::Act, "pinned".to_owned(), geometry.point(position, lane_of(input, pair.pinned)));
     }
     if pair.sign.is_empty() {
         return None;
     }
-    end(list, geometry, input, pair.other, false, labels);
-    let along =
-        |event: u32| geometry.along(input.time_scale().own(event as f32)).max(geometry.near()).min(geometry.far());
+    draw_endpoint(list, geometry, input, pair.other, false, labels);
+    let along = |event: u32| {
+        geometry
+            .along(input.time_scale().position_of_event(event as f32))
+            .max(geometry.near_edge())
+            .min(geometry.far_edge())
+    };
     Some(EdgeCaption {
         along: along(pair.pinned).midpoint(along(pair.other)),
         sign: format!("{} {} {}", pair.pinned, pair.sign, pair.other),
@@ -67,35 +73,37 @@ pub fn draw(
     })
 }
 
-fn lane(input: &SceneInput<'_>, event: u32) -> u16 {
+fn lane_of(input: &SceneInput<'_>, event: u32) -> u16 {
     input.recording.row(event).and_then(|row| row.at_process()).map_or(0, |process| process.0)
 }
 
 /// A ring about the pinned event; an arrow at the edge for an event that lies beyond it. Its place when it can be seen.
-fn end(
+fn draw_endpoint(
     list: &mut DisplayList,
     geometry: &DiagramGeometry,
     input: &SceneInput<'_>,
     event: u32,
-    ring: bool,
+    is_pinned: bool,
     labels: &mut LabelLayout<'_>,
 ) -> Option<f32> {
-    let (place, lane) = (input.time_scale().own(event as f32), lane(input, event));
-    let (along, s) = (geometry.along(place), geometry.scale);
-    let before = along < geometry.near();
-    if !before && along <= geometry.far() {
+    let (position, lane) = (input.time_scale().position_of_event(event as f32), lane_of(input, event));
+    let (along, s) = (geometry.along(position), geometry.scale);
+    let before = along < geometry.near_edge();
+    if !before && along <= geometry.far_edge() {
         let radius = 12.0 * geometry.glyph_scale().max(0.5 * s);
-        for radius in [radius, radius + 3.5 * s].into_iter().filter(|_| ring) {
-            list.circle(geometry.point(place, lane), radius, None, Some(Stroke::new(Tone::Ink0, 1.5)));
+        for radius in [radius, radius + 3.5 * s].into_iter().filter(|_| is_pinned) {
+            list.circle(geometry.point(position, lane), radius, None, Some(Stroke::new(Tone::Ink0, 1.5)));
         }
-        return Some(place);
+        return Some(position);
     }
     // An arrowhead along the axis, and the number of the step.
-    let (edge, way) = if before { (geometry.near() + 4.0 * s, 1.0) } else { (geometry.far() + 2.0 * s, -1.0) };
-    let corner = |back: f32, aside: f32| geometry.place(edge + way * back * s, geometry.across(lane) + aside * s);
+    let (edge, direction) =
+        if before { (geometry.near_edge() + 4.0 * s, 1.0) } else { (geometry.far_edge() + 2.0 * s, -1.0) };
+    let corner =
+        |back: f32, aside: f32| geometry.screen_point(edge + direction * back * s, geometry.across(lane) + aside * s);
     list.fill_path(Path::polygon(&[corner(0.0, 0.0), corner(11.0, -7.0), corner(11.0, 7.0)]), Fill::Solid(Tone::Ink0));
     let font = Font::SECONDARY.weight(FontWeight::Strong).scaled(s);
-    let text = if ring { format!("pinned {event}") } else { event.to_string() };
+    let text = if is_pinned { format!("pinned {event}") } else { event.to_string() };
     let (at, width) = (corner(15.0, 0.0), input.measure.width(&text, font));
     let at = match (geometry.view.vertical, before) {
         (true, _) => at + pt(-width / 2.0, if before { 8.0 * s } else { 0.0 }),

@@ -13,9 +13,9 @@ use crate::scene::input::scene_input::{SceneInput, Selection};
 use crate::sim::{EventKind, EventRow, flags};
 
 /// Least width of a step at which writes to disk and important changes have signs, px.
-pub const NOTES: f32 = 16.0;
+pub const MIN_STEP_PX_FOR_NOTES: f32 = 16.0;
 /// Least width of a step at which all signs are shown, px.
-pub const ALL: f32 = 34.0;
+pub const MIN_STEP_PX_FOR_ALL: f32 = 34.0;
 
 /// Draws the signs of an event at its place.
 pub fn signs(
@@ -27,23 +27,23 @@ pub fn signs(
     labels: &mut LabelLayout<'_>,
 ) {
     let (s, at) = (geometry.glyph_scale(), glyph.centre);
-    let room = geometry.view.per_step;
-    let off = |along: f32, across: f32| at + geometry.place(along * s, across * s);
+    let step_px = geometry.view.per_step;
+    let off = |along: f32, across: f32| at + geometry.screen_point(along * s, across * s);
     let mut sign = |kind: GlyphKind, at: Point, tone: Tone, size: f32| {
         list.glyph(Glyph::new(kind, at, tone).size(size * s));
         labels.block(at, size * s);
     };
-    if room >= NOTES && geometry.pitch > 30.0 * geometry.scale {
+    if step_px >= MIN_STEP_PX_FOR_NOTES && geometry.pitch > 30.0 * geometry.scale {
         if row.has(flags::STORED) {
             sign(GlyphKind::Disk, off(0.0, 13.0), Tone::Hue(Hue::Slate), 13.0);
         }
         // Beside the first mark at the edge there is no room for it.
-        let within = geometry.along_of(at) - 15.0 * s >= geometry.near() - 4.0;
+        let within = geometry.along_of(at) - 15.0 * s >= geometry.near_edge() - 4.0;
         if row.mark == Some(IndicationKind::Note) && within {
             sign(GlyphKind::Change, off(-9.0, -13.0), Tone::Ink0, 12.0);
         }
     }
-    if room >= ALL && geometry.pitch > 30.0 * geometry.scale {
+    if step_px >= MIN_STEP_PX_FOR_ALL && geometry.pitch > 30.0 * geometry.scale {
         let timer = match row.flags & (flags::TIMER_SET | flags::TIMER_CANCELLED) {
             0 => None,
             flags::TIMER_CANCELLED => Some(GlyphKind::TimerCancelled),
@@ -54,40 +54,40 @@ pub fn signs(
         }
     }
     if glyph.kind != GlyphKind::Local {
-        return reason(input, (event, row), at, labels);
+        return add_ignore_reason(input, (event, row), at, labels);
     }
     let received = (row.kind == EventKind::Deliver && !row.has(flags::IGNORED)).then_some(row.peer);
     let first = input.recording.message(row.first_sent).filter(|_| row.sent > 0);
-    for (peer, away) in [(received, false), (first.map(|sent| sent.id.to), true)] {
-        let Some(peer) = peer.filter(|peer| peer.0 < input.count() && *peer != row.process) else { continue };
-        if room >= ALL || (room >= 8.0 && input.is_hidden(peer)) {
-            wedge(list, geometry, (at, row.process), peer, away, glyph.tone);
+    for (peer, is_outgoing) in [(received, false), (first.map(|sent| sent.id.to), true)] {
+        let Some(peer) = peer.filter(|peer| peer.0 < input.process_count() && *peer != row.process) else { continue };
+        if step_px >= MIN_STEP_PX_FOR_ALL || (step_px >= 8.0 && input.is_hidden(peer)) {
+            draw_wedge(list, geometry, (at, row.process), peer, is_outgoing, glyph.tone);
         }
     }
 }
 
 /// Writes the reason why the selected event was ignored.
-fn reason(input: &SceneInput<'_>, (event, row): (u32, &EventRow), at: Point, labels: &mut LabelLayout<'_>) {
+fn add_ignore_reason(input: &SceneInput<'_>, (event, row): (u32, &EventRow), at: Point, labels: &mut LabelLayout<'_>) {
     if input.selection == Selection::Event(event) && row.has(flags::IGNORED) {
         // One event is replayed, and only while it is looked at.
         if let Some(ignored) = input.recording.replayed(event).step.effects.ignored {
-            labels.beside(LabelKind::Act, ignored.reason.to_owned(), at);
+            labels.add_beside(LabelKind::Act, ignored.reason.to_owned(), at);
         }
     }
 }
 
 /// A wedge on the side of the other's lane: outward for what was sent, inward for what was received.
-fn wedge(
+fn draw_wedge(
     list: &mut DisplayList,
     geometry: &DiagramGeometry,
     (at, own): (Point, ProcessId),
     peer: ProcessId,
-    away: bool,
+    is_outgoing: bool,
     tone: Tone,
 ) {
     let s = geometry.glyph_scale();
     let side = if geometry.across(peer.0) < geometry.across(own.0) { -1.0 } else { 1.0 };
-    let (tip, base) = if away { (10.0, 5.2) } else { (4.2, 9.0) };
-    let point = |along: f32, across: f32| at + geometry.place(along * s, across * side * s);
+    let (tip, base) = if is_outgoing { (10.0, 5.2) } else { (4.2, 9.0) };
+    let point = |along: f32, across: f32| at + geometry.screen_point(along * s, across * side * s);
     list.fill_path(Path::polygon(&[point(-3.2, base), point(3.2, base), point(0.0, tip)]), Fill::Solid(tone));
 }

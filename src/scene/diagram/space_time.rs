@@ -3,7 +3,7 @@
 //! Events up to the playhead are drawn in full, later ones pale. The cost is bounded by what is visible, not by what
 //! was recorded.
 
-use super::event::{TAB, glyph_of, state_of};
+use super::event::{TAB_LENGTH, glyph_of, mark_state};
 use super::event_timestamps::stamp;
 use super::labels::LabelLayout;
 use super::signs::signs;
@@ -21,7 +21,7 @@ use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::input::geometry::{DetailLevel, DiagramGeometry, Viewport};
 use crate::scene::input::scene_input::{SceneInput, family_of};
 use crate::scene::symbols::batch::MarkBatch;
-use crate::scene::symbols::mark::{BESIDE, MarkState, NOT_YET, fault_icon, mark, promised};
+use crate::scene::symbols::mark::{CONCURRENT_OPACITY, FUTURE_OPACITY, MarkState, draw_future_mark, fault_icon, mark};
 use crate::scene::words::{recorded, sentence};
 use crate::sim::{EventKind, EventRow, NO_MESSAGE, NO_PROCESS, flags};
 use crate::trace::density::{is_decision, is_rare};
@@ -33,64 +33,64 @@ pub fn space_time(input: &SceneInput<'_>, view: Viewport, width: f32, height: f3
     if !geometry.has_room() {
         return list;
     }
-    let (from, to) = input.time_scale().visible(&geometry);
-    lanes::names(&mut list, &geometry, input);
-    let mut labels = LabelLayout::new(input, words(&geometry));
+    let (from, to) = input.time_scale().visible_events(&geometry);
+    lanes::draw_names(&mut list, &geometry, input);
+    let mut labels = LabelLayout::new(input, label_bounds(&geometry));
     if view.vertical {
         // Words may come close to the names of the lanes, and to how far their clocks are off.
         let skews = input.lanes().into_iter().filter_map(|process| lanes::skew(&geometry, input, process));
         skews.for_each(|(_, badge)| labels.keep_off(badge));
     }
-    let seen = list.hits.len();
+    let first_hit = list.hits.len();
     list.items.push(DrawItem::Push(ItemGroup::Clip(geometry.plot())));
-    let level = geometry.level(input.time_scale().apart(from, to));
-    let mut of_lanes = Vec::new();
+    let level = geometry.level(input.time_scale().steps_between(from, to));
+    let mut lane_labels = Vec::new();
     if level == DetailLevel::Density {
         density::draw(&mut list, &geometry, input, from, to);
         fog::draw_fog(&mut list, &geometry, input);
     } else {
-        of_lanes = lanes::draw(&mut list, &geometry, input, (from, to), &mut labels);
+        lane_labels = lanes::draw(&mut list, &geometry, input, (from, to), &mut labels);
         folded::draw(&mut list, &geometry, input, from, to);
         fog::draw_fog(&mut list, &geometry, input);
         timeline::ticks(&mut list, &geometry, input, from, to);
-        abandoned::ghost(&mut list, &geometry, input);
+        abandoned::draw_abandoned(&mut list, &geometry, input);
     }
     let causal = input.causal.clone().unwrap_or_default();
     if let Some(cut) = &causal.cut {
         cut::tint(&mut list, &geometry, input, cut);
     }
     if let Some(pair) = &causal.pair {
-        pair::way(&mut list, &geometry, input, pair);
+        pair::draw_path(&mut list, &geometry, input, pair);
     }
-    timeline::now(&mut list, &geometry, input, &mut labels);
+    timeline::draw_playhead_line(&mut list, &geometry, input, &mut labels);
     if level == DetailLevel::Density {
-        chosen(&mut list, &geometry, input, &mut labels);
+        draw_selection(&mut list, &geometry, input, &mut labels);
     } else {
-        marks(&mut list, &geometry, input, (from, to), level, &mut labels);
+        draw_marks(&mut list, &geometry, input, (from, to), level, &mut labels);
     }
-    for label in of_lanes {
-        let at = geometry.place(label.along, geometry.across(label.process.0));
+    for label in lane_labels {
+        let at = geometry.screen_point(label.along, geometry.across(label.process.0));
         // Under the lane, or over its rail.
-        labels.off_lane(labels::LabelKind::Lane, label.text, at, [13.0 * geometry.scale, -20.0 * geometry.scale]);
+        labels.add_off_lane(labels::LabelKind::Lane, label.text, at, [13.0 * geometry.scale, -20.0 * geometry.scale]);
     }
-    spans::edited(&mut list, &geometry, input, &mut labels);
+    spans::draw_edit_bracket(&mut list, &geometry, input, &mut labels);
     for (at, age) in fog::ages(&geometry, input) {
-        labels.off_lane(labels::LabelKind::Lane, age, at, [13.0 * geometry.scale, -20.0 * geometry.scale]);
+        labels.add_off_lane(labels::LabelKind::Lane, age, at, [13.0 * geometry.scale, -20.0 * geometry.scale]);
     }
     let slide = causal.slide.as_ref().map(|slide| event_slide::draw(&mut list, &geometry, input, slide));
     let cut = causal.cut.as_ref().map(|cut| cut::draw(&mut list, &geometry, input, cut));
     let pair = causal.pair.as_ref().and_then(|pair| pair::draw(&mut list, &geometry, input, pair, &mut labels));
     labels.write(&mut list);
     list.items.push(DrawItem::Pop);
-    list.clip_hits(seen, &geometry.plot());
+    list.clip_hits(first_hit, &geometry.plot());
     timeline::draw(&mut list, &geometry, input, from, to);
     let captions: Vec<_> = [slide, cut, pair].into_iter().flatten().collect();
-    caption::write(&mut list, &geometry, input, &captions);
+    caption::draw(&mut list, &geometry, input, &captions);
     list
 }
 
 /// Messages, and over them events.
-fn marks(
+fn draw_marks(
     list: &mut DisplayList,
     geometry: &DiagramGeometry,
     input: &SceneInput<'_>,
@@ -106,18 +106,23 @@ fn marks(
             messages::draw(list, geometry, input, serial, row, (&overtakers, level), (labels, &mut batch));
         }
     }
-    batch.write(list);
+    batch.draw(list);
     hidden_lanes::draw(list, geometry, input, from, to);
     let mut batch = MarkBatch::default();
     let folded = |event| input.time_scale().folds.as_ref().is_some_and(|folds| folds.is_folded(event));
     for (event, row) in input.recording.rows(from, to).filter(|(event, row)| input.shows(row) && !folded(*event)) {
         draw_event(list, geometry, input, event, row, level, (labels, &mut batch));
     }
-    batch.write(list);
+    batch.draw(list);
 }
 
 /// Draws the selected mark and the one under the pointer, where all other events are only counted.
-fn chosen(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>, labels: &mut LabelLayout<'_>) {
+fn draw_selection(
+    list: &mut DisplayList,
+    geometry: &DiagramGeometry,
+    input: &SceneInput<'_>,
+    labels: &mut LabelLayout<'_>,
+) {
     let mut batch = MarkBatch::default();
     let ids = [input.hover, input.selection.hit()];
     for id in ids.into_iter().flatten() {
@@ -136,11 +141,11 @@ fn chosen(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput
             _ => {}
         }
     }
-    batch.write(list);
+    batch.draw(list);
 }
 
 /// Area in which words may stand.
-fn words(geometry: &DiagramGeometry) -> Rect {
+fn label_bounds(geometry: &DiagramGeometry) -> Rect {
     let plot = geometry.plot();
     let axis = if geometry.view.vertical { 44.0 * geometry.scale } else { 0.0 };
     Rect { x: plot.x + axis, w: plot.w - axis, ..plot }
@@ -155,38 +160,38 @@ fn draw_event(
     level: DetailLevel,
     (labels, batch): (&mut LabelLayout<'_>, &mut MarkBatch),
 ) {
-    let place = input.time_scale().own(event as f32);
-    let along = geometry.along(place);
+    let position = input.time_scale().position_of_event(event as f32);
+    let along = geometry.along(position);
     if row.has(flags::VIOLATION) && event as f32 <= input.moment {
-        violation(list, geometry, along);
+        draw_violation(list, geometry, along);
     }
     let glyph_scale = geometry.glyph_scale();
-    let on_a_lane = |process: &ProcessId| process.0 < input.count() && !input.is_hidden(*process);
+    let on_a_lane = |process: &ProcessId| process.0 < input.process_count() && !input.is_hidden(*process);
     let Some(process) = row.at_process().filter(on_a_lane) else {
         if matches!(row.kind, EventKind::Cut | EventKind::Heal) && event > 0 {
-            network_event(list, geometry, input, event, row, labels);
+            draw_network_event(list, geometry, input, event, row, labels);
         }
         return;
     };
     if row.kind.is_injected_fault() && row.peer != NO_PROCESS {
-        return fault_on_link(list, geometry, input, event, row, labels);
+        return draw_link_fault(list, geometry, input, event, row, labels);
     }
-    let at = geometry.point(place, process.0);
+    let at = geometry.point(position, process.0);
     let kinds = input.recording.algorithm().kinds();
     let sent = (row.message != NO_MESSAGE).then(|| input.recording.message(row.message)).flatten();
     let tone = sent.map_or(Tone::Hue(Hue::Slate), |message| family_of(kinds, message).tone());
     let glyph = glyph_of(row, at, tone);
-    let state = state_of(input, event);
+    let state = mark_state(input, event);
     if geometry.is_crowded() {
-        return thin_event(list, geometry, input, (event, row), glyph, batch);
+        return draw_thin_event(list, geometry, input, (event, row), glyph, batch);
     }
     let matters =
         is_rare(row) || is_decision(row) || matches!(row.mark, Some(IndicationKind::Enter | IndicationKind::Leave));
     if level < DetailLevel::Marks && !matters && !matches!(state, MarkState::Selected | MarkState::Hovered) {
-        return tick(list, geometry, input, event, glyph, batch);
+        return draw_tick(list, geometry, input, event, glyph, batch);
     }
     labels.block(at, 11.0 * glyph_scale);
-    if input.tied.is_some() && !input.is_tied(event) {
+    if input.tied.is_some() && !input.is_in_both_runs(event) {
         // Here stands which of two runs has it.
         labels.block(at + pt(0.0, 15.0 * glyph_scale), 16.0 * glyph_scale.max(0.7));
     }
@@ -195,42 +200,43 @@ fn draw_event(
         stamp(geometry, input, (event, row), at, labels);
     }
     // Nothing that matters may get lost when lanes stand close.
-    let weighty = row.is_interesting();
-    let size = glyph.size * if weighty { glyph_scale.max(0.55) } else { glyph_scale };
+    let is_important = row.is_interesting();
+    let size = glyph.size * if is_important { glyph_scale.max(0.55) } else { glyph_scale };
     match event as f32 > input.moment {
-        true => promised(list, glyph.size(size), state, glyph_scale, geometry.time()),
-        false => mark(list, glyph.size(size), state, glyph_scale, geometry.time()),
+        true => draw_future_mark(list, glyph.size(size), state, glyph_scale, geometry.time_direction()),
+        false => mark(list, glyph.size(size), state, glyph_scale, geometry.time_direction()),
     }
     if row.has(flags::CRASHED) {
-        let cross = at + geometry.time() * (8.0 * glyph_scale);
+        let cross = at + geometry.time_direction() * (8.0 * glyph_scale);
         list.glyph(Glyph::new(GlyphKind::Crash, cross, Tone::Hue(Hue::Red)).size(16.0 * glyph_scale));
     }
     if row.has(flags::USER) {
         let tab = at - pt(5.0, 5.0) * glyph_scale;
         list.glyph(Glyph::new(GlyphKind::UserTab, tab, Tone::Ink0).size(16.0 * glyph_scale));
     }
-    if let Some(text) = recorded::beside(input.recording, row).filter(|text| !text.is_empty() && geometry.pitch > 24.0)
+    if let Some(text) =
+        recorded::short_label(input.recording, row).filter(|text| !text.is_empty() && geometry.pitch > 24.0)
     {
         if geometry.view.vertical {
-            labels.beside(labels::LabelKind::Act, text, at);
+            labels.add_beside(labels::LabelKind::Act, text, at);
         } else {
-            labels.off_lane(labels::LabelKind::Act, text, at, [-14.0 * geometry.scale, 14.0 * geometry.scale]);
+            labels.add_off_lane(labels::LabelKind::Act, text, at, [-14.0 * geometry.scale, 14.0 * geometry.scale]);
         }
     }
     if row.kind == EventKind::Request && geometry.pitch > 24.0 && event as f32 <= input.moment {
         let text = sentence::request(input, event);
         if geometry.view.vertical {
-            labels.beside(labels::LabelKind::Act, text, at);
+            labels.add_beside(labels::LabelKind::Act, text, at);
         } else {
             // Over the rail of the lane, or under its wash.
-            labels.off_lane(labels::LabelKind::Act, text, at, [-23.0 * geometry.scale, 14.0 * geometry.scale]);
+            labels.add_off_lane(labels::LabelKind::Act, text, at, [-23.0 * geometry.scale, 14.0 * geometry.scale]);
         }
     }
     list.hit(HitShape::Circle(at, 8.0 * glyph_scale), HitTarget::Event(event), sentence::event_label(input, event));
 }
 
 /// An event where there is no room for glyphs.
-fn tick(
+fn draw_tick(
     list: &mut DisplayList,
     geometry: &DiagramGeometry,
     input: &SceneInput<'_>,
@@ -238,20 +244,20 @@ fn tick(
     glyph: Glyph,
     batch: &mut MarkBatch,
 ) {
-    let beyond = if event as f32 > input.moment { NOT_YET } else { 1.0 };
-    let half = geometry.place(0.0, (6.0 * geometry.scale).min(geometry.pitch * 0.3));
-    let (opacity, tone, width) = match state_of(input, event) {
-        MarkState::Concurrent => (beyond * BESIDE, glyph.tone, 1.25),
+    let base_opacity = if event as f32 > input.moment { FUTURE_OPACITY } else { 1.0 };
+    let half = geometry.screen_point(0.0, (6.0 * geometry.scale).min(geometry.pitch * 0.3));
+    let (opacity, tone, width) = match mark_state(input, event) {
+        MarkState::Concurrent => (base_opacity * CONCURRENT_OPACITY, glyph.tone, 1.25),
         MarkState::Past => (1.0, Tone::Hue(Hue::Blue), 2.5),
         MarkState::Future => (1.0, Tone::Hue(Hue::Amber), 2.5),
-        _ => (beyond, glyph.tone, 1.5),
+        _ => (base_opacity, glyph.tone, 1.5),
     };
     batch.line(opacity, glyph.centre - half, glyph.centre + half, Stroke::new(tone, width));
     list.hit(HitShape::Circle(glyph.centre, 3.0), HitTarget::Event(event), "");
 }
 
 /// An event where lanes stand too close for marks: only what changes much has one, the rest is a dot.
-fn thin_event(
+fn draw_thin_event(
     list: &mut DisplayList,
     geometry: &DiagramGeometry,
     input: &SceneInput<'_>,
@@ -262,29 +268,29 @@ fn thin_event(
     let at = glyph.centre;
     let shown = matches!(row.kind, EventKind::Crash | EventKind::Recover)
         || matches!(row.mark, Some(IndicationKind::Decide | IndicationKind::Elected | IndicationKind::Abort));
-    let state = state_of(input, event);
+    let state = mark_state(input, event);
     if matches!(state, MarkState::Selected | MarkState::Hovered) {
         list.circle(at, 6.0, Some(Fill::Solid(Tone::Selection)), Some(Stroke::new(Tone::Ink0, 1.0)));
     }
-    let beyond = if event as f32 > input.moment && state != MarkState::Hovered { 0.3 } else { 1.0 };
+    let base_opacity = if event as f32 > input.moment && state != MarkState::Hovered { 0.3 } else { 1.0 };
     let radius = if row.is_interesting() { 2.0 } else { 1.2 };
     let (opacity, tone) = match state {
-        MarkState::Concurrent => (beyond * BESIDE, glyph.tone),
+        MarkState::Concurrent => (base_opacity * CONCURRENT_OPACITY, glyph.tone),
         MarkState::Past => (1.0, Tone::Hue(Hue::Blue)),
         MarkState::Future => (1.0, Tone::Hue(Hue::Amber)),
-        _ => (beyond, glyph.tone),
+        _ => (base_opacity, glyph.tone),
     };
-    let side = geometry.time() * (TAB + lanes::breadth(geometry) / 2.0);
+    let side = geometry.time_direction() * (TAB_LENGTH + lanes::breadth(geometry) / 2.0);
     match state {
-        MarkState::Past => batch.tab(at, side * -1.0, radius, tone),
-        MarkState::Future => batch.tab(at, side, radius, tone),
+        MarkState::Past => batch.causal_tab(at, side * -1.0, radius, tone),
+        MarkState::Future => batch.causal_tab(at, side, radius, tone),
         _ => {}
     }
     if shown || row.has(flags::CRASHED) {
         let kind = if row.has(flags::CRASHED) { GlyphKind::Crash } else { glyph.kind };
         list.faded(opacity, |list| list.glyph(Glyph { kind, ..glyph }.size(9.0)));
     } else if state == MarkState::Concurrent {
-        batch.ring(beyond * 2.0 * BESIDE, at, radius + 0.6, tone);
+        batch.ring(base_opacity * 2.0 * CONCURRENT_OPACITY, at, radius + 0.6, tone);
     } else {
         batch.dot(opacity, at, radius, Fill::Solid(tone));
     }
@@ -293,7 +299,7 @@ fn thin_event(
 
 /// A message was dropped, held, delayed …, or one link cut: a small tab on the sender's lane, the rest is told by the
 /// message or the seam.
-fn fault_on_link(
+fn draw_link_fault(
     list: &mut DisplayList,
     geometry: &DiagramGeometry,
     input: &SceneInput<'_>,
@@ -301,18 +307,19 @@ fn fault_on_link(
     row: &EventRow,
     labels: &mut LabelLayout<'_>,
 ) {
-    let at = geometry.point(input.time_scale().own(event as f32), row.process.0);
+    let at = geometry.point(input.time_scale().position_of_event(event as f32), row.process.0);
     let kind = fault_icon(row.kind);
     let glyph_scale = geometry.glyph_scale();
-    let glyph = Glyph::new(kind, at - geometry.place(0.0, 12.0 * glyph_scale), Tone::Ink0).size(14.0 * glyph_scale);
-    mark(list, glyph, state_of(input, event), glyph_scale, geometry.time());
+    let glyph =
+        Glyph::new(kind, at - geometry.screen_point(0.0, 12.0 * glyph_scale), Tone::Ink0).size(14.0 * glyph_scale);
+    mark(list, glyph, mark_state(input, event), glyph_scale, geometry.time_direction());
     if row.has(flags::USER) {
         let tab = glyph.centre - pt(6.0, 6.0) * glyph_scale;
         list.glyph(Glyph::new(GlyphKind::UserTab, tab, Tone::Ink0).size(14.0 * glyph_scale));
     }
     if matches!(row.kind, EventKind::Cut | EventKind::Heal) {
         let text = if row.kind == EventKind::Cut { "cut" } else { "heal" };
-        labels.beside(labels::LabelKind::Act, text.to_owned(), glyph.centre);
+        labels.add_beside(labels::LabelKind::Act, text.to_owned(), glyph.centre);
     }
     list.hit(
         HitShape::Circle(glyph.centre, 8.0 * glyph_scale),
@@ -322,7 +329,7 @@ fn fault_on_link(
 }
 
 /// A group was isolated or everything healed: a flag at the edge of the lanes.
-fn network_event(
+fn draw_network_event(
     list: &mut DisplayList,
     geometry: &DiagramGeometry,
     input: &SceneInput<'_>,
@@ -333,34 +340,38 @@ fn network_event(
     let ((start, end), s) = (geometry.extent(), geometry.scale);
     let lanes = input.lanes();
     // On some axes the lanes are not in one place when it happens: it runs through the place of each.
-    let along = |lane: ProcessId| geometry.along(input.time_scale().place(event as f32, lane));
+    let along = |lane: ProcessId| geometry.along(input.time_scale().position_on_lane(event as f32, lane));
     let (Some(&first), Some(&last)) = (lanes.first(), lanes.last()) else { return };
-    let at = geometry.place(along(first), start);
-    let apart = if input.time_scale().is_shared() { &[] } else { &*lanes };
+    let at = geometry.screen_point(along(first), start);
+    let unaligned_lanes = if input.time_scale().is_shared() { &[] } else { &*lanes };
     let mut through = vec![at];
-    through.extend(apart.iter().map(|lane| geometry.place(along(*lane), geometry.across(lane.0))));
-    through.push(geometry.place(along(last), end));
+    through.extend(unaligned_lanes.iter().map(|lane| geometry.screen_point(along(*lane), geometry.across(lane.0))));
+    through.push(geometry.screen_point(along(last), end));
     let future = event as f32 > input.moment;
     list.faded(if future { 0.44 } else { 1.0 }, |list| {
         list.polyline(through, Stroke::new(Tone::Ink1, 1.0).dash(Dash::Dots));
         let kind = if row.kind == EventKind::Cut { GlyphKind::IconKnife } else { GlyphKind::IconTick };
-        let state = state_of(input, event);
-        mark(list, Glyph::new(kind, at, Tone::Ink0).size(14.0 * s), state, s, geometry.time());
+        let state = mark_state(input, event);
+        mark(list, Glyph::new(kind, at, Tone::Ink0).size(14.0 * s), state, s, geometry.time_direction());
         if row.has(flags::USER) {
             list.glyph(Glyph::new(GlyphKind::UserTab, at - pt(6.0, 6.0) * s, Tone::Ink0).size(14.0 * s));
         }
     });
     if !future {
         let text = if row.kind == EventKind::Cut { "cut" } else { "healed" };
-        labels.beside(labels::LabelKind::Act, text.to_owned(), at);
+        labels.add_beside(labels::LabelKind::Act, text.to_owned(), at);
     }
     list.hit(HitShape::Circle(at, 9.0 * s), HitTarget::Event(event), sentence::event_label(input, event));
 }
 
 /// A pin through all lanes.
-fn violation(list: &mut DisplayList, geometry: &DiagramGeometry, along: f32) {
+fn draw_violation(list: &mut DisplayList, geometry: &DiagramGeometry, along: f32) {
     let (start, end) = geometry.extent();
-    list.line(geometry.place(along, start), geometry.place(along, end), Stroke::new(Tone::Hue(Hue::Red), 2.0));
-    let at = geometry.place(along, start - 4.0 * geometry.scale);
+    list.line(
+        geometry.screen_point(along, start),
+        geometry.screen_point(along, end),
+        Stroke::new(Tone::Hue(Hue::Red), 2.0),
+    );
+    let at = geometry.screen_point(along, start - 4.0 * geometry.scale);
     list.glyph(Glyph::new(GlyphKind::Violation, at, Tone::Hue(Hue::Red)).size(18.0 * geometry.scale));
 }

@@ -10,7 +10,7 @@ use crate::scene::input::scene_input::SceneInput;
 use crate::sim::{EventKind, World};
 
 /// Greatest number of a process's events that are searched for its last recovery.
-const BACK: usize = 64;
+const MAX_LOOKBACK: usize = 64;
 
 /// Until when a process that is up at `event` has heard from nobody since it recovered; `None` when it has, or never
 /// crashed.
@@ -19,7 +19,7 @@ pub fn catching_up(input: &SceneInput<'_>, process: ProcessId, event: u32) -> Op
     let lane = history.events_of(process);
     let kind = |event: u32| input.recording.row(event).map(|row| row.kind);
     let until = lane.partition_point(|own| *own <= event);
-    let last = lane[..until].iter().rev().take(BACK).find_map(|own| match kind(*own) {
+    let last = lane[..until].iter().rev().take(MAX_LOOKBACK).find_map(|own| match kind(*own) {
         Some(EventKind::Deliver) => Some(false),
         Some(EventKind::Recover) => Some(true),
         _ => None,
@@ -33,7 +33,7 @@ pub fn catching_up(input: &SceneInput<'_>, process: ProcessId, event: u32) -> Op
 
 /// Broken links between two neighbours, there and back: each change in order, with its event. `worlds` are those in
 /// which a link was cut or healed; a link that flaps is down on its schedule in between.
-pub fn broken(
+pub fn link_state_changes(
     input: &SceneInput<'_>,
     (a, b): (ProcessId, ProcessId),
     worlds: &[(u32, std::rc::Rc<World>)],
@@ -49,13 +49,13 @@ pub fn broken(
             changes.push((event, state));
         }
     };
-    for (place, (event, world)) in worlds.iter().enumerate() {
+    for (index, (event, world)) in worlds.iter().enumerate() {
         if !flaps {
             add(*event, (world.is_cut(a, b), world.is_cut(b, a)));
             continue;
         }
         let cut = (severed(world, a, b), severed(world, b, a));
-        let until = worlds.get(place + 1).map_or(to + 1, |(event, _)| *event);
+        let until = worlds.get(index + 1).map_or(to + 1, |(event, _)| *event);
         for (event, row) in input.recording.rows(*event, until.saturating_sub(1)) {
             add(event, (cut.0 || world.is_down(a, b, row.at), cut.1 || world.is_down(b, a, row.at)));
         }
@@ -64,7 +64,7 @@ pub fn broken(
 }
 
 /// A thin bracket along the lanes' edge over what was changed by hand.
-pub fn edited(
+pub fn draw_edit_bracket(
     list: &mut DisplayList,
     geometry: &DiagramGeometry,
     input: &SceneInput<'_>,
@@ -76,21 +76,23 @@ pub fn edited(
     let decisions = input.recording.decisions();
     let (Some(first), Some(last)) = (decisions.first(), decisions.last()) else { return };
     let s = geometry.scale;
-    let along = |after: u32| geometry.along(input.time_scale().own((after + 1).min(input.recording.last()) as f32));
+    let along = |after: u32| {
+        geometry.along(input.time_scale().position_of_event((after + 1).min(input.recording.last()) as f32))
+    };
     let (start, end) = (along(first.after), along(last.after));
     let end = end.max(start + 12.0 * s);
-    if end < geometry.near() || start > geometry.far() {
+    if end < geometry.near_edge() || start > geometry.far_edge() {
         return;
     }
     let edge = if geometry.view.vertical { 48.0 } else { 38.0 } * s;
-    let ends = [start.max(geometry.near()), end.min(geometry.far())];
+    let ends = [start.max(geometry.near_edge()), end.min(geometry.far_edge())];
     let points = [(ends[0], 5.0), (ends[0], 0.0), (ends[1], 0.0), (ends[1], 5.0)];
-    let points = points.map(|(along, in_by)| geometry.place(along, edge + in_by * s)).to_vec();
+    let points = points.map(|(along, in_by)| geometry.screen_point(along, edge + in_by * s)).to_vec();
     list.polyline(points, Stroke::new(Tone::Ink0, 1.25));
-    if start >= geometry.near() {
-        let corner = geometry.place(start, edge);
-        let tab = [corner, corner + geometry.place(6.0 * s, 0.0), corner + geometry.place(0.0, 6.0 * s)];
+    if start >= geometry.near_edge() {
+        let corner = geometry.screen_point(start, edge);
+        let tab = [corner, corner + geometry.screen_point(6.0 * s, 0.0), corner + geometry.screen_point(0.0, 6.0 * s)];
         list.fill_path(Path::polygon(&tab), Fill::Solid(Tone::Ink0));
-        labels.beside(LabelKind::Act, "changed here".to_owned(), corner + pt(0.0, 2.0 * s));
+        labels.add_beside(LabelKind::Act, "changed here".to_owned(), corner + pt(0.0, 2.0 * s));
     }
 }

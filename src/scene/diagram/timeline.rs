@@ -8,10 +8,10 @@ use crate::scene::draw::text::{Font, FontWeight};
 use crate::scene::draw::theme::Tone;
 use crate::scene::input::geometry::DiagramGeometry;
 use crate::scene::input::scene_input::SceneInput;
-use crate::scene::input::time_scale::{TimeAxis, round};
-use crate::scene::symbols::badge::back_badge;
+use crate::scene::input::time_scale::{TimeAxis, floor_round_number};
+use crate::scene::symbols::badge::draw_backwards_sign;
 use crate::scene::words::sentence;
-use crate::scene::words::short::rough;
+use crate::scene::words::short::short_duration;
 use crate::trace::MessageRow;
 
 /// Greatest number of ticks on one lane; more would merge into a grey line.
@@ -19,10 +19,10 @@ const MAX_TICKS: u64 = 300;
 
 /// Draws the time axis, its footnote and the playhead.
 pub fn draw(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>, from: u32, to: u32) {
-    axis(list, geometry, input, from, to);
-    footnote(list, geometry, input);
-    playhead(list, geometry, input);
-    offscreen_clocks(list, geometry, input);
+    draw_axis(list, geometry, input, from, to);
+    draw_footnote(list, geometry, input);
+    draw_playhead_handle(list, geometry, input);
+    draw_offscreen_clocks(list, geometry, input);
 }
 
 /// Is the axis one of milliseconds?
@@ -31,18 +31,22 @@ fn is_timed(axis: TimeAxis) -> bool {
 }
 
 /// Microseconds, or the count that an axis shows, from one number to the next, so that they can be read.
-fn every(geometry: &DiagramGeometry, input: &SceneInput<'_>) -> u64 {
-    let room = 52.0 / geometry.view.per_step;
+fn label_interval(geometry: &DiagramGeometry, input: &SceneInput<'_>) -> u64 {
+    let min_steps = 52.0 / geometry.view.per_step;
     if !is_timed(input.time_scale().axis) {
-        return next_round_number(room as u64).max(5);
+        return next_round_number(min_steps as u64).max(5);
     }
-    next_round_number((room * input.time_scale().micros as f32) as u64)
+    next_round_number((min_steps * input.time_scale().micros as f32) as u64)
 }
 
 /// The least round number that is greater.
-fn next_round_number(least: u64) -> u64 {
-    let below = round(least);
-    [1, 2, 3].into_iter().map(|times| round(below * times)).find(|every| *every > least).unwrap_or(below * 10)
+fn next_round_number(floor: u64) -> u64 {
+    let below = floor_round_number(floor);
+    [1, 2, 3]
+        .into_iter()
+        .map(|times| floor_round_number(below * times))
+        .find(|every| *every > floor)
+        .unwrap_or(below * 10)
 }
 
 /// Microseconds as milliseconds, without what need not be said.
@@ -54,20 +58,20 @@ fn milliseconds(micros: u64) -> String {
     }
 }
 
-fn axis(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>, from: u32, to: u32) {
+fn draw_axis(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>, from: u32, to: u32) {
     let (time_scale, vertical) = (input.time_scale(), geometry.view.vertical);
     let font = Font::MARK.scaled(geometry.scale);
     let edge = if vertical { 44.0 } else { 16.0 } * geometry.scale;
     let timed = is_timed(time_scale.axis);
-    let every = every(geometry, input);
+    let every = label_interval(geometry, input);
     let unit = time_scale.axis.unit();
     let name = pt(8.0, 16.0) * geometry.scale;
     list.text(Text::new(unit, name + pt(0.0, font.baseline_offset()), font, Tone::Ink1));
     let size = (input.measure.width(unit, font) + 4.0, 16.0 * geometry.scale);
     let area = Rect::new(name.x - 2.0, name.y - size.1 / 2.0, size.0, size.1);
     list.hit(HitShape::Rect(area), HitTarget::Unit, format!("{} Click to change it.", time_scale.axis.sentence()));
-    let (near, far) = (geometry.near(), geometry.far());
-    let head = time_scale.own(input.moment);
+    let (near, far) = (geometry.near_edge(), geometry.far_edge());
+    let head = time_scale.position_of_event(input.moment);
     let (start, end) = geometry.window();
     // Between numbers, a tick for each count, or five.
     let (minor, unit) = match timed {
@@ -79,24 +83,24 @@ fn axis(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'
         TimeAxis::Step => (u64::from(from) / minor, u64::from(to) / minor),
         axis => {
             let limit = if axis == TimeAxis::Logical { end.min(time_scale.end()) } else { end };
-            let count = |place: f32| ((place.max(0.0) * unit) as u64 + time_scale.base) / minor;
+            let count = |position: f32| ((position.max(0.0) * unit) as u64 + time_scale.base) / minor;
             (count(start), count(limit))
         }
     };
     // Numbers keep off the one at the playhead.
-    let shown = input.measure.width(&number(input), font.weight(FontWeight::Strong)) / 2.0;
-    let beside = if vertical { 18.0 } else { shown.max(10.0) + 16.0 } * geometry.scale;
+    let half_width = input.measure.width(&playhead_text(input), font.weight(FontWeight::Strong)) / 2.0;
+    let clearance = if vertical { 18.0 } else { half_width.max(10.0) + 16.0 } * geometry.scale;
     for tick in first..=last {
         let value = tick * minor;
         let folded = time_scale.folds.as_ref().is_some_and(|folds| folds.is_folded(value as u32));
-        let place = match time_scale.axis {
+        let position = match time_scale.axis {
             TimeAxis::Step if folded => continue,
             TimeAxis::Step if time_scale.folds.is_some() || time_scale.columns.is_some() => {
-                time_scale.own(value as f32)
+                time_scale.position_of_event(value as f32)
             }
             _ => (value as f32 - time_scale.base as f32) / unit,
         };
-        let along = geometry.along(place);
+        let along = geometry.along(position);
         let numbered = value % every == 0;
         if along < near || along > far {
             continue;
@@ -104,8 +108,12 @@ fn axis(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'
         let numbered = numbered && (value > 0 || timed);
         let length = if numbered { 6.0 } else { 4.0 } * geometry.scale;
         let tick = edge + if vertical { -8.0 } else { 10.0 } * geometry.scale;
-        list.line(geometry.place(along, tick), geometry.place(along, tick + length), Stroke::new(Tone::Hairline, 1.0));
-        if numbered && (head - place).abs() * geometry.view.per_step > beside {
+        list.line(
+            geometry.screen_point(along, tick),
+            geometry.screen_point(along, tick + length),
+            Stroke::new(Tone::Hairline, 1.0),
+        );
+        if numbered && (head - position).abs() * geometry.view.per_step > clearance {
             let anchor = if vertical { Anchor::End } else { Anchor::Middle };
             let at = if vertical {
                 pt(edge - 12.0, along + font.baseline_offset())
@@ -130,7 +138,7 @@ pub fn ticks(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneIn
     if time_scale.axis != TimeAxis::Local || geometry.is_crowded() {
         return;
     }
-    let every = every(geometry, input);
+    let every = label_interval(geometry, input);
     let at = |event| recording.row(event).map_or(0, |row| row.at.0);
     for tick in at(from).div_ceil(every)..=(at(to) / every).min(at(from) / every + MAX_TICKS) {
         let time = tick * every;
@@ -139,10 +147,10 @@ pub fn ticks(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneIn
         let span = at(event + 1).saturating_sub(at(event)).max(1) as f32;
         let moment = event as f32 + (time.saturating_sub(at(event)) as f32 / span).min(1.0);
         for process in input.lanes() {
-            let along = geometry.along(time_scale.place(moment, process));
-            if along >= geometry.near() && along <= geometry.far() {
+            let along = geometry.along(time_scale.position_on_lane(moment, process));
+            if along >= geometry.near_edge() && along <= geometry.far_edge() {
                 let (across, half) = (geometry.across(process.0), (6.0 * geometry.scale).min(geometry.pitch * 0.3));
-                let ends = (geometry.place(along, across - half), geometry.place(along, across + half));
+                let ends = (geometry.screen_point(along, across - half), geometry.screen_point(along, across + half));
                 list.line(ends.0, ends.1, Stroke::new(Tone::Ink2, 1.0));
             }
         }
@@ -150,50 +158,50 @@ pub fn ticks(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneIn
 }
 
 /// Writes the footnote of a time axis that could be misread.
-fn footnote(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>) {
+fn draw_footnote(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>) {
     let text = match input.time_scale().axis {
         TimeAxis::Step | TimeAxis::Real => return,
         TimeAxis::Logical if geometry.view.vertical => "same row = same depth, not same time".to_owned(),
         TimeAxis::Logical => "same column = same depth, not same time".to_owned(),
         TimeAxis::Local => {
-            let every = milliseconds(every(geometry, input));
+            let every = milliseconds(label_interval(geometry, input));
             format!("each lane by its own clock; one tick on it is {every} ms of true time")
         }
     };
     let font = Font::MARK.scaled(geometry.scale);
     let at = pt(
-        if geometry.view.vertical { 8.0 * geometry.scale } else { geometry.near() },
+        if geometry.view.vertical { 8.0 * geometry.scale } else { geometry.near_edge() },
         geometry.height - 6.0 * geometry.scale,
     );
     list.text(Text::new(text, at, font, Tone::Ink1).halo(Tone::Canvas));
 }
 
 /// Lanes whose clock shows so different a time that they have no place in the picture say how far off they are.
-fn offscreen_clocks(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>) {
+fn draw_offscreen_clocks(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>) {
     if input.time_scale().axis != TimeAxis::Local || geometry.is_crowded() || input.viewpoint().is_some() {
         return;
     }
-    let here = input.acting_process().filter(|process| process.0 < input.count());
+    let here = input.acting_process().filter(|process| process.0 < input.process_count());
     let Some(here) = here.and_then(|process| input.world.clock(process)) else { return };
     let font = Font::MARK.weight(FontWeight::Label).scaled(geometry.scale);
     for process in input.lanes() {
-        let along = geometry.along(input.time_scale().place(input.moment, process));
+        let along = geometry.along(input.time_scale().position_on_lane(input.moment, process));
         let Some(clock) = input.world.clock(process) else { continue };
-        let (behind, ahead) = (along < geometry.near(), along > geometry.far());
+        let (behind, ahead) = (along < geometry.near_edge(), along > geometry.far_edge());
         if !behind && !ahead {
             continue;
         }
-        let apart = rough(clock.0.abs_diff(here.0));
-        let far = if ahead { geometry.far() } else { geometry.near() };
+        let skew = short_duration(clock.0.abs_diff(here.0));
+        let far = if ahead { geometry.far_edge() } else { geometry.near_edge() };
         let across = geometry.across(process.0);
         let (text, at, anchor) = match (geometry.view.vertical, ahead) {
-            (true, true) => (format!("{apart} ahead ↓"), pt(across, far - 16.0 * geometry.scale), Anchor::Middle),
-            (true, false) => (format!("↑ {apart} behind"), pt(across, far + 14.0 * geometry.scale), Anchor::Middle),
+            (true, true) => (format!("{skew} ahead ↓"), pt(across, far - 16.0 * geometry.scale), Anchor::Middle),
+            (true, false) => (format!("↑ {skew} behind"), pt(across, far + 14.0 * geometry.scale), Anchor::Middle),
             (false, true) => {
-                (format!("{process}: {apart} ahead →"), pt(far, across + font.baseline_offset()), Anchor::End)
+                (format!("{process}: {skew} ahead →"), pt(far, across + font.baseline_offset()), Anchor::End)
             }
             (false, false) => {
-                (format!("← {process}: {apart} behind"), pt(far, across + font.baseline_offset()), Anchor::Start)
+                (format!("← {process}: {skew} behind"), pt(far, across + font.baseline_offset()), Anchor::Start)
             }
         };
         list.text(Text::new(text, at, font, Tone::Ink1).anchor(anchor).halo(Tone::Canvas));
@@ -201,42 +209,47 @@ fn offscreen_clocks(list: &mut DisplayList, geometry: &DiagramGeometry, input: &
 }
 
 /// The number at the playhead, in what the axis counts.
-fn number(input: &SceneInput<'_>) -> String {
+fn playhead_text(input: &SceneInput<'_>) -> String {
     match input.time_scale().axis {
         TimeAxis::Step => input.event.to_string(),
         TimeAxis::Real => milliseconds(input.world.now().0),
-        TimeAxis::Logical => (input.time_scale().own(input.event as f32) as u32).to_string(),
+        TimeAxis::Logical => (input.time_scale().position_of_event(input.event as f32) as u32).to_string(),
         TimeAxis::Local => {
-            let own = input.time_scale().own(input.event as f32) * input.time_scale().micros as f32;
+            let own = input.time_scale().position_of_event(input.event as f32) * input.time_scale().micros as f32;
             milliseconds(input.time_scale().base + own.max(0.0) as u64)
         }
     }
 }
 
 /// Place of the playhead along the axis, if it is in sight.
-fn head(geometry: &DiagramGeometry, input: &SceneInput<'_>) -> Option<f32> {
-    let along = geometry.along(input.time_scale().own(input.moment));
-    (along >= geometry.near() - 1.0 && along <= geometry.far() + 12.0).then_some(along)
+fn playhead_px(geometry: &DiagramGeometry, input: &SceneInput<'_>) -> Option<f32> {
+    let along = geometry.along(input.time_scale().position_of_event(input.moment));
+    (along >= geometry.near_edge() - 1.0 && along <= geometry.far_edge() + 12.0).then_some(along)
 }
 
 /// The line of the playhead. Marks and words lie over it: it must not cross out what a message says.
-pub fn now(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>, labels: &mut LabelLayout<'_>) {
-    let Some(along) = head(geometry, input) else { return };
+pub fn draw_playhead_line(
+    list: &mut DisplayList,
+    geometry: &DiagramGeometry,
+    input: &SceneInput<'_>,
+    labels: &mut LabelLayout<'_>,
+) {
+    let Some(along) = playhead_px(geometry, input) else { return };
     if !input.time_scale().is_shared() {
-        return frontier(list, geometry, input, along);
+        return draw_frontier(list, geometry, input, along);
     }
     let end = if geometry.view.vertical { geometry.width } else { geometry.height };
-    let (from, to) = (geometry.place(along, 20.0 * geometry.scale), geometry.place(along, end));
+    let (from, to) = (geometry.screen_point(along, 20.0 * geometry.scale), geometry.screen_point(along, end));
     list.line(from, to, Stroke::new(Tone::Ink0, 2.0));
     labels.avoid(from, to);
 }
 
-fn playhead(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>) {
-    let Some(along) = head(geometry, input) else { return };
+fn draw_playhead_handle(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>) {
+    let Some(along) = playhead_px(geometry, input) else { return };
     let s = geometry.scale;
-    let head = geometry.place(along, 16.0 * s);
+    let head = geometry.screen_point(along, 16.0 * s);
     let font = Font::SECONDARY.weight(FontWeight::Strong).scaled(s);
-    let number = number(input);
+    let number = playhead_text(input);
     let (w, h) = ((input.measure.width(&number, font) + 10.0 * s).max(32.0 * s), 20.0 * s);
     // A long number begins at the edge where time runs down.
     let head = if geometry.view.vertical { pt(head.x.max(w / 2.0), head.y) } else { head };
@@ -255,25 +268,27 @@ fn playhead(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInp
 
 /// Draws the playhead where a moment is not one place for all lanes: the place of each lane, and a line from the axis
 /// down to the newest event.
-fn frontier(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>, along: f32) {
-    let lane = input.acting_process().filter(|process| process.0 < input.count());
+fn draw_frontier(list: &mut DisplayList, geometry: &DiagramGeometry, input: &SceneInput<'_>, along: f32) {
+    let lane = input.acting_process().filter(|process| process.0 < input.process_count());
     let across = lane.map_or(geometry.extent().1, |process| geometry.across(process.0));
     list.line(
-        geometry.place(along, 20.0 * geometry.scale),
-        geometry.place(along, across),
+        geometry.screen_point(along, 20.0 * geometry.scale),
+        geometry.screen_point(along, across),
         Stroke::new(Tone::Ink0, 2.0),
     );
     let reached = |process: ProcessId| {
-        let along =
-            geometry.along(input.time_scale().place(input.moment, process)).max(geometry.near()).min(geometry.far());
-        geometry.place(along, geometry.across(process.0))
+        let along = geometry
+            .along(input.time_scale().position_on_lane(input.moment, process))
+            .max(geometry.near_edge())
+            .min(geometry.far_edge());
+        geometry.screen_point(along, geometry.across(process.0))
     };
     let points = input.lanes().into_iter().map(reached).collect();
     list.polyline(points, Stroke::new(Tone::Ink1, 1.25).dash(Dash::Dots));
 }
 
 /// A message that was received, by the clock of its receiver, before it was sent, by that of its sender, says so.
-pub fn backwards(
+pub fn mark_if_backwards(
     list: &mut DisplayList,
     geometry: &DiagramGeometry,
     input: &SceneInput<'_>,
@@ -286,7 +301,7 @@ pub fn backwards(
         return;
     }
     let (at, s) = (from.lerp(to, 0.5), geometry.glyph_scale().max(0.6));
-    back_badge(list, at, s, Tone::Ink0);
+    draw_backwards_sign(list, at, s, Tone::Ink0);
     labels.block(at, 18.0 * s);
     let clock = |event, process| input.recording.clock(event, process);
     let (id, sent, received) = (row.id, clock(row.sent, row.id.from), clock(row.ended, row.id.to));
@@ -308,7 +323,7 @@ mod tests {
         for least in 0..12_000 {
             let every = next_round_number(least);
             assert!(every > least && 2 * every <= 5 * (least + 1), "{every} where {least} is too near");
-            assert_eq!(round(every), every, "{every} is no round number");
+            assert_eq!(floor_round_number(every), every, "{every} is no round number");
         }
     }
 }

@@ -8,33 +8,34 @@ use crate::scene::input::geometry::DiagramGeometry;
 pub type DrawnDiagram<'a> = (&'a DisplayList, &'a DiagramGeometry);
 
 /// Milliseconds that a turn takes.
-pub const LASTS: f32 = 450.0;
+pub const DURATION_MS: f32 = 450.0;
 /// Words fade for this part of it, and return for as long at its end.
-const WORDS: f32 = 0.27;
+const TEXT_FADE_SHARE: f32 = 0.27;
 
-/// The diagram on its way from `lying`, in which time runs right, to `standing`, in which it runs down: first the words
-/// fade, then everything moves to its place, then the words return. `part`: how much of the turn is over, from 0 to 1.
-pub fn turning(lying: DrawnDiagram<'_>, standing: DrawnDiagram<'_>, part: f32) -> DisplayList {
-    if part < WORDS {
-        return worded(lying.0, 1.0 - part / WORDS);
+/// The diagram on its way from `horizontal`, in which time runs right, to `vertical`, in which it runs down: first the words
+/// fade, then everything moves to its place, then the words return. `progress`: how much of the turn is over, from 0 to 1.
+pub fn turning(horizontal: DrawnDiagram<'_>, vertical: DrawnDiagram<'_>, progress: f32) -> DisplayList {
+    if progress < TEXT_FADE_SHARE {
+        return with_text_opacity(horizontal.0, 1.0 - progress / TEXT_FADE_SHARE);
     }
-    if part > 1.0 - WORDS {
-        return worded(standing.0, (part - 1.0 + WORDS) / WORDS);
+    if progress > 1.0 - TEXT_FADE_SHARE {
+        return with_text_opacity(vertical.0, (progress - 1.0 + TEXT_FADE_SHARE) / TEXT_FADE_SHARE);
     }
-    let part = (part - WORDS) / (1.0 - 2.0 * WORDS);
-    let eased = part * part * (3.0 - 2.0 * part);
+    let progress = (progress - TEXT_FADE_SHARE) / (1.0 - 2.0 * TEXT_FADE_SHARE);
+    let eased = progress * progress * (3.0 - 2.0 * progress);
     let moved = |at: Point| {
-        let (place, lane) = lying.1.position(at);
-        at.lerp(standing.1.place(standing.1.along(place), standing.1.across_at(lane)), eased)
+        let (place, lane) = horizontal.1.position(at);
+        at.lerp(vertical.1.screen_point(vertical.1.along(place), vertical.1.across_at(lane)), eased)
     };
-    let mut list = DisplayList::new(lying.0.width, lying.0.height);
-    let parts = |item: &DrawItem| [under(item).and_then(|item| mapped(&item, &moved)), mapped(item, &moved)];
-    list.items = lying.0.items.iter().flat_map(parts).flatten().collect();
+    let mut list = DisplayList::new(horizontal.0.width, horizontal.0.height);
+    let parts =
+        |item: &DrawItem| [hatch_background(item).and_then(|item| map_points(&item, &moved)), map_points(item, &moved)];
+    list.items = horizontal.0.items.iter().flat_map(parts).flatten().collect();
     list
 }
 
 /// The picture with its words as strong as this, and nothing to point at.
-fn worded(picture: &DisplayList, opacity: f32) -> DisplayList {
+fn with_text_opacity(picture: &DisplayList, opacity: f32) -> DisplayList {
     let mut list = DisplayList::new(picture.width, picture.height);
     for item in &picture.items {
         match item {
@@ -46,13 +47,13 @@ fn worded(picture: &DisplayList, opacity: f32) -> DisplayList {
 }
 
 /// The ground of hatched boxes of its own.
-fn under(item: &DrawItem) -> Option<DrawItem> {
+fn hatch_background(item: &DrawItem) -> Option<DrawItem> {
     let DrawItem::Boxes { rects, ground: Some(ground), .. } = item else { return None };
     Some(DrawItem::Boxes { rects: rects.clone(), ground: None, fill: *ground })
 }
 
 /// Moves an item without words to another place. Marks keep their form.
-fn mapped(item: &DrawItem, to: &dyn Fn(Point) -> Point) -> Option<DrawItem> {
+fn map_points(item: &DrawItem, to: &dyn Fn(Point) -> Point) -> Option<DrawItem> {
     Some(match item {
         DrawItem::Line { from, to: end, stroke } => DrawItem::Line { from: to(*from), to: to(*end), stroke: *stroke },
         DrawItem::Polyline { points, stroke } => {
@@ -84,8 +85,8 @@ fn mapped(item: &DrawItem, to: &dyn Fn(Point) -> Point) -> Option<DrawItem> {
 /// upright.
 pub fn upward(picture: &DisplayList) -> DisplayList {
     let height = picture.height;
-    let over = |at: Point| pt(at.x, height - at.y);
-    let flat = |rect: &Rect| Rect::new(rect.x, height - rect.bottom(), rect.w, rect.h);
+    let flip = |at: Point| pt(at.x, height - at.y);
+    let flip_rect = |rect: &Rect| Rect::new(rect.x, height - rect.bottom(), rect.w, rect.h);
     let turned = |item: &DrawItem| match item {
         DrawItem::Text(text) => {
             let mut text = text.clone();
@@ -93,26 +94,26 @@ pub fn upward(picture: &DisplayList) -> DisplayList {
             Some(DrawItem::Text(text))
         }
         DrawItem::Rect { rect, radius, fill, stroke } => {
-            Some(DrawItem::Rect { rect: flat(rect), radius: *radius, fill: *fill, stroke: *stroke })
+            Some(DrawItem::Rect { rect: flip_rect(rect), radius: *radius, fill: *fill, stroke: *stroke })
         }
         DrawItem::Boxes { rects, ground, fill } => {
-            Some(DrawItem::Boxes { rects: rects.iter().map(flat).collect(), ground: *ground, fill: *fill })
+            Some(DrawItem::Boxes { rects: rects.iter().map(flip_rect).collect(), ground: *ground, fill: *fill })
         }
         DrawItem::Arc { centre, radius, start, sweep, stroke } => Some(DrawItem::Arc {
-            centre: over(*centre),
+            centre: flip(*centre),
             radius: *radius,
             start: 0.5 - start,
             sweep: -sweep,
             stroke: *stroke,
         }),
-        DrawItem::Push(ItemGroup::Clip(rect)) => Some(DrawItem::Push(ItemGroup::Clip(flat(rect)))),
+        DrawItem::Push(ItemGroup::Clip(rect)) => Some(DrawItem::Push(ItemGroup::Clip(flip_rect(rect)))),
         DrawItem::Push(ItemGroup::Shift(by)) => Some(DrawItem::Push(ItemGroup::Shift(pt(by.x, -by.y)))),
-        other => mapped(other, &over),
+        other => map_points(other, &flip),
     };
     let shape = |shape: &HitShape| match shape {
-        HitShape::Rect(rect) => HitShape::Rect(flat(rect)),
-        HitShape::Segment(a, b) => HitShape::Segment(over(*a), over(*b)),
-        HitShape::Circle(centre, radius) => HitShape::Circle(over(*centre), *radius),
+        HitShape::Rect(rect) => HitShape::Rect(flip_rect(rect)),
+        HitShape::Segment(a, b) => HitShape::Segment(flip(*a), flip(*b)),
+        HitShape::Circle(centre, radius) => HitShape::Circle(flip(*centre), *radius),
     };
     let mut list = DisplayList::new(picture.width, height);
     list.items = picture.items.iter().filter_map(turned).collect();
@@ -142,7 +143,7 @@ mod tests {
         let at = |part| turning((&lying.0, &lying.1), (&standing.0, &standing.1), part);
         assert_eq!(at(0.0).items, lying.0.items);
         assert_eq!(at(1.0).items, standing.0.items);
-        let Some(DrawItem::Line { from, to, .. }) = at(1.0 - WORDS - 1.0e-4).items.first().cloned() else {
+        let Some(DrawItem::Line { from, to, .. }) = at(1.0 - TEXT_FADE_SHARE - 1.0e-4).items.first().cloned() else {
             panic!("a line")
         };
         let Some(DrawItem::Line { from: a, to: b, .. }) = standing.0.items.first().cloned() else { panic!("a line") };

@@ -3,9 +3,9 @@
 //! Layouts fill one, painters walk it. Nothing here names a colour: styles refer to tones. Later items lie above
 //! earlier ones, and so do their hits.
 
-use super::glyph::{BOX, GlyphKind, GlyphLayer};
+use super::glyph::{GLYPH_SIZE, GlyphKind, GlyphLayer};
 use super::hit::nearest;
-pub use super::hit::{Hit, HitShape, HitTarget, TARGET, TOUCH_TARGET};
+pub use super::hit::{Hit, HitShape, HitTarget, MIN_HIT_SIZE, MIN_TOUCH_HIT_SIZE};
 use super::path::{Path, PathSegment, Point, Rect, pt};
 use super::text::Font;
 use super::theme::{Hue, Tone};
@@ -198,7 +198,7 @@ pub struct Glyph {
 
 impl Glyph {
     pub const fn new(kind: GlyphKind, centre: Point, tone: Tone) -> Glyph {
-        Glyph { kind, centre, size: BOX, tone, ground: Tone::Canvas, flip: false, turn: 0.0, hollow: false }
+        Glyph { kind, centre, size: GLYPH_SIZE, tone, ground: Tone::Canvas, flip: false, turn: 0.0, hollow: false }
     }
 
     pub const fn size(self, size: f32) -> Glyph {
@@ -415,7 +415,7 @@ impl DisplayList {
 
     /// Target of a mouse at this point.
     pub fn hit_test(&self, x: f32, y: f32) -> Option<HitTarget> {
-        self.hit_at(pt(x, y), TARGET).map(|hit| hit.id)
+        self.hit_at(pt(x, y), MIN_HIT_SIZE).map(|hit| hit.id)
     }
 
     /// The nearest hit whose target is `target` px across at least (see [`super::hit::nearest`]).
@@ -446,7 +446,7 @@ mod tests {
         assert_eq!(list.hit_test(60.0, 57.0), Some(HitTarget::Message(1)));
         assert_eq!(list.hit_test(98.5, 59.5), Some(HitTarget::Lane(0)), "nothing near but the lane");
         assert_eq!(list.hit_test(98.5, 80.0), None);
-        assert_eq!(list.hit_at(pt(60.0, 70.0), TOUCH_TARGET).map(|hit| hit.id), Some(HitTarget::Message(1)));
+        assert_eq!(list.hit_at(pt(60.0, 70.0), MIN_TOUCH_HIT_SIZE).map(|hit| hit.id), Some(HitTarget::Message(1)));
         assert_eq!(list.label(HitTarget::Event(8)), Some("B receives"));
     }
 

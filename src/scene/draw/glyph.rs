@@ -9,10 +9,10 @@ use super::theme::{Hue, Tone};
 use std::sync::OnceLock;
 
 /// The side of the box the outlines are drawn in.
-pub const BOX: f32 = 16.0;
+pub const GLYPH_SIZE: f32 = 16.0;
 
 /// Share of its way at which the cross of a lost message is drawn.
-pub(in crate::scene) const LOST_AT: f32 = 0.62;
+pub(in crate::scene) const PROGRESS_AT_LOSS: f32 = 0.62;
 
 /// The colour of a layer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -63,30 +63,30 @@ pub struct GlyphLayer {
     pub edge: Option<GlyphOutline>,
 }
 
-struct Source {
+struct LayerSource {
     data: &'static str,
     fill: Option<GlyphInk>,
     edge: Option<GlyphOutline>,
 }
 
-const fn fill(ink: GlyphInk, data: &'static str) -> Source {
-    Source { data, fill: Some(ink), edge: None }
+const fn fill(ink: GlyphInk, data: &'static str) -> LayerSource {
+    LayerSource { data, fill: Some(ink), edge: None }
 }
 
-const fn line(ink: GlyphInk, width: f32, data: &'static str) -> Source {
-    Source { data, fill: None, edge: Some(GlyphOutline { ink, width, round: false, dashed: false }) }
+const fn line(ink: GlyphInk, width: f32, data: &'static str) -> LayerSource {
+    LayerSource { data, fill: None, edge: Some(GlyphOutline { ink, width, round: false, dashed: false }) }
 }
 
-const fn round(ink: GlyphInk, width: f32, data: &'static str) -> Source {
-    Source { data, fill: None, edge: Some(GlyphOutline { ink, width, round: true, dashed: false }) }
+const fn round(ink: GlyphInk, width: f32, data: &'static str) -> LayerSource {
+    LayerSource { data, fill: None, edge: Some(GlyphOutline { ink, width, round: true, dashed: false }) }
 }
 
-const fn dashed(ink: GlyphInk, width: f32, data: &'static str) -> Source {
-    Source { data, fill: None, edge: Some(GlyphOutline { ink, width, round: false, dashed: true }) }
+const fn dashed(ink: GlyphInk, width: f32, data: &'static str) -> LayerSource {
+    LayerSource { data, fill: None, edge: Some(GlyphOutline { ink, width, round: false, dashed: true }) }
 }
 
-const fn both(inside: GlyphInk, ink: GlyphInk, width: f32, data: &'static str) -> Source {
-    Source { data, fill: Some(inside), edge: Some(GlyphOutline { ink, width, round: true, dashed: false }) }
+const fn outlined(inside: GlyphInk, ink: GlyphInk, width: f32, data: &'static str) -> LayerSource {
+    LayerSource { data, fill: Some(inside), edge: Some(GlyphOutline { ink, width, round: true, dashed: false }) }
 }
 
 macro_rules! glyphs {
@@ -103,7 +103,7 @@ macro_rules! glyphs {
                 match self { $(GlyphKind::$kind => $meaning),+ }
             }
 
-            fn source(self) -> &'static [Source] {
+            fn source(self) -> &'static [LayerSource] {
                 use GlyphInk::*;
                 match self { $(GlyphKind::$kind => const { &[$($layer),+] }),+ }
             }
@@ -123,27 +123,27 @@ glyphs! {
         fill(Current, "M-4.75 -4.75H4.75V4.75H-4.75Z"),
         fill(Ground, "M-2 -2H2V2H-2Z");
     Ignored "received but ignored":
-        both(Ground, Current, 1.75, "M-5 0A5 5 0 1 1 5 0A5 5 0 1 1 -5 0Z"),
+        outlined(Ground, Current, 1.75, "M-5 0A5 5 0 1 1 5 0A5 5 0 1 1 -5 0Z"),
         line(Current, 1.75, "M-3.5 3.5L3.5 -3.5");
-    TimerSet "timer set": both(Ground, Current, 1.5, "M0 -5.6L4.85 -2.8L4.85 2.8L0 5.6L-4.85 2.8L-4.85 -2.8Z");
+    TimerSet "timer set": outlined(Ground, Current, 1.5, "M0 -5.6L4.85 -2.8L4.85 2.8L0 5.6L-4.85 2.8L-4.85 -2.8Z");
     TimerCancelled "timer cancelled":
-        both(Ground, Current, 1.5, "M0 -5.6L4.85 -2.8L4.85 2.8L0 5.6L-4.85 2.8L-4.85 -2.8Z"),
+        outlined(Ground, Current, 1.5, "M0 -5.6L4.85 -2.8L4.85 2.8L0 5.6L-4.85 2.8L-4.85 -2.8Z"),
         line(Current, 1.5, "M-6 4.2L6 -4.2");
     TimerFires "timer fires": fill(Current, "M0 -6.2L5.37 -3.1L5.37 3.1L0 6.2L-5.37 3.1L-5.37 -3.1Z");
     Disk "persist to disk":
         fill(Current, "M-4 -3.2V3.2C-4 5.9 4 5.9 4 3.2V-3.2Z"),
-        both(Ground, Current, 1.25, "M-4 -3.2A4 1.9 0 1 1 4 -3.2A4 1.9 0 1 1 -4 -3.2Z");
+        outlined(Ground, Current, 1.25, "M-4 -3.2A4 1.9 0 1 1 4 -3.2A4 1.9 0 1 1 -4 -3.2Z");
     Change "state change worth noting": fill(Current, "M0 -4.6L4.6 0L0 4.6L-4.6 0Z");
     Star "decide, commit, chosen":
-        both(Current, Ink0, 1.0, "M0 -7.2L1.82 -2.51L6.85 -2.22L2.95 0.96L4.23 5.82L0 3.1L-4.23 5.82L-2.95 0.96L-6.85 -2.22L-1.82 -2.51Z");
-    Crown "leader elected": both(Current, Ink0, 1.0, "M-7 4.8L-7 -3.6L-3.4 -.2L0 -5.4L3.4 -.2L7 -3.6L7 4.8Z");
+        outlined(Current, Ink0, 1.0, "M0 -7.2L1.82 -2.51L6.85 -2.22L2.95 0.96L4.23 5.82L0 3.1L-4.23 5.82L-2.95 0.96L-6.85 -2.22L-1.82 -2.51Z");
+    Crown "leader elected": outlined(Current, Ink0, 1.0, "M-7 4.8L-7 -3.6L-3.4 -.2L0 -5.4L3.4 -.2L7 -3.6L7 4.8Z");
     CrownHollow "believes it leads, but is superseded":
-        both(Ground, Current, 1.5, "M-7 4.8L-7 -3.6L-3.4 -.2L0 -5.4L3.4 -.2L7 -3.6L7 4.8Z");
+        outlined(Ground, Current, 1.5, "M-7 4.8L-7 -3.6L-3.4 -.2L0 -5.4L3.4 -.2L7 -3.6L7 4.8Z");
     Hand "candidate: hand raised": round(Current, 2.0, "M0 6.5V-6.5M0 -6.5L-4 -2.5M0 -6.5L4 -2.5");
     Enter "enter the critical section": line(Current, 2.0, "M2.5 -6H-2.5V6H2.5");
     Leave "leave the critical section": line(Current, 2.0, "M-2.5 -6H2.5V6H-2.5");
     Snapshot "snapshot recorded":
-        both(Ground, Current, 1.75, "M-5.75 0A5.75 5.75 0 1 1 5.75 0A5.75 5.75 0 1 1 -5.75 0Z"),
+        outlined(Ground, Current, 1.75, "M-5.75 0A5.75 5.75 0 1 1 5.75 0A5.75 5.75 0 1 1 -5.75 0Z"),
         fill(Current, "M-2.25 0A2.25 2.25 0 1 1 2.25 0A2.25 2.25 0 1 1 -2.25 0Z");
     Crash "crash": line(Current, 4.0, "M-5 -5L5 5M5 -5L-5 5");
     Recover "recover":
@@ -170,13 +170,13 @@ glyphs! {
     User "caused by you": fill(Current, "M-3 1A4 4 0 1 1 5 1A4 4 0 1 1 -3 1Z"), fill(Ink0, "M-7 -7H-1.5L-7 -1.5Z");
     UserTab "caused by you (tab alone)": fill(Ink0, "M-7 -7H-1.5L-7 -1.5Z");
     Plus "yes":
-        both(Ground, Current, 1.5, "M-4.5 0A4.5 4.5 0 1 1 4.5 0A4.5 4.5 0 1 1 -4.5 0Z"),
+        outlined(Ground, Current, 1.5, "M-4.5 0A4.5 4.5 0 1 1 4.5 0A4.5 4.5 0 1 1 -4.5 0Z"),
         line(Current, 1.5, "M-2.4 0H2.4M0 -2.4V2.4");
     Minus "no":
-        both(Ground, Current, 1.5, "M-4.5 0A4.5 4.5 0 1 1 4.5 0A4.5 4.5 0 1 1 -4.5 0Z"),
+        outlined(Ground, Current, 1.5, "M-4.5 0A4.5 4.5 0 1 1 4.5 0A4.5 4.5 0 1 1 -4.5 0Z"),
         line(Current, 1.5, "M-2.4 0H2.4");
     Equal "same":
-        both(Ground, Current, 1.5, "M-4.5 0A4.5 4.5 0 1 1 4.5 0A4.5 4.5 0 1 1 -4.5 0Z"),
+        outlined(Ground, Current, 1.5, "M-4.5 0A4.5 4.5 0 1 1 4.5 0A4.5 4.5 0 1 1 -4.5 0Z"),
         line(Current, 1.3, "M-2.3 -1.2H2.3M-2.3 1.2H2.3");
     Lost "lost": round(Current, 2.5, "M-4.2 -4.2L4.2 4.2M4.2 -4.2L-4.2 4.2");
     Bolt "forged or corrupted": fill(Current, "M1.6 -7L-4 1H-.6L-1.6 7L4 -1.4H.6Z");
@@ -184,7 +184,7 @@ glyphs! {
         line(Current, 1.5, "M-6 -3.4H-2L2.4 3.4H6M-6 3.4H-2L2.4 -3.4H6"),
         fill(Current, "M4 -5.6L7.2 -3.4L4 -1.2ZM4 1.2L7.2 3.4L4 5.6Z");
     Erased "overwritten":
-        both(Ground, Current, 1.5, "M-6.5 0L-2.5 -4.5H6.5V4.5H-2.5Z"),
+        outlined(Ground, Current, 1.5, "M-6.5 0L-2.5 -4.5H6.5V4.5H-2.5Z"),
         line(Current, 1.5, "M-.5 -2.2L3.9 2.2M3.9 -2.2L-.5 2.2");
     Tray "buffered": line(Current, 1.75, "M-6 -3.5V3.5H6V-3.5");
     Past "in the past of the event that is looked at":
@@ -207,11 +207,11 @@ glyphs! {
         dashed(Current, 1.5, "M-5.75 0A5.75 5.75 0 1 1 5.75 0A5.75 5.75 0 1 1 -5.75 0Z"),
         line(Current, 1.4, "M-1.9 -1.2C-1.9 -3.9 2.1 -3.7 1.8 -1.2C1.6 0 0 .1 0 1.4"),
         fill(Current, "M-0.95 3.3A0.95 0.95 0 1 1 0.95 3.3A0.95 0.95 0 1 1 -0.95 3.3Z");
-    PipHave "have": both(Current, Current, 1.5, "M-4 0A4 4 0 1 1 4 0A4 4 0 1 1 -4 0Z");
+    PipHave "have": outlined(Current, Current, 1.5, "M-4 0A4 4 0 1 1 4 0A4 4 0 1 1 -4 0Z");
     PipWay "on its way":
-        both(Ground, Current, 1.5, "M-4 0A4 4 0 1 1 4 0A4 4 0 1 1 -4 0Z"),
+        outlined(Ground, Current, 1.5, "M-4 0A4 4 0 1 1 4 0A4 4 0 1 1 -4 0Z"),
         fill(Current, "M0 -4A4 4 0 0 0 0 4Z");
-    PipNot "have not": both(Ground, Current, 1.5, "M-4 0A4 4 0 1 1 4 0A4 4 0 1 1 -4 0Z");
+    PipNot "have not": outlined(Ground, Current, 1.5, "M-4 0A4 4 0 1 1 4 0A4 4 0 1 1 -4 0Z");
     IconBack "back": round(Current, 1.5, "M2 -5L-3 0L2 5");
     IconDown "more": round(Current, 1.5, "M-3.5 -1.5L0 2L3.5 -1.5");
     IconPlay "play": fill(Current, "M-4 -6L6 0L-4 6Z");
@@ -271,7 +271,7 @@ impl GlyphKind {
     /// The outlines, bottom first.
     pub fn layers(self) -> &'static [GlyphLayer] {
         static SHEET: OnceLock<Vec<Vec<GlyphLayer>>> = OnceLock::new();
-        let sheet = SHEET.get_or_init(|| GlyphKind::ALL.iter().map(|kind| read(*kind)).collect());
+        let sheet = SHEET.get_or_init(|| GlyphKind::ALL.iter().map(|kind| parse_layers(*kind)).collect());
         &sheet[self as usize]
     }
 
@@ -335,8 +335,8 @@ fn hollow(layer: &GlyphLayer) -> GlyphLayer {
     GlyphLayer { path: layer.path.clone(), fill: Some(GlyphInk::Ground), edge: Some(edge) }
 }
 
-fn read(kind: GlyphKind) -> Vec<GlyphLayer> {
-    let layer = |source: &Source| GlyphLayer {
+fn parse_layers(kind: GlyphKind) -> Vec<GlyphLayer> {
+    let layer = |source: &LayerSource| GlyphLayer {
         // The data are our own and a test reads all of them: a failure here is our bug.
         path: Path::parse(source.data).unwrap_or_else(|error| panic!("{kind:?}: {error}")),
         fill: source.fill,

@@ -54,14 +54,14 @@ impl HitShape {
         }
     }
 
-    /// Margin outside the shape that still counts, so that the target is at least `target` px across.
-    fn slack(&self, target: f32) -> f32 {
+    /// Margin outside the shape that still counts, so that the target is at least `min_size` px across.
+    fn slack(&self, min_size: f32) -> f32 {
         let across = match *self {
             HitShape::Rect(rect) => rect.w.min(rect.h),
             HitShape::Segment(..) => 0.0,
             HitShape::Circle(_, radius) => 2.0 * radius,
         };
-        (target - across).max(0.0) / 2.0
+        (min_size - across).max(0.0) / 2.0
     }
 
     /// Part of the shape inside an area, if there is one.
@@ -80,13 +80,13 @@ impl HitShape {
     }
 
     /// Points at which the pointer may be on the shape: first those inside, from the middle outwards, then those near by.
-    fn points(&self, target: f32) -> Vec<Point> {
-        let parts = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9, 0.0, 1.0];
-        let area = self.bounds().inflate(self.slack(target));
+    fn probe_points(&self, min_size: f32) -> Vec<Point> {
+        let fractions = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9, 0.0, 1.0];
+        let area = self.bounds().inflate(self.slack(min_size));
         let at = |x: f32, y: f32| pt(area.x + x * area.w, area.y + y * area.h);
-        let around = parts.iter().flat_map(|y| parts.map(|x| at(x, *y)));
+        let around = fractions.iter().flat_map(|y| fractions.map(|x| at(x, *y)));
         match *self {
-            HitShape::Segment(a, b) => parts.map(|part| a.lerp(b, part)).into_iter().chain(around).collect(),
+            HitShape::Segment(a, b) => fractions.map(|part| a.lerp(b, part)).into_iter().chain(around).collect(),
             _ => around.collect(),
         }
     }
@@ -118,18 +118,18 @@ pub struct Hit {
 }
 
 /// The smallest target of a pointer, px.
-pub const TARGET: f32 = 24.0;
+pub const MIN_HIT_SIZE: f32 = 24.0;
 /// The smallest target of a finger, px.
-pub const TOUCH_TARGET: f32 = 44.0;
+pub const MIN_TOUCH_HIT_SIZE: f32 = 44.0;
 
-/// The nearest hit whose target, `target` px across at least, contains the point. Among equally near ones the later
+/// The nearest hit whose target, `min_size` px across at least, contains the point. Among equally near ones the later
 /// wins; ground is considered only when no mark is near.
-pub fn nearest(hits: &[Hit], p: Point, target: f32) -> Option<&Hit> {
-    let near = |ground: bool| {
+pub fn nearest(hits: &[Hit], p: Point, min_size: f32) -> Option<&Hit> {
+    let near = |is_background: bool| {
         let mut best: Option<(&Hit, f32)> = None;
-        for hit in hits.iter().filter(|hit| hit.id.is_ground() == ground) {
+        for hit in hits.iter().filter(|hit| hit.id.is_ground() == is_background) {
             let distance = hit.shape.distance(p);
-            if distance <= hit.shape.slack(target) && best.is_none_or(|(_, least)| distance <= least) {
+            if distance <= hit.shape.slack(min_size) && best.is_none_or(|(_, least)| distance <= least) {
                 best = Some((hit, distance));
             }
         }
@@ -145,8 +145,8 @@ pub fn reachable<'a>(hits: &'a [Hit], area: &Rect) -> Vec<(Point, &'a Hit)> {
         if found.iter().any(|(_, other)| other.id == hit.id) {
             continue;
         }
-        let points = hit.shape.points(TARGET).into_iter().filter(|point| area.distance(*point) <= 0.0);
-        let on = |point| nearest(hits, point, TARGET).filter(|near| near.id == hit.id).map(|near| (point, near));
+        let points = hit.shape.probe_points(MIN_HIT_SIZE).into_iter().filter(|point| area.distance(*point) <= 0.0);
+        let on = |point| nearest(hits, point, MIN_HIT_SIZE).filter(|near| near.id == hit.id).map(|near| (point, near));
         found.extend(points.into_iter().find_map(on));
     }
     found

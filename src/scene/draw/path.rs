@@ -217,7 +217,7 @@ impl Path {
     pub fn arc(centre: Point, radius: f32, start: f32, sweep: f32) -> Path {
         let at = |turn: f32| centre + Point::at_turn(turn) * radius;
         let mut segs = vec![PathSegment::Move(at(start))];
-        curve(&mut segs, sweep * TAU, |k, pull| {
+        push_arc_cubics(&mut segs, sweep * TAU, |k, pull| {
             // The tangent of a clockwise circle is the radius a quarter turn on.
             let turn = start + sweep * k;
             at(turn) + Point::at_turn(turn).perp() * (radius * pull)
@@ -260,12 +260,12 @@ impl Path {
 
     /// Reads SVG path data with the commands M L H V C Q A Z, absolute or relative.
     pub fn parse(text: &str) -> Result<Path, PathError> {
-        Reader { bytes: text.as_bytes(), at: 0 }.path()
+        PathParser { bytes: text.as_bytes(), at: 0 }.parse_path()
     }
 }
 
 /// Cubic pieces of at most a quarter turn. `f(k, pull)` is the point `k` of the way, moved `pull` radii along its tangent.
-fn curve(out: &mut Vec<PathSegment>, sweep: f32, f: impl Fn(f32, f32) -> Point) {
+fn push_arc_cubics(out: &mut Vec<PathSegment>, sweep: f32, f: impl Fn(f32, f32) -> Point) {
     // A sweep of exactly a quarter must not become two pieces because of rounding.
     let pieces = libm::ceilf((sweep / (PI / 2.0)).abs() - 1e-3).max(1.0);
     let pull = 4.0 / 3.0 * libm::tanf(sweep / pieces / 4.0);
@@ -275,18 +275,18 @@ fn curve(out: &mut Vec<PathSegment>, sweep: f32, f: impl Fn(f32, f32) -> Point) 
     }
 }
 
-struct Reader<'a> {
+struct PathParser<'a> {
     bytes: &'a [u8],
     at: usize,
 }
 
-impl Reader<'_> {
-    fn path(&mut self) -> Result<Path, PathError> {
+impl PathParser<'_> {
+    fn parse_path(&mut self) -> Result<Path, PathError> {
         let mut segs = Vec::new();
         let (mut here, mut start) = (Point::default(), Point::default());
         let mut command = 0u8;
         loop {
-            self.space();
+            self.skip_separators();
             let Some(&byte) = self.bytes.get(self.at) else { return Ok(Path(segs)) };
             if byte.is_ascii_alphabetic() {
                 command = byte;
@@ -333,7 +333,7 @@ impl Reader<'_> {
                     let tilt = self.number()?;
                     let (large, clockwise) = (self.flag()?, self.flag()?);
                     let to = self.point(base)?;
-                    elliptic(&mut segs, here, to, radii, tilt, large, clockwise);
+                    push_elliptic_arc(&mut segs, here, to, radii, tilt, large, clockwise);
                     here = to;
                 }
                 b'Z' => {
@@ -345,7 +345,7 @@ impl Reader<'_> {
         }
     }
 
-    fn space(&mut self) {
+    fn skip_separators(&mut self) {
         while self.bytes.get(self.at).is_some_and(|b| b.is_ascii_whitespace() || *b == b',') {
             self.at += 1;
         }
@@ -356,7 +356,7 @@ impl Reader<'_> {
     }
 
     fn flag(&mut self) -> Result<bool, PathError> {
-        self.space();
+        self.skip_separators();
         match self.bytes.get(self.at) {
             Some(b @ (b'0' | b'1')) => {
                 self.at += 1;
@@ -367,7 +367,7 @@ impl Reader<'_> {
     }
 
     fn number(&mut self) -> Result<f32, PathError> {
-        self.space();
+        self.skip_separators();
         let from = self.at;
         let mut dot = false;
         if matches!(self.bytes.get(self.at), Some(b'-' | b'+')) {
@@ -382,13 +382,13 @@ impl Reader<'_> {
             self.at += 1;
         }
         let text = std::str::from_utf8(&self.bytes[from..self.at]).unwrap_or("");
-        decimal(text).ok_or(PathError::Number(from))
+        parse_decimal(text).ok_or(PathError::Number(from))
     }
 }
 
 /// A short decimal number. The standard library's parser is exact for any length, and its tables alone are 10 KB of
 /// the download; the numbers of a path have a few digits.
-fn decimal(text: &str) -> Option<f32> {
+fn parse_decimal(text: &str) -> Option<f32> {
     let (sign, digits) = match text.as_bytes().first()? {
         b'-' => (-1.0, &text[1..]),
         b'+' => (1.0, &text[1..]),
@@ -405,7 +405,15 @@ fn decimal(text: &str) -> Option<f32> {
 }
 
 /// SVG's arc between two points, as cubics (SVG 2, "Elliptical arc implementation notes").
-fn elliptic(out: &mut Vec<PathSegment>, from: Point, to: Point, radii: Point, tilt: f32, large: bool, clockwise: bool) {
+fn push_elliptic_arc(
+    out: &mut Vec<PathSegment>,
+    from: Point,
+    to: Point,
+    radii: Point,
+    tilt: f32,
+    large: bool,
+    clockwise: bool,
+) {
     let tilt = tilt * PI / 180.0;
     let half = ((from - to) * 0.5).rotated(-tilt);
     let (mut rx, mut ry) = (radii.x.abs(), radii.y.abs());
@@ -431,7 +439,7 @@ fn elliptic(out: &mut Vec<PathSegment>, from: Point, to: Point, radii: Point, ti
     }
     let centre = middle.rotated(tilt) + from.lerp(to, 0.5);
     let first = out.len();
-    curve(out, sweep, |t, pull| {
+    push_arc_cubics(out, sweep, |t, pull| {
         let (s, c) = (libm::sinf(a + sweep * t), libm::cosf(a + sweep * t));
         centre + pt(rx * (c - pull * s), ry * (s + pull * c)).rotated(tilt)
     });
@@ -442,18 +450,18 @@ fn elliptic(out: &mut Vec<PathSegment>, from: Point, to: Point, radii: Point, ti
     }
 }
 
-/// A zigzag from `from` to `to`: `swing` to either side, a turn every `half` px (stretched to come out even).
-pub fn zigzag(from: Point, to: Point, swing: f32, half: f32) -> Vec<Point> {
+/// A zigzag from `from` to `to`: `amplitude` to either side, a turn every `half` px (stretched to come out even).
+pub fn zigzag(from: Point, to: Point, amplitude: f32, half: f32) -> Vec<Point> {
     let count = libm::roundf(from.distance(to) / half).max(1.0);
-    let side = (to - from).unit().perp() * swing;
+    let side = (to - from).unit().perp() * amplitude;
     let turn = |i: u32| from.lerp(to, i as f32 / count) + side * if i.is_multiple_of(2) { -1.0 } else { 1.0 };
     (0..=count as u32).map(turn).collect()
 }
 
 /// A wavy line (a lane that may lie): a quarter of a wave is `quarter` px long.
-pub fn wave(from: Point, to: Point, swing: f32, quarter: f32) -> Path {
+pub fn wave(from: Point, to: Point, amplitude: f32, quarter: f32) -> Path {
     let count = libm::roundf(from.distance(to) / (2.0 * quarter)).max(1.0);
-    let side = (to - from).unit().perp() * swing;
+    let side = (to - from).unit().perp() * amplitude;
     let mut segs = vec![PathSegment::Move(from)];
     for i in 0..count as u32 {
         let peak = from.lerp(to, (i as f32 + 0.5) / count) + side * if i.is_multiple_of(2) { -1.0 } else { 1.0 };

@@ -29,9 +29,9 @@ impl FontWeight {
 }
 
 /// From this scale on, a picture is drawn for a room.
-pub const ROOM: f32 = 2.0;
+pub const PRESENTING_SCALE: f32 = 2.0;
 /// Smallest text that can be read from the last row of a room, px.
-const LEAST_IN_ROOM: f32 = 22.0;
+const MIN_PRESENTING_SIZE: f32 = 22.0;
 
 /// Size, weight and which of the two fonts: mono is for values and code, never for sentences.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -67,7 +67,7 @@ impl Font {
     /// read.
     pub fn scaled(self, by: f32) -> Font {
         let size = self.size * by;
-        Font { size: if by >= ROOM { size.max(LEAST_IN_ROOM) } else { size }, ..self }
+        Font { size: if by >= PRESENTING_SCALE { size.max(MIN_PRESENTING_SIZE) } else { size }, ..self }
     }
 
     /// Distance of the baseline under the middle of a row, so that capitals and figures look centred.
@@ -87,48 +87,48 @@ pub trait TextMeasure {
 pub struct FontTable;
 
 /// Width of a character that the fonts lack, in ems. The browser then draws it from some other font.
-const STRANGER: f32 = 0.65;
+const FALLBACK_WIDTH: f32 = 0.65;
 /// Width of a missing character of the wide scripts of East Asia, and of everything above them, in ems.
-const WIDE_STRANGER: f32 = 1.0;
+const WIDE_FALLBACK_WIDTH: f32 = 1.0;
 
 impl TextMeasure for FontTable {
     fn width(&self, text: &str, font: Font) -> f32 {
-        let ems: f32 = text.chars().map(|c| if font.mono { mono(c) } else { inter(c, font.weight) }).sum();
+        let ems: f32 = text.chars().map(|c| if font.mono { mono_width(c) } else { inter_width(c, font.weight) }).sum();
         ems * font.size
     }
 }
 
-fn inter(c: char, weight: FontWeight) -> f32 {
+fn inter_width(c: char, weight: FontWeight) -> f32 {
     let known = u16::try_from(u32::from(c)).ok().and_then(|c| INTER.binary_search_by_key(&c, |entry| entry.0).ok());
     match known {
         Some(at) => {
-            let (_, text, id) = INTER[at];
+            let (_, regular, bold) = INTER[at];
             let t = f32::from(weight.value() - 400) / 300.0;
-            (f32::from(text) + (f32::from(id) - f32::from(text)) * t) / INTER_EM
+            (f32::from(regular) + (f32::from(bold) - f32::from(regular)) * t) / INTER_EM
         }
-        None => stranger(c),
+        None => fallback_width(c),
     }
 }
 
-fn mono(c: char) -> f32 {
+fn mono_width(c: char) -> f32 {
     let code = u32::from(c);
     let known = MONO.iter().any(|&(from, to)| (u32::from(from)..=u32::from(to)).contains(&code));
-    if known { MONO_ADVANCE } else { stranger(c) }
+    if known { MONO_ADVANCE } else { fallback_width(c) }
 }
 
-fn stranger(c: char) -> f32 {
-    if u32::from(c) >= 0x1100 { WIDE_STRANGER } else { STRANGER }
+fn fallback_width(c: char) -> f32 {
+    if u32::from(c) >= 0x1100 { WIDE_FALLBACK_WIDTH } else { FALLBACK_WIDTH }
 }
 
 /// Name as it fits into this width: written smaller as long as it can be read, then shortened.
 pub fn fit_name<'a>(measure: &dyn TextMeasure, name: &'a str, font: Font, width: f32) -> (Font, Cow<'a, str>) {
     /// Smallest size of a name, px.
-    const LEAST: f32 = 10.0;
+    const MIN_SIZE: f32 = 10.0;
     let whole = measure.width(name, font);
     if whole <= width {
         return (font, Cow::Borrowed(name));
     }
-    let font = Font { size: (font.size * width / whole).max(LEAST.min(font.size)), ..font };
+    let font = Font { size: (font.size * width / whole).max(MIN_SIZE.min(font.size)), ..font };
     (font, fit(measure, name, font, width + 0.5))
 }
 
@@ -160,7 +160,7 @@ pub struct LabelPlacer {
     /// Lines that had better not be covered, nor cross a label.
     lines: Vec<(Point, Point)>,
     gap: f32,
-    left: usize,
+    remaining: usize,
 }
 
 impl LabelPlacer {
@@ -169,7 +169,7 @@ impl LabelPlacer {
 
     /// `gap`: the least distance between two labels.
     pub fn new(gap: f32) -> LabelPlacer {
-        LabelPlacer { taken: Vec::new(), lines: Vec::new(), gap, left: Self::LIMIT }
+        LabelPlacer { taken: Vec::new(), lines: Vec::new(), gap, remaining: Self::LIMIT }
     }
 
     /// Keeps labels off a mark.
@@ -183,15 +183,15 @@ impl LabelPlacer {
     }
 
     /// Takes the free place that the fewest lines cross, the first of equals, and says which it was.
-    pub fn place_clear(&mut self, places: &[Rect]) -> Option<usize> {
-        if self.left == 0 {
+    pub fn place_clear(&mut self, candidates: &[Rect]) -> Option<usize> {
+        if self.remaining == 0 {
             return None;
         }
         let crossed = |area: &Rect| self.lines.iter().filter(|(from, to)| area.is_crossed(*from, *to)).count();
-        let free = places.iter().enumerate().filter(|(_, area)| self.is_free(area));
+        let free = candidates.iter().enumerate().filter(|(_, area)| self.is_free(area));
         let (found, _) = free.min_by_key(|(_, area)| crossed(area))?;
-        self.taken.push(places[found]);
-        self.left -= 1;
+        self.taken.push(candidates[found]);
+        self.remaining -= 1;
         Some(found)
     }
 

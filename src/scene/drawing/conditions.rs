@@ -17,7 +17,7 @@ pub struct Conditions {
 
 impl Conditions {
     /// Conditions in which the processes are before the first event that is drawn.
-    pub fn before(world: &World) -> Conditions {
+    pub fn initial(world: &World) -> Conditions {
         let mut conditions = Conditions::default();
         for process in ProcessId::all(world.plan().processes) {
             match world.host(process).map(|host| host.status()) {
@@ -26,34 +26,34 @@ impl Conditions {
                 _ => {}
             }
         }
-        conditions.cut(world, &|_| 0);
+        conditions.update_cuts(world, &|_| 0);
         conditions
     }
 
-    fn begin(&mut self, process: ProcessId, words: &str, from: u32) {
-        self.spans.push(Span { process, words: words.to_owned(), from, to: None, times: (None, None) });
+    fn begin(&mut self, process: ProcessId, text: &str, from: u32) {
+        self.spans.push(Span { process, words: text.to_owned(), from, to: None, times: (None, None) });
     }
 
-    fn end(&mut self, process: ProcessId, is_it: impl Fn(&str) -> bool, to: u32) {
-        let is_open = |span: &&mut Span| span.process == process && span.to.is_none() && is_it(&span.words);
+    fn end(&mut self, process: ProcessId, matches_text: impl Fn(&str) -> bool, to: u32) {
+        let is_open = |span: &&mut Span| span.process == process && span.to.is_none() && matches_text(&span.words);
         if let Some(span) = self.spans.iter_mut().rev().find(is_open) {
             span.to = Some(to);
         }
     }
 
     /// Follows an event of the run. `drawn`: how many events of a process are drawn up to it.
-    pub fn follow(&mut self, recording: &Recording, event: u32, drawn: &dyn Fn(ProcessId) -> u32) {
+    pub fn apply_event(&mut self, recording: &Recording, event: u32, drawn: &dyn Fn(ProcessId) -> u32) {
         let Some(row) = recording.row(event) else { return };
         let process = row.process;
         match row.kind {
             EventKind::Crash => {
-                self.end(process, |words| words == PAUSED, drawn(process));
+                self.end(process, |text| text == PAUSED, drawn(process));
                 self.begin(process, DOWN, drawn(process));
             }
             EventKind::Pause => self.begin(process, PAUSED, drawn(process)),
-            EventKind::Resume => self.end(process, |words| words == PAUSED, drawn(process)),
-            EventKind::Recover => self.end(process, |words| words == DOWN, drawn(process)),
-            EventKind::Cut | EventKind::Heal => self.cut(&recording.world_at(event), drawn),
+            EventKind::Resume => self.end(process, |text| text == PAUSED, drawn(process)),
+            EventKind::Recover => self.end(process, |text| text == DOWN, drawn(process)),
+            EventKind::Cut | EventKind::Heal => self.update_cuts(&recording.world_at(event), drawn),
             // In the middle of its step.
             _ if row.has(flags::CRASHED) => self.begin(process, DOWN, drawn(process)),
             _ => {}
@@ -61,50 +61,50 @@ impl Conditions {
     }
 
     /// Lets spans say who is cut off from whom now.
-    fn cut(&mut self, world: &World, drawn: &dyn Fn(ProcessId) -> u32) {
-        const CUT: &str = "cut off from ";
-        let now = cut_off(world);
+    fn update_cuts(&mut self, world: &World, drawn: &dyn Fn(ProcessId) -> u32) {
+        const CUT_PREFIX: &str = "cut off from ";
+        let now = cover_cut_links(world);
         for process in ProcessId::all(world.plan().processes) {
-            let words = now.get(&process).map(|others| format!("{CUT}{}", sentence::names(others)));
+            let text = now.get(&process).map(|others| format!("{CUT_PREFIX}{}", sentence::names(others)));
             let is_open =
-                |span: &Span| span.process == process && span.to.is_none() && Some(&span.words) == words.as_ref();
+                |span: &Span| span.process == process && span.to.is_none() && Some(&span.words) == text.as_ref();
             if self.spans.iter().any(is_open) {
                 continue;
             }
-            self.end(process, |words| words.starts_with(CUT), drawn(process));
-            if let Some(words) = words {
-                self.begin(process, &words, drawn(process));
+            self.end(process, |text| text.starts_with(CUT_PREFIX), drawn(process));
+            if let Some(text) = text {
+                self.begin(process, &text, drawn(process));
             }
         }
     }
 }
 
 /// The fewest processes that tell all cut links, each with those from which it is cut off.
-fn cut_off(world: &World) -> Map<ProcessId, Vec<ProcessId>> {
-    let mut left: Map<ProcessId, Vec<ProcessId>> = Map::new();
+fn cover_cut_links(world: &World) -> Map<ProcessId, Vec<ProcessId>> {
+    let mut uncovered: Map<ProcessId, Vec<ProcessId>> = Map::new();
     for (from, to, _) in world.cuts() {
         for (process, other) in [(from, to), (to, from)] {
-            let others = left.get_or_insert_with(process, Vec::new);
+            let others = uncovered.get_or_insert_with(process, Vec::new);
             if !others.contains(&other) {
                 others.push(other);
             }
         }
     }
-    let mut told = Map::new();
+    let mut cover = Map::new();
     // Of two that are cut off from equally many, the first.
-    while let Some((process, others)) = left.iter().rev().max_by_key(|(_, others)| others.len()) {
+    while let Some((process, others)) = uncovered.iter().rev().max_by_key(|(_, others)| others.len()) {
         let (process, mut others) = (*process, others.clone());
         if others.is_empty() {
             break;
         }
         others.sort();
-        left.remove(&process);
+        uncovered.remove(&process);
         for other in &others {
-            if let Some(rest) = left.get_mut(other) {
+            if let Some(rest) = uncovered.get_mut(other) {
                 rest.retain(|one| *one != process);
             }
         }
-        told.insert(process, others);
+        cover.insert(process, others);
     }
-    told
+    cover
 }

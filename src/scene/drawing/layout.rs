@@ -7,19 +7,19 @@ use crate::scene::draw::path::{Point, pt};
 use crate::scene::draw::text::{Font, FontWeight, TextMeasure};
 
 /// Names of processes.
-pub(super) const NAME: Font = Font::new(20.0).weight(FontWeight::Id);
+pub(super) const NAME_FONT: Font = Font::new(20.0).weight(FontWeight::Id);
 /// Names and words of events, and texts of messages.
-pub(super) const WORD: Font = Font::new(13.0);
-pub(super) const STAMP: Font = Font::new(13.0).mono();
+pub(super) const LABEL_FONT: Font = Font::new(13.0);
+pub(super) const STAMP_FONT: Font = Font::new(13.0).mono();
 
 /// Greatest room for a name, px.
-const WIDEST_NAME: f32 = 150.0;
+const MAX_NAME_WIDTH: f32 = 150.0;
 /// From one place to the next, at least and at most.
-const STEP: (f32, f32) = (44.0, 120.0);
+const STEP_RANGE: (f32, f32) = (44.0, 120.0);
 /// From one lane to the next, at least and at most.
-const PITCH: (f32, f32) = (76.0, 138.0);
+const PITCH_RANGE: (f32, f32) = (76.0, 138.0);
 /// Over the first lane and under the last one.
-const EDGE: f32 = 52.0;
+const VERTICAL_MARGIN: f32 = 52.0;
 
 /// Measures of one drawing, in pixels.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -34,19 +34,20 @@ pub struct DrawingLayout {
     /// Height of the first lane.
     pub top: f32,
     processes: u16,
-    last: u32,
+    last_column: u32,
 }
 
 impl DrawingLayout {
-    pub(super) fn of(
+    pub(super) fn new(
         run: &RecordedRun,
         options: &DrawingOptions,
         measure: &dyn TextMeasure,
         (width, height): (f32, f32),
     ) -> DrawingLayout {
-        let role = |role: &str| measure.width(role, WORD);
-        let names = run.processes.iter().map(|process| measure.width(&process.name, NAME).max(role(&process.role)));
-        let start = 24.0 + names.fold(24.0, f32::max).min(WIDEST_NAME) + 16.0;
+        let role = |role: &str| measure.width(role, LABEL_FONT);
+        let names =
+            run.processes.iter().map(|process| measure.width(&process.name, NAME_FONT).max(role(&process.role)));
+        let start = 24.0 + names.fold(24.0, f32::max).min(MAX_NAME_WIDTH) + 16.0;
         let last = run.events.iter().map(|event| event.place).max().unwrap_or(0) + u32::from(options.next.is_some());
         let processes = run.processes.len() as u16;
         // A timestamp has room beside its neighbour's.
@@ -58,14 +59,14 @@ impl DrawingLayout {
                 LogicalClock::Matrix => f32::from(processes).powi(2),
                 LogicalClock::Hybrid => 2.0,
             };
-            measure.width("0", STAMP) * (numbers * (digits + 1.0) + 2.0)
+            measure.width("0", STAMP_FONT) * (numbers * (digits + 1.0) + 2.0)
         });
-        let places = (last + 1) as f32;
+        let columns = (last + 1) as f32;
         // A box needs more, with its tick.
         let gap = if options.blanks == Blanks::None { 16.0 } else { 28.0 };
         // Timestamps that are wider than the widest step take turns over and under the lane.
-        let least = (stamp + gap).clamp(STEP.0, STEP.1).max(stamp * 0.62);
-        let step = ((width - start - 24.0) / places).clamp(least, least.max(STEP.1));
+        let min_step = (stamp + gap).clamp(STEP_RANGE.0, STEP_RANGE.1).max(stamp * 0.62);
+        let step = ((width - start - 24.0) / columns).clamp(min_step, min_step.max(STEP_RANGE.1));
         let head = match (options.title.is_empty(), options.rule.is_empty()) {
             (true, true) => 0.0,
             (false, false) => 62.0,
@@ -73,16 +74,16 @@ impl DrawingLayout {
         };
         let foot = 18.0 * run.notes.len() as f32;
         let gaps = f32::from(processes.saturating_sub(1)).max(1.0);
-        let pitch = ((height - head - foot - 2.0 * EDGE) / gaps).clamp(PITCH.0, PITCH.1);
+        let pitch = ((height - head - foot - 2.0 * VERTICAL_MARGIN) / gaps).clamp(PITCH_RANGE.0, PITCH_RANGE.1);
         DrawingLayout {
-            width: (start + step * places + 24.0).max(width),
-            height: (head + foot + 2.0 * EDGE + pitch * f32::from(processes.saturating_sub(1))).max(height),
+            width: (start + step * columns + 24.0).max(width),
+            height: (head + foot + 2.0 * VERTICAL_MARGIN + pitch * f32::from(processes.saturating_sub(1))).max(height),
             start,
             step,
             pitch,
-            top: head + EDGE,
+            top: head + VERTICAL_MARGIN,
             processes,
-            last,
+            last_column: last,
         }
     }
 
@@ -97,7 +98,7 @@ impl DrawingLayout {
     }
 
     pub fn end(&self) -> f32 {
-        self.along((self.last + 1) as f32)
+        self.along((self.last_column + 1) as f32)
     }
 
     pub fn event(&self, run: &RecordedRun, event: u32) -> Point {
@@ -117,19 +118,19 @@ impl DrawingLayout {
     }
 
     /// Ends of a span: behind the event before it, and behind its last event or, if it has none, before the next one.
-    pub(super) fn span(&self, run: &RecordedRun, span: &Span) -> (Point, Point) {
-        let from = self.cut(run, span.process, span.from);
+    pub(super) fn span_ends(&self, run: &RecordedRun, span: &Span) -> (Point, Point) {
+        let from = self.cut_point(run, span.process, span.from);
         let Some(to) = span.to else { return (from, pt(self.end(), from.y)) };
         let next = run.lane(span.process).get(to as usize).and_then(|event| run.event(*event));
         let to = match next.filter(|_| to == span.from) {
             Some(next) => pt(self.along(next.place as f32 - 0.35), from.y),
-            None => self.cut(run, span.process, to),
+            None => self.cut_point(run, span.process, to),
         };
         (from, pt(to.x.max(from.x + 14.0), to.y))
     }
 
     /// Point of a cut on a lane: between the last event inside and the next one.
-    pub(super) fn cut(&self, run: &RecordedRun, process: ProcessId, inside: u32) -> Point {
+    pub(super) fn cut_point(&self, run: &RecordedRun, process: ProcessId, inside: u32) -> Point {
         let lane = run.lane(process);
         let place = |event: Option<&u32>| event.and_then(|event| run.event(*event)).map(|event| event.place as f32);
         let before = inside.checked_sub(1).and_then(|last| place(lane.get(last as usize))).unwrap_or(0.0);

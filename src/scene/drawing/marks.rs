@@ -1,41 +1,41 @@
 //! Lanes, spans, cuts, messages and events of a drawing.
 
 use super::DrawingOptions;
-use super::layout::{DrawingLayout, NAME, WORD};
-use super::words::Words;
+use super::layout::{DrawingLayout, LABEL_FONT, NAME_FONT};
+use super::words::DrawingLabels;
 use crate::model::ProcessId;
 use crate::recorded::{RecordedCut, RecordedRun};
 use crate::scene::draw::display_list::{Dash, DisplayList, Fill, Glyph, HitShape, HitTarget, Stroke, Text};
-use crate::scene::draw::glyph::{GlyphKind, LOST_AT};
+use crate::scene::draw::glyph::{GlyphKind, PROGRESS_AT_LOSS};
 use crate::scene::draw::path::{Path, Point, Rect, pt};
 use crate::scene::draw::text::{FontWeight, TextMeasure, fit, fit_name};
 use crate::scene::draw::theme::{Hue, Tone};
 
 /// Radius of an event.
-pub(super) const EVENT: f32 = 6.0;
+pub(super) const EVENT_RADIUS: f32 = 6.0;
 
-pub fn lanes(list: &mut DisplayList, run: &RecordedRun, layout: &DrawingLayout, measure: &dyn TextMeasure) {
-    for (process, known) in (0..).map(ProcessId).zip(&run.processes) {
+pub fn draw_lanes(list: &mut DisplayList, run: &RecordedRun, layout: &DrawingLayout, measure: &dyn TextMeasure) {
+    for (process, recorded) in (0..).map(ProcessId).zip(&run.processes) {
         let y = layout.lane(process);
         list.line(pt(layout.start, y), pt(layout.end(), y), Stroke::new(Tone::Ink0, 2.0));
-        let room = layout.start - 24.0 - 12.0;
-        let (font, name) = fit_name(measure, &known.name, NAME, room);
+        let available_width = layout.start - 24.0 - 12.0;
+        let (font, name) = fit_name(measure, &recorded.name, NAME_FONT, available_width);
         list.text(Text::new(name, pt(24.0, y + font.baseline_offset()), font, Tone::Ink0));
-        if !known.role.is_empty() {
-            let role = fit(measure, &known.role, WORD, room);
-            list.text(Text::new(role, pt(24.0, y + 24.0), WORD, Tone::Ink1));
+        if !recorded.role.is_empty() {
+            let role = fit(measure, &recorded.role, LABEL_FONT, available_width);
+            list.text(Text::new(role, pt(24.0, y + 24.0), LABEL_FONT, Tone::Ink1));
         }
         let lane = Rect::new(layout.start, y - layout.pitch / 2.0, layout.end() - layout.start, layout.pitch);
-        list.hit(HitShape::Rect(lane), HitTarget::Lane(process.0), format!("lane of {}", known.name));
+        list.hit(HitShape::Rect(lane), HitTarget::Lane(process.0), format!("lane of {}", recorded.name));
         let name = Rect::new(0.0, y - 18.0, layout.start - 8.0, 36.0);
-        list.hit(HitShape::Rect(name), HitTarget::Process(process.0), format!("process {}", known.name));
+        list.hit(HitShape::Rect(name), HitTarget::Process(process.0), format!("process {}", recorded.name));
     }
 }
 
 /// Draws a crash as a gap in the lane, and any other span as a broad line beside it.
-pub fn spans(list: &mut DisplayList, run: &RecordedRun, layout: &DrawingLayout, words: &mut Words<'_>) {
+pub fn draw_spans(list: &mut DisplayList, run: &RecordedRun, layout: &DrawingLayout, labels: &mut DrawingLabels<'_>) {
     for span in &run.spans {
-        let (from, to) = layout.span(run, span);
+        let (from, to) = layout.span_ends(run, span);
         if span.is_down() {
             list.line(from, to, Stroke::new(Tone::Canvas, 6.0));
             list.fill_rect(Rect::new(from.x, from.y - 6.0, to.x - from.x, 12.0), Fill::CROSS);
@@ -44,21 +44,21 @@ pub fn spans(list: &mut DisplayList, run: &RecordedRun, layout: &DrawingLayout, 
             let aside = pt(0.0, -5.0);
             list.line(from + aside, to + aside, Stroke::new(Tone::Hue(Hue::Magenta), 4.0));
         }
-        words.span(&span.words, from, to);
+        labels.add_span(&span.words, from, to);
     }
 }
 
-pub fn cuts(
+pub fn draw_cuts(
     list: &mut DisplayList,
     run: &RecordedRun,
     layout: &DrawingLayout,
     options: &DrawingOptions,
-    words: &mut Words<'_>,
+    labels: &mut DrawingLabels<'_>,
 ) {
     for cut in &run.cuts {
         let processes = ProcessId::all(run.processes.len() as u16);
         let mut points: Vec<Point> =
-            processes.zip(&cut.inside).map(|(process, inside)| layout.cut(run, process, *inside)).collect();
+            processes.zip(&cut.inside).map(|(process, inside)| layout.cut_point(run, process, *inside)).collect();
         let (Some(&first), Some(&last)) = (points.first(), points.last()) else { continue };
         let consistent = is_consistent(run, cut);
         let tone = if consistent || !options.judges_cuts { Tone::Ink0 } else { Tone::Hue(Hue::Red) };
@@ -66,7 +66,7 @@ pub fn cuts(
         let handles = points.clone();
         points.insert(0, top);
         points.push(last + pt(0.0, 36.0));
-        points.windows(2).for_each(|pair| words.avoid(pair[0], pair[1]));
+        points.windows(2).for_each(|pair| labels.avoid(pair[0], pair[1]));
         list.polyline(points, Stroke::new(tone, 2.5));
         for point in handles {
             list.circle(point, 6.0, Some(Fill::Solid(Tone::Canvas)), Some(Stroke::new(tone, 2.5)));
@@ -78,7 +78,7 @@ pub fn cuts(
         };
         let label =
             [cut.name.as_str(), verdict].into_iter().filter(|text| !text.is_empty()).collect::<Vec<_>>().join(": ");
-        words.fixed(list, &label, top - pt(0.0, 6.0), WORD.weight(FontWeight::Strong), tone);
+        labels.draw_at(list, &label, top - pt(0.0, 6.0), LABEL_FONT.weight(FontWeight::Strong), tone);
     }
 }
 
@@ -96,7 +96,12 @@ pub fn is_consistent(run: &RecordedRun, cut: &RecordedCut) -> bool {
     })
 }
 
-pub fn messages(list: &mut DisplayList, run: &RecordedRun, layout: &DrawingLayout, words: &mut Words<'_>) {
+pub fn draw_messages(
+    list: &mut DisplayList,
+    run: &RecordedRun,
+    layout: &DrawingLayout,
+    labels: &mut DrawingLabels<'_>,
+) {
     for (number, message) in (0u32..).zip(&run.messages) {
         let blue = Tone::Hue(Hue::Blue);
         let at = |event: u32| layout.event(run, event);
@@ -108,7 +113,7 @@ pub fn messages(list: &mut DisplayList, run: &RecordedRun, layout: &DrawingLayou
                 let towards = message
                     .to
                     .map_or(from + pt(layout.step, 0.4 * layout.pitch), |to| pt(from.x + layout.step, layout.lane(to)));
-                ends.push((from, from.lerp(towards, LOST_AT), solid.dash(Dash::Of(6.0, 4.0)), message.lost));
+                ends.push((from, from.lerp(towards, PROGRESS_AT_LOSS), solid.dash(Dash::Of(6.0, 4.0)), message.lost));
             }
             (Some(sent), received) => ends.extend(received.iter().map(|event| (at(sent), at(*event), solid, false))),
             (None, received) => {
@@ -129,16 +134,17 @@ pub fn messages(list: &mut DisplayList, run: &RecordedRun, layout: &DrawingLayou
             ends.push((at(sent), at(event), Stroke::new(Tone::Hue(Hue::Red), 2.0).dash(Dash::Of(2.0, 4.0)), false));
         }
         for (from, to, stroke, lost) in ends {
-            let way = (to - from).unit();
-            let (start, tip) = (from + way * (EVENT + 1.0), to - way * if lost { 0.0 } else { EVENT + 1.0 });
-            list.line(start, tip - way * 6.0, stroke);
+            let direction = (to - from).unit();
+            let (start, tip) =
+                (from + direction * (EVENT_RADIUS + 1.0), to - direction * if lost { 0.0 } else { EVENT_RADIUS + 1.0 });
+            list.line(start, tip - direction * 6.0, stroke);
             if lost {
                 list.glyph(Glyph::new(GlyphKind::Lost, to, Tone::Hue(Hue::Red)));
             } else {
-                let (foot, side) = (tip - way * 11.0, way.perp() * 4.5);
+                let (foot, side) = (tip - direction * 11.0, direction.perp() * 4.5);
                 list.fill_path(Path::polygon(&[tip, foot + side, foot - side]), Fill::Solid(stroke.tone));
             }
-            words.avoid(from, to);
+            labels.avoid(from, to);
             let label = match (message.from, message.to) {
                 (Some(from), Some(to)) => format!("message from {} to {}", run.name_of(from), run.name_of(to)),
                 _ => "message".to_owned(),
@@ -148,7 +154,7 @@ pub fn messages(list: &mut DisplayList, run: &RecordedRun, layout: &DrawingLayou
     }
 }
 
-pub fn events(list: &mut DisplayList, run: &RecordedRun, layout: &DrawingLayout, options: &DrawingOptions) {
+pub fn draw_events(list: &mut DisplayList, run: &RecordedRun, layout: &DrawingLayout, options: &DrawingOptions) {
     if let Some((process, after)) = options.next {
         let lane = run.lane(process);
         let place = |event: Option<&u32>| event.and_then(|event| run.event(*event)).map(|event| event.place as f32);
@@ -159,20 +165,20 @@ pub fn events(list: &mut DisplayList, run: &RecordedRun, layout: &DrawingLayout,
         };
         let at = pt(layout.along(at), layout.lane(process));
         let ring = Stroke::new(Tone::Hue(Hue::Blue), 2.0).dash(Dash::Of(3.0, 3.0));
-        list.circle(at, EVENT + 1.0, Some(Fill::Solid(Tone::Canvas)), Some(ring));
+        list.circle(at, EVENT_RADIUS + 1.0, Some(Fill::Solid(Tone::Canvas)), Some(ring));
     }
     for (number, event) in (0u32..).zip(&run.events) {
         let at = layout.event(run, number);
-        let alone = event.sends.is_empty() && event.receives.is_empty();
-        let tone = if alone { Tone::Ink0 } else { Tone::Hue(Hue::Blue) };
+        let is_local = event.sends.is_empty() && event.receives.is_empty();
+        let tone = if is_local { Tone::Ink0 } else { Tone::Hue(Hue::Blue) };
         if options.chosen == Some(number) {
-            list.circle(at, EVENT + 5.0, Some(Fill::Solid(Tone::Selection)), Some(Stroke::new(Tone::Ink0, 1.5)));
+            list.circle(at, EVENT_RADIUS + 5.0, Some(Fill::Solid(Tone::Selection)), Some(Stroke::new(Tone::Ink0, 1.5)));
         } else if options.hovered == Some(number) {
-            list.circle(at, EVENT + 5.0, Some(Fill::Solid(Tone::Raised)), Some(Stroke::new(Tone::Ink2, 1.0)));
+            list.circle(at, EVENT_RADIUS + 5.0, Some(Fill::Solid(Tone::Raised)), Some(Stroke::new(Tone::Ink2, 1.0)));
         }
-        list.circle(at, EVENT, Some(Fill::Solid(tone)), None);
+        list.circle(at, EVENT_RADIUS, Some(Fill::Solid(tone)), None);
         let what = if event.words.is_empty() { String::new() } else { format!(": {}", event.words) };
         let label = format!("{} of {}{what}", run.label(number), run.name_of(event.process));
-        list.hit(HitShape::Circle(at, EVENT + 3.0), HitTarget::Event(number), label);
+        list.hit(HitShape::Circle(at, EVENT_RADIUS + 3.0), HitTarget::Event(number), label);
     }
 }

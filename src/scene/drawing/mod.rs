@@ -12,7 +12,7 @@ mod words;
 
 pub use layout::DrawingLayout;
 pub use marks::is_consistent;
-pub use of_run::{MOST, record_of, record_without};
+pub use of_run::{MAX_EVENTS, record_of, record_without};
 pub use sheet::DrawingSheet;
 
 use serde::{Deserialize, Serialize};
@@ -79,21 +79,21 @@ pub fn drawing(
     run: &RecordedRun,
     options: &DrawingOptions,
     measure: &dyn TextMeasure,
-    room: (f32, f32),
+    space: (f32, f32),
 ) -> (DisplayList, DrawingLayout) {
-    let layout = DrawingLayout::of(run, options, measure, room);
+    let layout = DrawingLayout::new(run, options, measure, space);
     let mut list = DisplayList::new(layout.width, layout.height);
-    let mut words = words::Words::new(measure, &layout);
-    words.title(&mut list, options);
-    marks::lanes(&mut list, run, &layout, measure);
-    marks::spans(&mut list, run, &layout, &mut words);
+    let mut words = words::DrawingLabels::new(measure, &layout);
+    words.draw_title(&mut list, options);
+    marks::draw_lanes(&mut list, run, &layout, measure);
+    marks::draw_spans(&mut list, run, &layout, &mut words);
     if options.cuts {
-        marks::cuts(&mut list, run, &layout, options, &mut words);
+        marks::draw_cuts(&mut list, run, &layout, options, &mut words);
     }
-    marks::messages(&mut list, run, &layout, &mut words);
-    marks::events(&mut list, run, &layout, options);
-    words.events(&mut list, run, options);
-    words.messages(&mut list, run);
-    words.notes(&mut list, run);
+    marks::draw_messages(&mut list, run, &layout, &mut words);
+    marks::draw_events(&mut list, run, &layout, options);
+    words.label_events(&mut list, run, options);
+    words.label_messages(&mut list, run);
+    words.draw_notes(&mut list, run);
     (list, layout)
 }

@@ -8,9 +8,9 @@ use crate::sim::{DeliveryStatus, Effect, EventKind, EventRow, flags};
 use crate::trace::{MessageRow, Recording};
 
 /// Greatest number of events: nobody reads a larger drawing.
-pub const MOST: u32 = 300;
+pub const MAX_EVENTS: u32 = 300;
 /// Longest words at an event, in characters.
-const SHORT: usize = 40;
+const MAX_TEXT_CHARS: usize = 40;
 
 /// Record of the events `from` to `to`, both included.
 pub fn record_of(recording: &Recording, title: &str, from: u32, to: u32) -> Result<RecordedRun, RecordedError> {
@@ -28,11 +28,15 @@ pub fn record_without(
         return Ok(run.clone());
     }
     let from = from.max(1);
-    let drawn = Selected { recording, without };
-    let given = recording.rows(from, to).filter(|(event, row)| drawn.has(*event, row)).take(MOST as usize + 1).count();
-    if given > MOST as usize {
-        let given = to.saturating_sub(from) + 1;
-        let text = format!("a drawing has at most {MOST} events, not {given}: choose a part");
+    let filter = EventFilter { recording, excluded_words: without };
+    let event_count = recording
+        .rows(from, to)
+        .filter(|(event, row)| filter.includes(*event, row))
+        .take(MAX_EVENTS as usize + 1)
+        .count();
+    if event_count > MAX_EVENTS as usize {
+        let event_count = to.saturating_sub(from) + 1;
+        let text = format!("a drawing has at most {MAX_EVENTS} events, not {event_count}: choose a part");
         return Err(RecordedError::Form(text));
     }
     let mut builder = RunBuilder::default();
@@ -44,7 +48,7 @@ pub fn record_without(
         let role = start.role(process).map_or("", |role| role.name);
         builder.run.processes[process.index()].role = role.to_owned();
     }
-    let mut conditions = Conditions::before(&recording.world_at(from - 1));
+    let mut conditions = Conditions::initial(&recording.world_at(from - 1));
     // Events of the drawing by their numbers in the run, and how many each process has so far.
     let mut events: Map<u32, u32> = Map::new();
     let mut lanes = vec![0u32; usize::from(count)];
@@ -52,10 +56,10 @@ pub fn record_without(
         // Its first event is the recovery itself.
         let recovers = row.kind == EventKind::Recover;
         if recovers {
-            conditions.follow(recording, event, &|process| lanes.get(process.index()).copied().unwrap_or(0));
+            conditions.apply_event(recording, event, &|process| lanes.get(process.index()).copied().unwrap_or(0));
         }
-        if drawn.has(event, row) {
-            let words = words(recording, event, row);
+        if filter.includes(event, row) {
+            let words = event_text(recording, event, row);
             let number = builder.add_event(RecordedEvent {
                 process: row.process,
                 words: words.into(),
@@ -65,18 +69,18 @@ pub fn record_without(
             lanes[row.process.index()] += 1;
         }
         if !recovers {
-            conditions.follow(recording, event, &|process| lanes.get(process.index()).copied().unwrap_or(0));
+            conditions.apply_event(recording, event, &|process| lanes.get(process.index()).copied().unwrap_or(0));
         }
     }
     builder.run.spans = conditions.spans;
     for (event, number) in events.clone().iter() {
         for serial in recording.sent_between(*event, *event) {
-            let Some(row) = recording.message(serial).filter(|row| !drawn.leaves_out(row)) else { continue };
+            let Some(row) = recording.message(serial).filter(|row| !filter.leaves_out(row)) else { continue };
             let arrived = matches!(row.fate, DeliveryStatus::Delivered | DeliveryStatus::Ignored);
             let received = events.get(&row.ended).copied().filter(|_| arrived).into_iter().collect();
             let lost = !arrived && row.fate != DeliveryStatus::InFlight;
             builder.add_message(RecordedMessage {
-                text: sentence::titled(recording, row).into(),
+                text: sentence::message_title(recording, row).into(),
                 sent: Some(*number),
                 from: Some(row.id.from),
                 to: Some(row.id.to),
@@ -88,8 +92,8 @@ pub fn record_without(
         // Sent before the part that is drawn.
         let about = recording.row(*event).filter(|row| row.kind == EventKind::Deliver);
         let row = about.and_then(|row| recording.message(row.message));
-        if let Some(row) = row.filter(|row| !events.contains_key(&row.sent) && !drawn.leaves_out(row)) {
-            let text = sentence::titled(recording, row).into();
+        if let Some(row) = row.filter(|row| !events.contains_key(&row.sent) && !filter.leaves_out(row)) {
+            let text = sentence::message_title(recording, row).into();
             let (from, to) = (Some(row.id.from), Some(row.id.to));
             builder.add_message(RecordedMessage {
                 text,
@@ -104,42 +108,42 @@ pub fn record_without(
 }
 
 /// Events that a drawing has.
-struct Selected<'a> {
+struct EventFilter<'a> {
     recording: &'a Recording,
-    without: &'a [String],
+    excluded_words: &'a [String],
 }
 
-impl Selected<'_> {
-    fn is_named(&self, name: &str) -> bool {
+impl EventFilter<'_> {
+    fn is_excluded_name(&self, name: &str) -> bool {
         let name = name.to_lowercase();
-        self.without.iter().any(|word| name.contains(&word.to_lowercase()))
+        self.excluded_words.iter().any(|word| name.contains(&word.to_lowercase()))
     }
 
     fn leaves_out(&self, message: &MessageRow) -> bool {
-        !self.without.is_empty() && self.is_named(&sentence::titled(self.recording, message))
+        !self.excluded_words.is_empty() && self.is_excluded_name(&sentence::message_title(self.recording, message))
     }
 
-    fn has(&self, event: u32, row: &EventRow) -> bool {
+    fn includes(&self, event: u32, row: &EventRow) -> bool {
         let is_condition = matches!(row.kind, EventKind::Crash | EventKind::Pause | EventKind::Resume);
         let is_quiet_recovery = row.kind == EventKind::Recover && row.sent == 0;
         if is_condition || is_quiet_recovery || self.recording.causal_order().point(event).is_none() {
             return false;
         }
-        if self.without.is_empty() || row.mark.is_some() || row.has(flags::CRASHED) {
+        if self.excluded_words.is_empty() || row.mark.is_some() || row.has(flags::CRASHED) {
             return true;
         }
-        let is_about = match row.kind {
+        let has_excluded_trigger = match row.kind {
             EventKind::Deliver => self.recording.message(row.message).is_some_and(|message| self.leaves_out(message)),
-            EventKind::Fire => self.is_named(self.recording.algorithm().timer_name(row.timer)),
+            EventKind::Fire => self.is_excluded_name(self.recording.algorithm().timer_name(row.timer)),
             _ => false,
         };
         let mut sent = self.recording.sent_between(event, event).filter_map(|serial| self.recording.message(serial));
-        !is_about || sent.any(|message| !self.leaves_out(message))
+        !has_excluded_trigger || sent.any(|message| !self.leaves_out(message))
     }
 }
 
 /// What happened besides messages: a request, a timer, what the process indicates.
-fn words(recording: &Recording, event: u32, row: &EventRow) -> String {
+fn event_text(recording: &Recording, event: u32, row: &EventRow) -> String {
     let algorithm = recording.algorithm();
     let mut parts = Vec::new();
     match row.kind {
@@ -160,6 +164,6 @@ fn words(recording: &Recording, event: u32, row: &EventRow) -> String {
         parts.push("crashes".to_owned());
     }
     let whole = parts.join("; ");
-    let short: String = whole.chars().take(SHORT).collect();
+    let short: String = whole.chars().take(MAX_TEXT_CHARS).collect();
     if short.len() < whole.len() { format!("{}…", short.trim_end()) } else { whole }
 }

@@ -28,8 +28,8 @@ impl CausalOverlay {
         if self.cut.as_ref().is_some_and(|cut| cut.tears(history, row)) {
             return Some(ArrowEmphasis::Offending);
         }
-        let way = self.pair.as_ref().is_some_and(|pair| pair.carries(row));
-        if way || self.slide.as_ref().is_some_and(|slide| slide.is_held_by(row)) {
+        let is_on_path = self.pair.as_ref().is_some_and(|pair| pair.carries(row));
+        if is_on_path || self.slide.as_ref().is_some_and(|slide| slide.is_held_by(row)) {
             return Some(ArrowEmphasis::Path);
         }
         match &self.cone {
@@ -44,11 +44,11 @@ impl CausalOverlay {
 pub struct CausalCone {
     event: u32,
     /// Of each process, the number of the first event that is not in the past.
-    ends: Vec<u32>,
+    past_ends: Vec<u32>,
     /// Of each process, the number of the first event that is in the future.
-    starts: Vec<u32>,
+    future_starts: Vec<u32>,
     /// Is it the event of a process? Else it has no past, and nothing is concurrent with it.
-    whole: bool,
+    has_process: bool,
 }
 
 impl CausalCone {
@@ -60,7 +60,12 @@ impl CausalCone {
             Some(point) => history.bounds(&history.past(point)),
             None => vec![0; usize::from(history.processes())],
         };
-        CausalCone { event, ends, starts: history.bounds(&recording.influence(event)), whole: point.is_some() }
+        CausalCone {
+            event,
+            past_ends: ends,
+            future_starts: history.bounds(&recording.influence(event)),
+            has_process: point.is_some(),
+        }
     }
 
     /// The event that the others are set against.
@@ -69,22 +74,22 @@ impl CausalCone {
     }
 
     fn is_past(&self, point: ProcessEvent) -> bool {
-        self.ends.get(point.process.index()).is_some_and(|end| point.event < *end)
+        self.past_ends.get(point.process.index()).is_some_and(|end| point.event < *end)
     }
 
     fn is_future(&self, point: ProcessEvent) -> bool {
-        self.starts.get(point.process.index()).is_some_and(|start| point.event >= *start)
+        self.future_starts.get(point.process.index()).is_some_and(|start| point.event >= *start)
     }
 
     /// Causal relation of an event to the chosen one. `None` for the chosen event itself, and for an event without a
     /// process, which is ordered with nothing.
-    pub fn standing(&self, event: u32, row: &EventRow) -> Option<MarkState> {
+    pub fn mark_state(&self, event: u32, row: &EventRow) -> Option<MarkState> {
         let process = process_of(row).filter(|_| event != self.event)?;
         let point = ProcessEvent { event, process };
         match (self.is_past(point), self.is_future(point)) {
             (true, _) => Some(MarkState::Past),
             (_, true) => Some(MarkState::Future),
-            _ => self.whole.then_some(MarkState::Concurrent),
+            _ => self.has_process.then_some(MarkState::Concurrent),
         }
     }
 
@@ -98,7 +103,7 @@ impl CausalCone {
         let sent = history.sending(ProcessEvent { event: row.sent, process: row.id.from });
         match self.is_future(sent) {
             true => Some(ArrowEmphasis::Future),
-            false => (!self.whole).then_some(ArrowEmphasis::None),
+            false => (!self.has_process).then_some(ArrowEmphasis::None),
         }
     }
 }
@@ -124,17 +129,17 @@ impl PairOverlay {
     }
 
     /// The parts of the way that lie on lanes: a process, from one event to a later one.
-    pub(in crate::scene) fn stays(&self) -> Vec<(ProcessId, u32, u32)> {
+    pub(in crate::scene) fn lane_segments(&self) -> Vec<(ProcessId, u32, u32)> {
         let Some((from, to)) = self.ends else { return Vec::new() };
         let mut at = from;
-        let mut stays = Vec::new();
+        let mut segments = Vec::new();
         for hop in &self.hops {
-            stays.push((at.process, at.event, hop.sent.event));
+            segments.push((at.process, at.event, hop.sent.event));
             at = hop.received;
         }
-        stays.push((at.process, at.event, to.event));
-        stays.retain(|(_, from, to)| from < to);
-        stays
+        segments.push((at.process, at.event, to.event));
+        segments.retain(|(_, from, to)| from < to);
+        segments
     }
 }
 
@@ -164,7 +169,7 @@ impl CutOverlay {
         CutOverlay { lanes, anchor, ..CutOverlay::default() }
     }
 
-    fn holds(&self, point: causality::ProcessEvent) -> bool {
+    fn contains(&self, point: causality::ProcessEvent) -> bool {
         self.lanes.get(point.process.index()).is_some_and(|(last, _)| point.event <= *last)
     }
 
@@ -172,7 +177,7 @@ impl CutOverlay {
     pub fn tears(&self, history: &CausalOrder, row: &MessageRow) -> bool {
         let point = |event, process| causality::ProcessEvent { event, process };
         matches!(row.fate, DeliveryStatus::Delivered | DeliveryStatus::Ignored)
-            && self.holds(point(row.ended, row.id.to))
-            && !self.holds(history.sending(point(row.sent, row.id.from)))
+            && self.contains(point(row.ended, row.id.to))
+            && !self.contains(history.sending(point(row.sent, row.id.from)))
     }
 }

@@ -17,16 +17,16 @@ pub fn is_held_back(input: &SceneInput<'_>, row: &MessageRow) -> bool {
 
 /// The event by which a message was delayed by hand, if it was by now.
 pub fn delayed(input: &SceneInput<'_>, serial: u32, row: &MessageRow) -> Option<u32> {
-    if row.moved && input.viewpoint().is_none() { fault(input, serial, EventKind::Delay) } else { None }
+    if row.moved && input.viewpoint().is_none() { last_fault_event(input, serial, EventKind::Delay) } else { None }
 }
 
 /// The last fault of this kind that befell a message by now.
-pub(in crate::scene) fn fault(input: &SceneInput<'_>, serial: u32, kind: EventKind) -> Option<u32> {
+pub(in crate::scene) fn last_fault_event(input: &SceneInput<'_>, serial: u32, kind: EventKind) -> Option<u32> {
     let events = input.recording.interesting();
     let until = events.partition_point(|event| *event <= input.event);
     let befell = |event: &u32| input.recording.row(*event).is_some_and(|row| row.kind == kind && row.message == serial);
-    events[..until].iter().rev().take(FAULTS).copied().find(befell)
+    events[..until].iter().rev().take(MAX_FAULT_LOOKBACK).copied().find(befell)
 }
 
 /// Number of recent interesting events that are searched for a fault.
-pub(in crate::scene) const FAULTS: usize = 256;
+pub(in crate::scene) const MAX_FAULT_LOOKBACK: usize = 256;

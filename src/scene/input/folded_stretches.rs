@@ -6,84 +6,86 @@ use crate::sim::{EventKind, EventRow, flags};
 use crate::trace::{MessageRow, Recording};
 
 /// Least number of events in a folded stretch.
-const LEAST: u32 = 4;
+const MIN_EVENTS: u32 = 4;
 
 /// Greatest number of events in a folded stretch; a longer one is divided.
-const MOST: u32 = 400;
+const MAX_EVENTS: u32 = 400;
 
-/// Folded stretch. `saved`: number of steps that it and all earlier ones take off the axis.
+/// Folded stretch. `steps_saved`: number of steps that it and all earlier ones take off the axis.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::scene) struct Run {
+pub(in crate::scene) struct FoldedStretch {
     pub first: u32,
     pub last: u32,
-    saved: u32,
+    steps_saved: u32,
 }
 
 /// The folded runs of a recording.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct FoldedStretches {
-    pub(in crate::scene) runs: Vec<Run>,
+    pub(in crate::scene) stretches: Vec<FoldedStretch>,
     /// Number of events that have been looked at.
-    upto: u32,
+    scanned: u32,
     /// First event of the stretch that is still growing.
-    since: u32,
+    growing_from: u32,
     /// Runs that the person unfolded, by their first event.
-    opened: Set<u32>,
+    unfolded: Set<u32>,
 }
 
 impl FoldedStretches {
     pub fn new(opened: Set<u32>) -> FoldedStretches {
-        FoldedStretches { opened, ..FoldedStretches::default() }
+        FoldedStretches { unfolded: opened, ..FoldedStretches::default() }
     }
 
     /// Looks at the events that have been recorded since the last time.
     pub fn extend(&mut self, recording: &Recording) {
-        if let Some(last) = self.runs.last().filter(|last| last.last + 1 == self.upto).copied() {
+        if let Some(last) = self.stretches.last().filter(|last| last.last + 1 == self.scanned).copied() {
             // It may go on.
-            (self.since, _) = (last.first, self.runs.pop());
+            (self.growing_from, _) = (last.first, self.stretches.pop());
         }
-        for event in self.upto..recording.len() {
+        for event in self.scanned..recording.len() {
             let quiet = event > 0 && recording.row(event).is_some_and(|row| is_quiet(recording, row));
-            if !quiet || event - self.since >= MOST {
-                self.close(event);
-                self.since = if quiet { event } else { event + 1 };
+            if !quiet || event - self.growing_from >= MAX_EVENTS {
+                self.close_stretch(event);
+                self.growing_from = if quiet { event } else { event + 1 };
             }
         }
-        self.upto = recording.len();
-        self.close(self.upto);
+        self.scanned = recording.len();
+        self.close_stretch(self.scanned);
     }
 
-    /// The run that began at `since` ends before this event.
-    fn close(&mut self, end: u32) {
-        if end < self.since + LEAST || self.opened.contains(&self.since) {
+    /// The run that began at `growing_from` ends before this event.
+    fn close_stretch(&mut self, end: u32) {
+        if end < self.growing_from + MIN_EVENTS || self.unfolded.contains(&self.growing_from) {
             return;
         }
-        let saved = self.runs.last().map_or(0, |run| run.saved) + (end - 1 - self.since) - 1;
-        self.runs.push(Run { first: self.since, last: end - 1, saved });
+        let saved = self.stretches.last().map_or(0, |stretch| stretch.steps_saved) + (end - 1 - self.growing_from) - 1;
+        self.stretches.push(FoldedStretch { first: self.growing_from, last: end - 1, steps_saved: saved });
     }
 
     /// The run that an event belongs to.
-    fn run_at(&self, event: u32) -> Option<&Run> {
-        let place = self.runs.partition_point(|run| run.last < event);
-        self.runs.get(place).filter(|run| run.first <= event)
+    fn stretch_at(&self, event: u32) -> Option<&FoldedStretch> {
+        let index = self.stretches.partition_point(|stretch| stretch.last < event);
+        self.stretches.get(index).filter(|stretch| stretch.first <= event)
     }
 
     pub fn is_folded(&self, event: u32) -> bool {
-        self.run_at(event).is_some()
+        self.stretch_at(event).is_some()
     }
 
     /// Did all of a message happen within one run?
     pub fn swallows(&self, row: &MessageRow) -> bool {
-        self.run_at(row.sent).is_some_and(|run| row.ended <= run.last)
+        self.stretch_at(row.sent).is_some_and(|stretch| row.ended <= stretch.last)
     }
 
     /// Place of an event on the step axis.
     pub fn place(&self, event: u32) -> f32 {
-        let after = self.runs.partition_point(|run| run.last < event);
-        let before = after.checked_sub(1).map_or(0, |place| self.runs[place].saved);
-        match self.runs.get(after).filter(|run| run.first <= event) {
+        let after = self.stretches.partition_point(|stretch| stretch.last < event);
+        let before = after.checked_sub(1).map_or(0, |index| self.stretches[index].steps_saved);
+        match self.stretches.get(after).filter(|stretch| stretch.first <= event) {
             // A run takes the room of one step.
-            Some(run) => (run.first - before) as f32 + (event - run.first) as f32 / (run.last - run.first) as f32,
+            Some(stretch) => {
+                (stretch.first - before) as f32 + (event - stretch.first) as f32 / (stretch.last - stretch.first) as f32
+            }
             None => (event - before) as f32,
         }
     }
@@ -96,14 +98,14 @@ pub(in crate::scene) fn is_quiet(recording: &Recording, row: &EventRow) -> bool 
         let kinds = recording.algorithm().kinds();
         kinds.get(usize::from(message.kind)).map_or(MessageFamily::Control, |kind| kind.family)
     };
-    let is_beat =
+    let is_heartbeat =
         |serial: u32| recording.message(serial).is_none_or(|message| family(message) == MessageFamily::Control);
     let is_idle = |serial: u32| {
         let answers = |message: &MessageRow| {
             let to = recording.row(message.sent).filter(|row| row.kind == EventKind::Deliver);
-            family(message) == MessageFamily::Answer && to.is_some_and(|row| is_beat(row.message))
+            family(message) == MessageFamily::Answer && to.is_some_and(|row| is_heartbeat(row.message))
         };
-        is_beat(serial) || recording.message(serial).is_some_and(answers)
+        is_heartbeat(serial) || recording.message(serial).is_some_and(answers)
     };
     let loud = flags::USER | flags::SCRIPT | flags::BADGE | flags::IGNORED | flags::CLOCK;
     let plain = matches!(row.kind, EventKind::Deliver | EventKind::Fire | EventKind::Request | EventKind::Local);

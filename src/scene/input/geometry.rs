@@ -32,7 +32,7 @@ pub enum DetailLevel {
 }
 
 /// With more events than this in sight they are counted instead of drawn.
-const MOST: u32 = 2_500;
+const MAX_DRAWN_EVENTS: u32 = 2_500;
 
 /// The geometry of one diagram.
 #[derive(Clone, Debug)]
@@ -42,7 +42,7 @@ pub struct DiagramGeometry {
     pub height: f32,
     pub scale: f32,
     lanes: u16,
-    places: LanePositions,
+    lane_positions: LanePositions,
     /// Along the lanes: where step `view.first` is.
     origin: f32,
     /// Across the lanes: where the first lane is, and how far the next.
@@ -52,27 +52,27 @@ pub struct DiagramGeometry {
 
 impl DiagramGeometry {
     pub fn new(view: Viewport, width: f32, height: f32, lanes: u16, scale: f32) -> DiagramGeometry {
-        let (origin, before, after, most) = if view.vertical {
+        let (origin, before, after, max_pitch) = if view.vertical {
             (40.0 * scale, 72.0 * scale, 36.0 * scale, 62.0 * scale)
         } else {
             (76.0 * scale, 76.0 * scale, 34.0 * scale, 60.0 * scale)
         };
         let across = if view.vertical { width } else { height };
         // Where there is room, few lanes stand farther apart.
-        let most = most.max((0.22 * across).min(110.0 * scale));
+        let max_pitch = max_pitch.max((0.22 * across).min(110.0 * scale));
         let gaps = f32::from(lanes.max(2) - 1);
-        let pitch = ((across - before - after) / gaps).min(most).max(0.05);
+        let pitch = ((across - before - after) / gaps).min(max_pitch).max(0.05);
         let slack = (across - before - after - pitch * gaps).max(0.0);
         let first_lane = before + slack / 2.0;
         let places = LanePositions::usual();
-        DiagramGeometry { view, width, height, scale, lanes, places, origin, first_lane, pitch }
+        DiagramGeometry { view, width, height, scale, lanes, lane_positions: places, origin, first_lane, pitch }
     }
 
     /// The geometry with the lanes that are shown, of `count` processes, in their order.
     pub fn with_lanes(view: Viewport, (width, height): (f32, f32), order: &LaneOrder, count: u16, scale: f32) -> Self {
         let lanes = if order.is_usual() { count } else { order.lanes(count).len() as u16 };
         let places = LanePositions::of(order, count);
-        DiagramGeometry { places, ..DiagramGeometry::new(view, width, height, lanes, scale) }
+        DiagramGeometry { lane_positions: places, ..DiagramGeometry::new(view, width, height, lanes, scale) }
     }
 
     /// Size factor of glyphs. Glyphs are smaller where lanes stand close.
@@ -92,7 +92,7 @@ impl DiagramGeometry {
         // A crowd's steps are shared out among many lanes, so each has few.
         let closest = if self.is_crowded() { 1.0 } else { 4.0 };
         match self.view.per_step {
-            pixels if events > MOST || pixels < closest => DetailLevel::Density,
+            pixels if events > MAX_DRAWN_EVENTS || pixels < closest => DetailLevel::Density,
             pixels if pixels < 16.0 => DetailLevel::Ticks,
             pixels if pixels < 40.0 => DetailLevel::Marks,
             _ => DetailLevel::Words,
@@ -116,7 +116,7 @@ impl DiagramGeometry {
 
     /// Position of a process's lane across the time axis, px; a hidden lane is beyond the edge.
     pub fn across(&self, process: u16) -> f32 {
-        self.places.place(process).map_or(-100.0 * self.scale, |lane| self.lane(lane))
+        self.lane_positions.place(process).map_or(-100.0 * self.scale, |lane| self.lane(lane))
     }
 
     /// Position of the lane at this place, counted from 0, px.
@@ -143,17 +143,17 @@ impl DiagramGeometry {
     }
 
     pub fn point(&self, step: f32, process: u16) -> Point {
-        self.place(self.along(step), self.across(process))
+        self.screen_point(self.along(step), self.across(process))
     }
 
     /// A point from its coordinates along and across the time axis.
-    pub fn place(&self, along: f32, across: f32) -> Point {
+    pub fn screen_point(&self, along: f32, across: f32) -> Point {
         if self.view.vertical { pt(across, along) } else { pt(along, across) }
     }
 
     /// A rectangle from steps and coordinates across.
     pub fn span(&self, from: f32, to: f32, across: f32, thickness: f32) -> Rect {
-        let (start, end) = (self.along(from).max(self.near()), self.along(to).min(self.far()));
+        let (start, end) = (self.along(from).max(self.near_edge()), self.along(to).min(self.far_edge()));
         let length = (end - start).max(0.0);
         if self.view.vertical {
             Rect::new(across, start, thickness, length)
@@ -163,23 +163,23 @@ impl DiagramGeometry {
     }
 
     /// The near edge of the plot: lane names stand before it.
-    pub fn near(&self) -> f32 {
+    pub fn near_edge(&self) -> f32 {
         self.origin - 12.0 * self.scale
     }
 
     /// The far edge of the plot.
-    pub fn far(&self) -> f32 {
+    pub fn far_edge(&self) -> f32 {
         (if self.view.vertical { self.height } else { self.width }) - 12.0 * self.scale
     }
 
     /// Is there anything between the names of the lanes and the far edge?
     pub fn has_room(&self) -> bool {
-        self.far() > self.origin
+        self.far_edge() > self.origin
     }
 
     /// The part of the picture in which time passes.
     pub fn plot(&self) -> Rect {
-        let (near, far) = (self.near() - 4.0, self.far() + 12.0 * self.scale);
+        let (near, far) = (self.near_edge() - 4.0, self.far_edge() + 12.0 * self.scale);
         if self.view.vertical {
             Rect::new(0.0, near, self.width, far - near)
         } else {
@@ -188,7 +188,7 @@ impl DiagramGeometry {
     }
 
     /// Along the axis: how much of the plot lies before its first step, and how long it is.
-    pub fn edges(&self) -> (f32, f32) {
+    pub fn plot_inset_and_length(&self) -> (f32, f32) {
         let plot = self.plot();
         let (start, length) = if self.view.vertical { (plot.y, plot.h) } else { (plot.x, plot.w) };
         (self.origin - start, length)
@@ -201,7 +201,7 @@ impl DiagramGeometry {
 
     /// Number of steps that fit.
     pub fn steps(&self) -> f32 {
-        (self.far() - self.origin) / self.view.per_step
+        (self.far_edge() - self.origin) / self.view.per_step
     }
 
     pub fn lanes(&self) -> u16 {
@@ -209,7 +209,7 @@ impl DiagramGeometry {
     }
 
     /// The direction in which time runs.
-    pub fn time(&self) -> Point {
+    pub fn time_direction(&self) -> Point {
         if self.view.vertical { pt(0.0, 1.0) } else { pt(1.0, 0.0) }
     }
 

@@ -24,13 +24,13 @@ pub fn group_numbers(world: &World) -> Vec<usize> {
         if group[start.index()].is_some() {
             continue;
         }
-        let mut reach = vec![start];
-        while let Some(at) = reach.pop() {
+        let mut stack = vec![start];
+        while let Some(at) = stack.pop() {
             if group[at.index()].replace(groups).is_some() {
                 continue;
             }
-            let both = |other: &ProcessId| !world.is_cut(at, *other) || !world.is_cut(*other, at);
-            reach.extend(ProcessId::all(count).filter(|other| group[other.index()].is_none()).filter(both));
+            let is_connected = |other: &ProcessId| !world.is_cut(at, *other) || !world.is_cut(*other, at);
+            stack.extend(ProcessId::all(count).filter(|other| group[other.index()].is_none()).filter(is_connected));
         }
         groups += 1;
     }

@@ -64,8 +64,8 @@ impl LaneOrder {
     pub fn whole(&self, count: u16) -> LaneOrder {
         let mut lanes = self.lanes(count);
         for process in ProcessId::all(count).filter(|process| self.hides(*process)) {
-            let place = lanes.iter().position(|lane| *lane > process).unwrap_or(lanes.len());
-            lanes.insert(place, process);
+            let index = lanes.iter().position(|lane| *lane > process).unwrap_or(lanes.len());
+            lanes.insert(index, process);
         }
         LaneOrder::of(&lanes, count)
     }
@@ -73,10 +73,10 @@ impl LaneOrder {
     /// Order with the lane of this process moved `by` places; negative is towards the first.
     pub fn moved(&self, process: ProcessId, by: i32, count: u16) -> LaneOrder {
         let mut lanes = self.lanes(count);
-        if let Some(place) = lanes.iter().position(|lane| *lane == process) {
+        if let Some(index) = lanes.iter().position(|lane| *lane == process) {
             let last = lanes.len() as i32 - 1;
-            let lane = lanes.remove(place);
-            lanes.insert((place as i32 + by).clamp(0, last) as usize, lane);
+            let lane = lanes.remove(index);
+            lanes.insert((index as i32 + by).clamp(0, last) as usize, lane);
         }
         LaneOrder::of(&lanes, count)
     }
@@ -87,7 +87,7 @@ impl LaneOrder {
         let mut grouped: Vec<ProcessId> = Vec::new();
         for lane in &lanes {
             let after = grouped.iter().rposition(|other| group(*other) == group(*lane));
-            grouped.insert(after.map_or(grouped.len(), |place| place + 1), *lane);
+            grouped.insert(after.map_or(grouped.len(), |index| index + 1), *lane);
         }
         LaneOrder::of(&grouped, count)
     }
@@ -107,8 +107,8 @@ impl LanePositions {
             return LanePositions(None);
         }
         let mut places = vec![HIDDEN; usize::from(count)];
-        for (place, process) in order.lanes(count).into_iter().enumerate() {
-            places[process.index()] = place as u16;
+        for (index, process) in order.lanes(count).into_iter().enumerate() {
+            places[process.index()] = index as u16;
         }
         LanePositions(Some(places.into()))
     }
@@ -117,7 +117,7 @@ impl LanePositions {
     pub fn place(&self, process: u16) -> Option<u16> {
         match &self.0 {
             None => Some(process),
-            Some(places) => places.get(usize::from(process)).copied().filter(|place| *place != HIDDEN),
+            Some(places) => places.get(usize::from(process)).copied().filter(|index| *index != HIDDEN),
         }
     }
 }

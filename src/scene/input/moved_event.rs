@@ -14,7 +14,7 @@ pub struct MovedEvent {
 
 impl MovedEvent {
     /// New place of another event than the moved one.
-    fn moved(self, event: u32) -> u32 {
+    fn shifted_position(self, event: u32) -> u32 {
         match event {
             later if self.event < later && later <= self.to => later - 1,
             earlier if self.to <= earlier && earlier < self.event => earlier + 1,
@@ -23,19 +23,19 @@ impl MovedEvent {
     }
 
     /// Place of an event on the lane of its own process, or of an event without a process.
-    pub fn own(self, event: u32) -> u32 {
-        if event == self.event { self.to } else { self.moved(event) }
+    pub fn position_of_event(self, event: u32) -> u32 {
+        if event == self.event { self.to } else { self.shifted_position(event) }
     }
 
     /// Place that a lane has reached at an event of any process.
     pub fn place(self, event: u32, process: ProcessId) -> u32 {
         match (process == self.process, event < self.event) {
             (true, _) if event == self.event => self.to,
-            (true, true) => self.moved(event).min(self.to),
-            (true, false) => self.moved(event).max(self.to),
+            (true, true) => self.shifted_position(event).min(self.to),
+            (true, false) => self.shifted_position(event).max(self.to),
             // Nothing happens here at that event; the lane is where the one before left it.
-            _ if event == self.event => self.moved(event.saturating_sub(1)),
-            _ => self.moved(event),
+            _ if event == self.event => self.shifted_position(event.saturating_sub(1)),
+            _ => self.shifted_position(event),
         }
     }
 

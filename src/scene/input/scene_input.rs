@@ -140,7 +140,7 @@ impl<'a> SceneInput<'a> {
     }
 
     /// Number of processes.
-    pub fn count(&self) -> u16 {
+    pub fn process_count(&self) -> u16 {
         self.recording.plan().processes
     }
 
@@ -161,7 +161,7 @@ impl<'a> SceneInput<'a> {
 
     /// The processes whose lanes are shown, from the first lane on.
     pub fn lanes(&self) -> Vec<ProcessId> {
-        self.order.lanes(self.count())
+        self.order.lanes(self.process_count())
     }
 
     pub fn is_hidden(&self, process: ProcessId) -> bool {
@@ -216,15 +216,15 @@ impl<'a> SceneInput<'a> {
     /// Causal relation of an event to the chosen one; `None` if no causality is shown.
     pub fn event_state(&self, event: u32) -> Option<MarkState> {
         if self.tied.is_some() {
-            return self.is_tied(event).then_some(MarkState::Unknown);
+            return self.is_in_both_runs(event).then_some(MarkState::Unknown);
         }
-        self.causal.as_ref()?.cone.as_ref()?.standing(event, self.recording.row(event)?)
+        self.causal.as_ref()?.cone.as_ref()?.mark_state(event, self.recording.row(event)?)
     }
 
     /// Emphasis of a message by causality. `None`: it is concurrent with the chosen event.
     pub fn message_emphasis(&self, row: &MessageRow) -> Option<ArrowEmphasis> {
         if self.tied.is_some() {
-            let tied = self.is_tied(row.sent) && (row.ended == NEVER || self.is_tied(row.ended));
+            let tied = self.is_in_both_runs(row.sent) && (row.ended == NEVER || self.is_in_both_runs(row.ended));
             return (!tied).then_some(ArrowEmphasis::None);
         }
         match self.causal.as_deref() {
@@ -234,7 +234,7 @@ impl<'a> SceneInput<'a> {
     }
 
     /// Does the fork beside this one have this event too?
-    pub fn is_tied(&self, event: u32) -> bool {
+    pub fn is_in_both_runs(&self, event: u32) -> bool {
         let Some((base, tied)) = &self.tied else { return false };
         event <= *base || tied.get((event - base - 1) as usize).copied().unwrap_or(false)
     }
@@ -252,8 +252,8 @@ impl<'a> SceneInput<'a> {
                     crate::sim::PendingEvent::Message(message) => Some(message.serial),
                     crate::sim::PendingEvent::Timer { .. } => None,
                 });
-                let place = waiting.take(40).position(|other| other == serial).unwrap_or(40);
-                self.recording.last() as f32 + 1.0 + place as f32
+                let index = waiting.take(40).position(|other| other == serial).unwrap_or(40);
+                self.recording.last() as f32 + 1.0 + index as f32
             }
             _ => row.ended as f32,
         }
@@ -278,7 +278,7 @@ impl<'a> SceneInput<'a> {
         };
         let Some(own) = badge(process) else { return false };
         leads(process)
-            && ProcessId::all(self.count())
+            && ProcessId::all(self.process_count())
                 .any(|other| leads(other) && badge(other).is_some_and(|badge| badge.number > own.number))
     }
 }
@@ -286,7 +286,7 @@ impl<'a> SceneInput<'a> {
 impl DiagramGeometry {
     /// The geometry of the diagram of this input.
     pub fn of(input: &SceneInput<'_>, view: Viewport, width: f32, height: f32) -> DiagramGeometry {
-        DiagramGeometry::with_lanes(view, (width, height), &input.order, input.count(), input.scale)
+        DiagramGeometry::with_lanes(view, (width, height), &input.order, input.process_count(), input.scale)
     }
 }
 
@@ -298,7 +298,7 @@ impl TimeScale<'_> {
 
     /// End of the arrow of a message: the place where the message ended, or would end.
     pub fn end_of(&self, input: &SceneInput<'_>, serial: u32, row: &MessageRow) -> f32 {
-        self.end_at(input.last_step(serial, row), serial, row)
+        self.arrow_end(input.last_step(serial, row), serial, row)
     }
 }
 
@@ -324,6 +324,6 @@ pub fn verdict_of(sign: Option<ReplyVerdict>) -> Option<Verdict> {
 /// The hue of a term, ballot or view, and whether it is hatched: four tints, then the same four hatched.
 pub fn tint_of(number: u32) -> (Hue, bool) {
     const CYCLE: [Hue; 4] = [Hue::Blue, Hue::Amber, Hue::Green, Hue::Magenta];
-    let place = number.saturating_sub(1);
-    (CYCLE[(place % 4) as usize], place % 8 >= 4)
+    let index = number.saturating_sub(1);
+    (CYCLE[(index % 4) as usize], index % 8 >= 4)
 }

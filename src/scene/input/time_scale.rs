@@ -65,7 +65,7 @@ impl TimeAxis {
 }
 
 /// Greatest number of visible events that are searched one by one.
-pub(in crate::scene) const FEW: u32 = 4096;
+pub(in crate::scene) const MAX_SCANNED_EVENTS: u32 = 4096;
 
 /// Puts the events of a recording on an axis.
 #[derive(Clone)]
@@ -94,11 +94,19 @@ impl<'a> TimeScale<'a> {
         // On average events are as far apart as steps are. Round numbers, so that a run that grows does not shift.
         let last = recording.last();
         let average = recording.row(last).map_or(0, |row| row.at.0) / u64::from(last.max(1));
-        TimeScale { axis, recording, folds: None, micros: round(average), base, columns: None, shift: None }
+        TimeScale {
+            axis,
+            recording,
+            folds: None,
+            micros: floor_round_number(average),
+            base,
+            columns: None,
+            shift: None,
+        }
     }
 
     /// Is the place of an event its number, but for one that is drawn elsewhere?
-    fn is_straight(&self) -> bool {
+    fn is_plain_step_axis(&self) -> bool {
         self.axis == TimeAxis::Step && self.folds.is_none() && self.columns.is_none()
     }
 
@@ -117,99 +125,99 @@ impl<'a> TimeScale<'a> {
         self.axis.is_shared() && self.shift.is_none()
     }
 
-    fn units(&self, micros: u64) -> f32 {
+    fn micros_to_units(&self, micros: u64) -> f32 {
         // The whole part apart from the rest: a float holds no day in microseconds.
         (micros / self.micros) as f32 + (micros % self.micros) as f32 / self.micros as f32
     }
 
     /// A clock may have been set back behind what the first of them showed at the start.
-    fn clock(&self, time: Time) -> f32 {
+    fn clock_position(&self, time: Time) -> f32 {
         match time.0.checked_sub(self.base) {
-            Some(since) => self.units(since),
-            None => -self.units(self.base - time.0),
+            Some(since) => self.micros_to_units(since),
+            None => -self.micros_to_units(self.base - time.0),
         }
     }
 
     /// Place that a lane has reached at an event of any process.
-    fn place_at(&self, event: u32, process: ProcessId) -> f32 {
+    fn lane_position_at(&self, event: u32, process: ProcessId) -> f32 {
         match self.axis {
             TimeAxis::Step => match (self.columns, &self.folds) {
                 (Some((base, columns)), _) if event > base => {
                     let column = columns.get((event - base - 1) as usize).copied();
                     // What is not compared any more goes on after the last.
-                    column.map_or_else(|| beyond(event, base, columns), |column| column as f32)
+                    column.map_or_else(|| extrapolate_column(event, base, columns), |column| column as f32)
                 }
                 (None, Some(folds)) => folds.place(event),
                 _ => self.shift.map_or(event, |shift| shift.place(event, process)) as f32,
             },
-            TimeAxis::Real => self.recording.row(event).map_or(0.0, |row| self.units(row.at.0)),
-            TimeAxis::Local => self.clock(self.recording.clock(event, process)),
+            TimeAxis::Real => self.recording.row(event).map_or(0.0, |row| self.micros_to_units(row.at.0)),
+            TimeAxis::Local => self.clock_position(self.recording.clock(event, process)),
             TimeAxis::Logical => {
                 let history = self.recording.causal_order();
                 let lane = history.events_of(process);
                 let own = lane[..lane.partition_point(|own| *own <= event)].last();
-                own.map_or(0.0, |own| self.logical(&history, *own, process))
+                own.map_or(0.0, |own| self.logical_position(&history, *own, process))
             }
         }
     }
 
     /// Lamport time, and for a crash or a recovery, which do not move it on, a place before the next event.
-    fn logical(&self, history: &CausalOrder, own: u32, process: ProcessId) -> f32 {
+    fn logical_position(&self, history: &CausalOrder, own: u32, process: ProcessId) -> f32 {
         let after = history.entries_since_counted(ProcessEvent { event: own, process }) as f32;
         self.recording.row(own).map_or(0.0, |row| row.lamport as f32) + after / (after + 1.0)
     }
 
     /// Place that a lane has reached at a moment, which may lie between two events or beyond the last.
-    pub fn place(&self, moment: f32, process: ProcessId) -> f32 {
-        self.between(moment, |event| self.place_at(event, process))
+    pub fn position_on_lane(&self, moment: f32, process: ProcessId) -> f32 {
+        self.interpolate(moment, |event| self.lane_position_at(event, process))
     }
 
-    fn between(&self, moment: f32, at: impl Fn(u32) -> f32) -> f32 {
-        if self.is_straight() && self.shift.is_none() {
+    fn interpolate(&self, moment: f32, at: impl Fn(u32) -> f32) -> f32 {
+        if self.is_plain_step_axis() && self.shift.is_none() {
             return moment;
         }
         let last = self.recording.last();
         let event = (moment.max(0.0) as u32).min(last);
-        let (here, rest) = (at(event), moment - event as f32);
-        if rest <= 0.0 {
+        let (here, fraction) = (at(event), moment - event as f32);
+        if fraction <= 0.0 {
             here
         } else if event == last {
-            here + rest
+            here + fraction
         } else {
-            here + (at(event + 1) - here) * rest
+            here + (at(event + 1) - here) * fraction
         }
     }
 
-    fn own_at(&self, event: u32) -> f32 {
+    fn own_lane_position(&self, event: u32) -> f32 {
         let process = self.recording.row(event).map_or(NO_PROCESS, |row| row.process);
         let count = self.recording.plan().processes;
         if let Some(shift) = self.shift {
-            return shift.own(event) as f32;
+            return shift.position_of_event(event) as f32;
         }
         if self.axis.is_shared() || process.0 < count {
-            return self.place_at(event, process);
+            return self.lane_position_at(event, process);
         }
-        ProcessId::all(count).map(|lane| self.place_at(event, lane)).fold(0.0, f32::max)
+        ProcessId::all(count).map(|lane| self.lane_position_at(event, lane)).fold(0.0, f32::max)
     }
 
     /// Place of an event, or of a moment on the way from one event to the next. It is on the lane of its process;
     /// without a process it is the place of the lane that is furthest on.
-    pub fn own(&self, moment: f32) -> f32 {
-        self.between(moment, |event| self.own_at(event))
+    pub fn position_of_event(&self, moment: f32) -> f32 {
+        self.interpolate(moment, |event| self.own_lane_position(event))
     }
 
     /// The furthest place of the recording.
     pub fn end(&self) -> f32 {
         let last = self.recording.last();
         let lanes = ProcessId::all(if self.axis.is_shared() { 1 } else { self.recording.plan().processes });
-        lanes.map(|process| self.place_at(last, process)).fold(0.0, f32::max)
+        lanes.map(|process| self.lane_position_at(last, process)).fold(0.0, f32::max)
     }
 
     /// The events between which everything lies that can be seen between two places, and perhaps more.
-    pub fn visible(&self, geometry: &DiagramGeometry) -> (u32, u32) {
+    pub fn visible_events(&self, geometry: &DiagramGeometry) -> (u32, u32) {
         let last = self.recording.last();
         let (from, to) = geometry.window();
-        if self.is_straight() {
+        if self.is_plain_step_axis() {
             let (mut from, mut to) = ((from.max(0.0) as u32).min(last), (to.max(0.0) as u32).min(last));
             if let Some(shift) = self.shift.filter(|shift| (from..=to).contains(&shift.to)) {
                 (from, to) = (from.min(shift.event), to.max(shift.event));
@@ -217,72 +225,72 @@ impl<'a> TimeScale<'a> {
             return (from, to);
         }
         let lanes = if self.axis.is_shared() { 1 } else { self.recording.plan().processes };
-        let first = |process| self.first_at(process, |place| place >= from).saturating_sub(1);
-        let end = |process| self.first_at(process, |place| place > to).min(last);
+        let first = |process| self.first_event_where(process, |position| position >= from).saturating_sub(1);
+        let end = |process| self.first_event_where(process, |position| position > to).min(last);
         let from = ProcessId::all(lanes).map(first).min().unwrap_or(0);
         (from.min(last), ProcessId::all(lanes).map(end).max().unwrap_or(last))
     }
 
     /// The first event at which a lane is at a place of this kind.
-    fn first_at(&self, process: ProcessId, reached: impl Fn(f32) -> bool) -> u32 {
+    fn first_event_where(&self, process: ProcessId, reached: impl Fn(f32) -> bool) -> u32 {
         let (mut low, mut high) = (0, self.recording.len());
         while low < high {
             let middle = low + (high - low) / 2;
-            if reached(self.place_at(middle, process)) { high = middle } else { low = middle + 1 }
+            if reached(self.lane_position_at(middle, process)) { high = middle } else { low = middle + 1 }
         }
         low
     }
 
     /// Place of an event of a process, without a search.
-    pub fn place_of(&self, event: u32, row: &EventRow) -> f32 {
+    pub fn position_of_row(&self, event: u32, row: &EventRow) -> f32 {
         match self.axis {
-            TimeAxis::Step if self.is_straight() && self.shift.is_none() => event as f32,
-            TimeAxis::Step => self.own_at(event),
-            TimeAxis::Real => self.units(row.at.0),
+            TimeAxis::Step if self.is_plain_step_axis() && self.shift.is_none() => event as f32,
+            TimeAxis::Step => self.own_lane_position(event),
+            TimeAxis::Real => self.micros_to_units(row.at.0),
             TimeAxis::Logical => match row.kind.is_fault() {
                 false => row.lamport as f32,
-                true => self.place_at(event, row.process),
+                true => self.lane_position_at(event, row.process),
             },
-            TimeAxis::Local => self.clock(self.recording.clock(event, row.process)),
+            TimeAxis::Local => self.clock_position(self.recording.clock(event, row.process)),
         }
     }
 
     /// The first event at which a lane has reached a place.
-    pub fn edge(&self, process: ProcessId, place: f32) -> u32 {
+    pub fn first_event_at(&self, process: ProcessId, position: f32) -> u32 {
         match self.axis {
-            TimeAxis::Step if self.is_straight() => (place.max(0.0).ceil() as u32).min(self.recording.len()),
+            TimeAxis::Step if self.is_plain_step_axis() => (position.max(0.0).ceil() as u32).min(self.recording.len()),
             TimeAxis::Logical => {
                 let history = self.recording.causal_order();
                 let lane = history.events_of(process);
-                let reached = |event: &u32| self.logical(&history, *event, process) >= place;
+                let reached = |event: &u32| self.logical_position(&history, *event, process) >= position;
                 let own = lane.partition_point(|event| !reached(event));
                 lane.get(own).copied().unwrap_or(self.recording.len())
             }
-            TimeAxis::Step | TimeAxis::Real | TimeAxis::Local => self.first_at(process, |at| at >= place),
+            TimeAxis::Step | TimeAxis::Real | TimeAxis::Local => self.first_event_where(process, |at| at >= position),
         }
     }
 
     /// Distance between two events in places; a folded stretch is one place.
-    pub fn apart(&self, from: u32, to: u32) -> u32 {
+    pub fn steps_between(&self, from: u32, to: u32) -> u32 {
         self.folds.as_ref().map_or(to - from, |folds| (folds.place(to) - folds.place(from)) as u32)
     }
 
     /// The visible event that is nearest to a place; of several the one that was executed last.
-    pub fn nearest(&self, geometry: &DiagramGeometry, place: f32) -> u32 {
-        if self.is_straight() {
-            let place = place.round().max(0.0) as u32;
-            return self.shift.map_or(place, |shift| shift.event_at(place));
+    pub fn nearest(&self, geometry: &DiagramGeometry, position: f32) -> u32 {
+        if self.is_plain_step_axis() {
+            let position = position.round().max(0.0) as u32;
+            return self.shift.map_or(position, |shift| shift.event_at(position));
         }
-        let (from, to) = self.visible(geometry);
-        if to - from > FEW {
+        let (from, to) = self.visible_events(geometry);
+        if to - from > MAX_SCANNED_EVENTS {
             let lanes = ProcessId::all(if self.axis.is_shared() { 1 } else { geometry.lanes() });
-            let distance = |event: &u32| (self.own_at(*event) - place).abs();
-            let edges = lanes.map(|process| self.edge(process, place).min(self.recording.last()));
-            return edges.min_by(|a, b| distance(a).total_cmp(&distance(b))).unwrap_or(from);
+            let distance = |event: &u32| (self.own_lane_position(*event) - position).abs();
+            let candidates = lanes.map(|process| self.first_event_at(process, position).min(self.recording.last()));
+            return candidates.min_by(|a, b| distance(a).total_cmp(&distance(b))).unwrap_or(from);
         }
         let mut nearest = (f32::INFINITY, from);
         for event in from..=to {
-            let distance = (self.own_at(event) - place).abs();
+            let distance = (self.own_lane_position(event) - position).abs();
             if distance <= nearest.0 {
                 nearest = (distance, event);
             }
@@ -294,53 +302,55 @@ impl<'a> TimeScale<'a> {
     pub(super) fn progress_at(&self, moment: f32, step: f32, serial: u32, row: &MessageRow) -> f32 {
         let sent = row.sent as f32;
         let (from, here, to) = match self.axis {
-            TimeAxis::Real => (self.own(sent), self.own(moment), self.end_at(step, serial, row)),
+            TimeAxis::Real => {
+                (self.position_of_event(sent), self.position_of_event(moment), self.arrow_end(step, serial, row))
+            }
             _ => (sent, moment, step),
         };
         ((here - from) / (to - from)).clamp(0.0, 1.0)
     }
 
     /// End of the arrow of a message that ends, or would end, at this step.
-    pub(super) fn end_at(&self, step: f32, serial: u32, row: &MessageRow) -> f32 {
+    pub(super) fn arrow_end(&self, step: f32, serial: u32, row: &MessageRow) -> f32 {
         if self.axis == TimeAxis::Step {
-            if !self.is_straight() {
-                return self.place(step, row.id.to);
+            if !self.is_plain_step_axis() {
+                return self.position_on_lane(step, row.id.to);
             }
             let moved = self.shift.filter(|_| step == row.ended as f32);
             return moved.map_or(step, |shift| shift.place(row.ended, row.id.to) as f32);
         }
-        let (sent, to) = (self.place_at(row.sent, row.id.from), row.id.to);
-        let guess = step > row.ended as f32;
+        let (sent, to) = (self.lane_position_at(row.sent, row.id.from), row.id.to);
+        let is_estimated = step > row.ended as f32;
         let due = || {
             let head = self.recording.head();
             let message = |pending: &&crate::sim::Pending| matches!(&pending.what, PendingEvent::Message(message) if message.serial == serial);
             let due = head.pending().iter().find(message).map_or(head.now(), |pending| pending.due);
             match self.axis {
                 TimeAxis::Local => {
-                    let truth = due.after(head.epoch().0);
-                    self.clock(head.host(to).map_or(truth, |host| host.clock(truth)))
+                    let true_time = due.after(head.epoch().0);
+                    self.clock_position(head.host(to).map_or(true_time, |host| host.clock(true_time)))
                 }
-                _ => self.units(due.0),
+                _ => self.micros_to_units(due.0),
             }
         };
         match self.axis {
             // Nothing is received before its cause has a lesser depth.
-            TimeAxis::Logical if guess || row.fate == DeliveryStatus::InFlight => sent + 1.0,
-            TimeAxis::Logical => self.place_at(row.ended, to).max(sent + 1.0),
+            TimeAxis::Logical if is_estimated || row.fate == DeliveryStatus::InFlight => sent + 1.0,
+            TimeAxis::Logical => self.lane_position_at(row.ended, to).max(sent + 1.0),
             _ if row.fate == DeliveryStatus::InFlight => due(),
-            _ if guess => self.place_at(row.sent, to) + 3.0,
-            _ => self.place_at(row.ended, to),
+            _ if is_estimated => self.lane_position_at(row.sent, to) + 3.0,
+            _ => self.lane_position_at(row.ended, to),
         }
     }
 }
 
-fn beyond(event: u32, base: u32, columns: &[u32]) -> f32 {
+fn extrapolate_column(event: u32, base: u32, columns: &[u32]) -> f32 {
     let last = columns.last().map_or(base, |last| *last);
     (last + (event - base - columns.len() as u32)) as f32
 }
 
 /// The greatest of 1, 2, 5, 10, 20, 50 … that is not greater.
-pub(in crate::scene) fn round(number: u64) -> u64 {
+pub(in crate::scene) fn floor_round_number(number: u64) -> u64 {
     let mut step = 1;
     while step * 10 <= number {
         step *= 10;

@@ -6,7 +6,7 @@ use crate::sim::{DynAlgorithm, flags};
 use crate::trace::Recording;
 
 /// Number of events whose timestamps are cached.
-const KEPT: u32 = 4_096;
+const MAX_CACHED_EVENTS: u32 = 4_096;
 
 /// Clock whose timestamps are shown.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -38,7 +38,7 @@ impl TimestampKind {
     }
 
     /// The stamps with which a run opens: those that the algorithm is about.
-    pub fn opening(algorithm: &dyn DynAlgorithm) -> TimestampKind {
+    pub fn default_for(algorithm: &dyn DynAlgorithm) -> TimestampKind {
         algorithm.clock().and_then(|clock| TimestampKind::named(clock.name())).unwrap_or_default()
     }
 
@@ -80,8 +80,8 @@ impl TimestampCache {
             let clock = |process| recording.clock(number, process).0;
             let stamps = scan.next(row, clock, |serial| recording.sent_message_info(serial)).cloned();
             // Only what could be asked for in one picture is worth keeping.
-            self.timestamps.push_back(stamps.filter(|_| number + KEPT > event));
-            if self.timestamps.len() as u32 > KEPT {
+            self.timestamps.push_back(stamps.filter(|_| number + MAX_CACHED_EVENTS > event));
+            if self.timestamps.len() as u32 > MAX_CACHED_EVENTS {
                 self.timestamps.pop_front();
                 self.first += 1;
             }
@@ -107,5 +107,5 @@ pub fn own_stamp(recording: &Recording, event: u32) -> Option<(TimestampKind, St
         Timestamp::Vector(vector) => vector.to_string(),
         Timestamp::Hybrid(hybrid) => hybrid.to_string(),
     };
-    Some((TimestampKind::opening(&**recording.algorithm()), text))
+    Some((TimestampKind::default_for(&**recording.algorithm()), text))
 }

@@ -6,16 +6,16 @@ use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::text::{Font, FontWeight};
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::symbols::arrow::{ArrowFamily, ArrowSpec, ArrowState, Verdict, arrow};
-use crate::scene::symbols::mark::{MarkState, NOT_YET, UNKNOWN, mark, reach, seam};
+use crate::scene::symbols::mark::{FUTURE_OPACITY, MarkState, UNKNOWN_OPACITY, mark, reach, seam};
 
 const MARGIN: f32 = 24.0;
-const INNER: f32 = 1318.0;
-const COLUMN: f32 = INNER / 4.0;
-const ROW: f32 = 40.0;
+const INNER_WIDTH: f32 = 1318.0;
+const COLUMN_WIDTH: f32 = INNER_WIDTH / 4.0;
+const ROW_HEIGHT: f32 = 40.0;
 
 /// The sheet, 1366 px wide.
 pub fn sheet() -> DisplayList {
-    let mut list = DisplayList::new(INNER + 2.0 * MARGIN, 0.0);
+    let mut list = DisplayList::new(INNER_WIDTH + 2.0 * MARGIN, 0.0);
     let mut y = MARGIN;
     list.text(Text::new("Every mark", pt(MARGIN, y + 33.0), Font::new(28.0).weight(FontWeight::Strong), Tone::Ink0));
     for (line, text) in [
@@ -31,28 +31,28 @@ pub fn sheet() -> DisplayList {
     y += 120.0;
 
     let (icons, marks): (Vec<GlyphKind>, Vec<GlyphKind>) = GlyphKind::ALL.iter().partition(|kind| kind.is_icon());
-    heading(&mut list, y, "Marks", "the small one is 16 px as on the diagram, the large one 32 px");
+    draw_heading(&mut list, y, "Marks", "the small one is 16 px as on the diagram, the large one 32 px");
     y += 24.0;
-    y += columns(&mut list, y, &marks, |list, at, kind| {
+    y += draw_in_columns(&mut list, y, &marks, |list, at, kind| {
         list.glyph(Glyph::new(kind, at + pt(10.0, 20.0), kind.tone()));
         list.glyph(Glyph::new(kind, at + pt(48.0, 20.0), kind.tone()).size(32.0));
         list.text(Text::new(kind.meaning(), at + pt(82.0, 24.5), Font::BODY, Tone::Ink0));
     });
 
     y += 40.0;
-    heading(&mut list, y, "States", "the same receive, as the pointer, the keyboard and the lens change it");
+    draw_heading(&mut list, y, "States", "the same receive, as the pointer, the keyboard and the lens change it");
     y += 44.0;
-    states(&mut list, y);
+    draw_states(&mut list, y);
 
     y += 70.0;
-    heading(&mut list, y, "Messages", "down: what kind it is (hue, tail, head). Across: what became of it (line)");
+    draw_heading(&mut list, y, "Messages", "down: what kind it is (hue, tail, head). Across: what became of it (line)");
     y += 24.0;
-    y += messages(&mut list, y);
+    y += draw_message_table(&mut list, y);
 
     y += 40.0;
-    heading(&mut list, y, "Controls", "");
+    draw_heading(&mut list, y, "Controls", "");
     y += 24.0;
-    y += columns(&mut list, y, &icons, |list, at, kind| {
+    y += draw_in_columns(&mut list, y, &icons, |list, at, kind| {
         list.glyph(Glyph::new(kind, at + pt(10.0, 20.0), Tone::Ink0));
         list.glyph(Glyph::new(kind, at + pt(48.0, 20.0), Tone::Ink0).size(24.0));
         list.text(Text::new(kind.meaning(), at + pt(82.0, 24.5), Font::BODY, Tone::Ink0));
@@ -61,14 +61,14 @@ pub fn sheet() -> DisplayList {
     list
 }
 
-fn heading(list: &mut DisplayList, y: f32, title: &str, remark: &str) {
+fn draw_heading(list: &mut DisplayList, y: f32, title: &str, remark: &str) {
     list.text(Text::new(title, pt(MARGIN, y), Font::new(15.0).weight(FontWeight::Strong), Tone::Ink0));
     list.text(Text::new(remark, pt(MARGIN + 150.0, y), Font::SECONDARY, Tone::Ink1));
-    list.line(pt(MARGIN, y + 10.0), pt(MARGIN + INNER, y + 10.0), Stroke::new(Tone::Hairline, 1.0));
+    list.line(pt(MARGIN, y + 10.0), pt(MARGIN + INNER_WIDTH, y + 10.0), Stroke::new(Tone::Hairline, 1.0));
 }
 
 /// Four columns, filled downwards. Says how high they are.
-fn columns(
+fn draw_in_columns(
     list: &mut DisplayList,
     y: f32,
     kinds: &[GlyphKind],
@@ -77,12 +77,12 @@ fn columns(
     let rows = kinds.len().div_ceil(4);
     for (i, &kind) in kinds.iter().enumerate() {
         let (column, row) = (i / rows, i % rows);
-        draw(list, pt(MARGIN + COLUMN * column as f32, y + ROW * row as f32), kind);
+        draw(list, pt(MARGIN + COLUMN_WIDTH * column as f32, y + ROW_HEIGHT * row as f32), kind);
     }
-    ROW * rows as f32
+    ROW_HEIGHT * rows as f32
 }
 
-fn states(list: &mut DisplayList, y: f32) {
+fn draw_states(list: &mut DisplayList, y: f32) {
     use MarkState::*;
     let all = [
         (Rest, "at rest"),
@@ -100,8 +100,8 @@ fn states(list: &mut DisplayList, y: f32) {
         let (left, right) = (centre - pt(34.0, 0.0), centre + pt(34.0, 0.0));
         let lifeline = Stroke::new(Tone::Hue(Hue::Slate), 2.0);
         match state {
-            NotYet => list.faded(NOT_YET, |list| list.line(left, right, lifeline.dash(Dash::Future))),
-            Unknown => list.faded(UNKNOWN, |list| list.line(left, right, lifeline)),
+            NotYet => list.faded(FUTURE_OPACITY, |list| list.line(left, right, lifeline.dash(Dash::Future))),
+            Unknown => list.faded(UNKNOWN_OPACITY, |list| list.line(left, right, lifeline)),
             _ => list.line(left, right, lifeline),
         }
         let glyph = Glyph::new(GlyphKind::Local, centre, Tone::Hue(Hue::Green));
@@ -128,9 +128,9 @@ const FATES: [&str; 12] = [
     "ignored",
 ];
 
-fn messages(list: &mut DisplayList, y: f32) -> f32 {
+fn draw_message_table(list: &mut DisplayList, y: f32) -> f32 {
     let left = 186.0;
-    let width = (INNER - left) / FATES.len() as f32;
+    let width = (INNER_WIDTH - left) / FATES.len() as f32;
     for (column, name) in FATES.iter().enumerate() {
         let at = pt(MARGIN + left + width * column as f32, y + 4.0);
         list.text(Text::new(*name, at, Font::SECONDARY, Tone::Ink1));
@@ -138,7 +138,7 @@ fn messages(list: &mut DisplayList, y: f32) -> f32 {
     for (row, family) in ArrowFamily::ALL.into_iter().enumerate() {
         let top = y + 14.0 + 48.0 * row as f32;
         if row > 0 {
-            list.line(pt(MARGIN, top - 4.0), pt(MARGIN + INNER, top - 4.0), Stroke::new(Tone::Raised, 1.0));
+            list.line(pt(MARGIN, top - 4.0), pt(MARGIN + INNER_WIDTH, top - 4.0), Stroke::new(Tone::Raised, 1.0));
         }
         let (name, examples) = match family {
             ArrowFamily::Ask => ("ask", "request, prepare, RequestVote"),
@@ -153,14 +153,14 @@ fn messages(list: &mut DisplayList, y: f32) -> f32 {
         list.text(Text::new(examples, pt(MARGIN, top + 35.0), Font::MARK, Tone::Ink1));
         for column in 0..FATES.len() {
             let at = pt(MARGIN + left + width * column as f32, top);
-            list.group(ItemGroup::Shift(at), |list| message(list, family, column));
+            list.group(ItemGroup::Shift(at), |list| draw_message(list, family, column));
         }
     }
     14.0 + 48.0 * ArrowFamily::ALL.len() as f32
 }
 
 /// Message of the table, in a cell of 76 by 40, from the disc at the left to the lane at the right.
-fn message(list: &mut DisplayList, family: ArrowFamily, column: usize) {
+fn draw_message(list: &mut DisplayList, family: ArrowFamily, column: usize) {
     let (from, to) = (pt(6.0, 20.0), pt(70.0, 20.0));
     let disc = |list: &mut DisplayList, at: Point| list.glyph(Glyph::new(GlyphKind::Local, at, family.tone()));
     let across = Stroke::new(Tone::Hue(Hue::Slate), 2.0);

@@ -1,6 +1,6 @@
 //! Legend: every kind of mark with a sample and a few words.
 
-use crate::scene::arena::details::{EntryProgress, frame};
+use crate::scene::arena::details::{EntryProgress, draw_cell_frame};
 use crate::scene::diagram::compare;
 use crate::scene::draw::display_list::{Dash, DisplayList, DrawItem, Fill, Glyph, Hatch, Stroke, Text};
 use crate::scene::draw::glyph::GlyphKind;
@@ -19,13 +19,13 @@ pub struct LegendEntry {
 }
 
 /// The size of a sample.
-pub const SAMPLE: (f32, f32) = (36.0, 16.0);
-const MIDDLE: Point = pt(SAMPLE.0 / 2.0, SAMPLE.1 / 2.0);
+pub const SAMPLE_SIZE: (f32, f32) = (36.0, 16.0);
+const MIDDLE: Point = pt(SAMPLE_SIZE.0 / 2.0, SAMPLE_SIZE.1 / 2.0);
 /// Ends of a lane or an arrow in a sample.
 const LEFT: Point = pt(2.0, MIDDLE.y);
-const RIGHT: Point = pt(SAMPLE.0 - 2.0, MIDDLE.y);
+const RIGHT: Point = pt(SAMPLE_SIZE.0 - 2.0, MIDDLE.y);
 /// Area of a hatched lane in a sample.
-const BAND: Rect = Rect { x: 2.0, y: 3.0, w: SAMPLE.0 - 4.0, h: 10.0 };
+const BAND: Rect = Rect { x: 2.0, y: 3.0, w: SAMPLE_SIZE.0 - 4.0, h: 10.0 };
 
 /// Defines [`LegendMark`] from rows of a mark, its words, and the call that draws its sample into a list.
 macro_rules! legend {
@@ -46,9 +46,9 @@ macro_rules! legend {
                 }
             }
 
-            /// The mark as the pictures draw it, its texts centred, in a box of [`SAMPLE`].
+            /// The mark as the pictures draw it, its texts centred, in a box of [`SAMPLE_SIZE`].
             pub fn sample(self) -> DisplayList {
-                let mut list = DisplayList::new(SAMPLE.0, SAMPLE.1);
+                let mut list = DisplayList::new(SAMPLE_SIZE.0, SAMPLE_SIZE.1);
                 match self {
                     $(LegendMark::$mark => $draw(&mut list, $($argument),*)),*
                 }
@@ -155,7 +155,7 @@ fn role_with_sign(list: &mut DisplayList, sign: GlyphKind, dash: Dash) {
 }
 
 fn log_entry(list: &mut DisplayList, progress: EntryProgress) {
-    frame(list, Rect::new(8.0, 4.0, 20.0, 7.0), progress, 1, 0.9);
+    draw_cell_frame(list, Rect::new(8.0, 4.0, 20.0, 7.0), progress, 1, 0.9);
 }
 
 fn arrow_spec(family: ArrowFamily) -> ArrowSpec<'static> {
@@ -173,12 +173,12 @@ fn message_in(list: &mut DisplayList, state: ArrowState, scale: f32) {
 }
 
 fn term_band(list: &mut DisplayList) {
-    list.fill_rect(Rect::new(2.0, 2.0, SAMPLE.0 - 4.0, 12.0), Fill::Solid(Tone::Wash(Hue::Blue)));
+    list.fill_rect(Rect::new(2.0, 2.0, SAMPLE_SIZE.0 - 4.0, 12.0), Fill::Solid(Tone::Wash(Hue::Blue)));
     list.line(LEFT, RIGHT, lifeline());
 }
 
 fn delayed(list: &mut DisplayList) {
-    let (to, original) = (pt(SAMPLE.0 - 2.0, 14.0), pt(20.0, 14.0));
+    let (to, original) = (pt(SAMPLE_SIZE.0 - 2.0, 14.0), pt(20.0, 14.0));
     let spec = ArrowSpec { from: pt(2.0, 2.0), to, ..arrow_spec(ArrowFamily::Ask) };
     arrow(list, &ArrowSpec { fate: ArrowState::Delayed { original }, ..spec });
 }
@@ -264,11 +264,11 @@ fn shared(list: &mut DisplayList) {
 }
 
 fn only_here(list: &mut DisplayList) {
-    for (sign, x) in compare::NUMBERS.into_iter().zip([9.0, 27.0]) {
-        badge::diamond(list, pt(x, 8.0), 7.5, Some(sign), 1.0);
+    for (sign, x) in compare::RUN_NUMBERS.into_iter().zip([9.0, 27.0]) {
+        badge::draw_diamond(list, pt(x, 8.0), 7.5, Some(sign), 1.0);
     }
 }
 
 fn differs(list: &mut DisplayList) {
-    badge::diamond(list, MIDDLE, 7.5, Some("≠"), 1.0);
+    badge::draw_diamond(list, MIDDLE, 7.5, Some("≠"), 1.0);
 }

@@ -1,6 +1,6 @@
 //! Frame of an exported picture: title, sentence, answers and legend.
 
-use super::legend::{LegendEntry, SAMPLE};
+use super::legend::{LegendEntry, SAMPLE_SIZE};
 use crate::scene::draw::display_list::{DisplayList, Glyph, Stroke, Text};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::path::{Rect, pt};
@@ -37,12 +37,12 @@ pub fn foot(entries: &[LegendEntry], width: f32, scale: f32) -> DisplayList {
     let (mut x, mut y) = (margin, 0.0);
     let row = 20.0 * scale;
     for LegendEntry { mark, words } in entries {
-        let entry = SAMPLE.0 + 6.0 * scale + FontTable.width(words, font);
+        let entry = SAMPLE_SIZE.0 + 6.0 * scale + FontTable.width(words, font);
         if x > margin && x + entry > width - margin {
             (x, y) = (margin, y + row);
         }
-        list.place(mark.sample(), pt(x, y + (row - SAMPLE.1) / 2.0));
-        let at = pt(x + SAMPLE.0 + 6.0 * scale, y + row / 2.0 + font.baseline_offset());
+        list.place(mark.sample(), pt(x, y + (row - SAMPLE_SIZE.1) / 2.0));
+        let at = pt(x + SAMPLE_SIZE.0 + 6.0 * scale, y + row / 2.0 + font.baseline_offset());
         list.text(Text::new(words.clone(), at, font, Tone::Ink0));
         x += entry + 18.0 * scale;
     }
@@ -83,17 +83,17 @@ fn append(list: &mut DisplayList, text: &str, font: Font, tone: Tone) {
 pub fn answers(answers: &[(&str, bool)], width: f32, size: f32) -> DisplayList {
     let mut list = DisplayList::new(width, 0.0);
     let font = Font::new(1.15 * size).weight(FontWeight::Strong);
-    let (room, gap, indent, lead) = (width - 2.0 * CALM_MARGIN, 0.7 * size, 2.6 * size, 1.5 * size);
-    let columns = ((room / (13.0 * size)) as usize).min(answers.len()).max(1);
-    let pitch = (room + gap) / columns as f32;
+    let (available_width, gap, indent, line_height) = (width - 2.0 * CALM_MARGIN, 0.7 * size, 2.6 * size, 1.5 * size);
+    let columns = ((available_width / (13.0 * size)) as usize).min(answers.len()).max(1);
+    let pitch = (available_width + gap) / columns as f32;
     for (row, answers) in answers.chunks(columns).enumerate() {
         let texts: Vec<_> =
             answers.iter().map(|(text, _)| wrap(&FontTable, text, font, pitch - indent - 2.0 * gap)).collect();
-        let height = texts.iter().map(Vec::len).max().unwrap_or(1) as f32 * lead + 2.0 * gap;
+        let height = texts.iter().map(Vec::len).max().unwrap_or(1) as f32 * line_height + 2.0 * gap;
         for (column, (text, (_, happened))) in texts.into_iter().zip(answers).enumerate() {
             let frame = Rect::new(CALM_MARGIN + column as f32 * pitch, list.height + gap, pitch - gap, height);
             list.rect(frame, 6.0, None, Some(Stroke::new(Tone::Ink0, if *happened { 3.0 } else { 1.0 })));
-            let key = pt(frame.x + indent / 2.0, frame.y + gap + lead / 2.0);
+            let key = pt(frame.x + indent / 2.0, frame.y + gap + line_height / 2.0);
             let baseline = key.y + font.baseline_offset();
             if *happened {
                 list.glyph(Glyph::new(GlyphKind::IconTick, key, Tone::Ink0).size(2.0 * size));
@@ -101,8 +101,13 @@ pub fn answers(answers: &[(&str, bool)], width: f32, size: f32) -> DisplayList {
                 let number = (row * columns + column + 1).to_string();
                 list.text(Text::new(number, pt(key.x, baseline), Font::new(font.size), Tone::Ink1).middle());
             }
-            for (place, line) in text.into_iter().enumerate() {
-                list.text(Text::new(line, pt(frame.x + indent, baseline + place as f32 * lead), font, Tone::Ink0));
+            for (index, line) in text.into_iter().enumerate() {
+                list.text(Text::new(
+                    line,
+                    pt(frame.x + indent, baseline + index as f32 * line_height),
+                    font,
+                    Tone::Ink0,
+                ));
             }
         }
         list.height += height + gap;

@@ -15,7 +15,7 @@ pub const MARGIN: f32 = 16.0;
 pub const TOP: f32 = 16.0;
 pub const PITCH: f32 = 24.0;
 /// Least distance between landmarks, px.
-const ROOM: f32 = 15.0;
+const MIN_LANDMARK_GAP: f32 = 15.0;
 
 /// Run of the tree, each in a row of its own. The first row is the first branch.
 #[derive(Clone, Copy)]
@@ -48,7 +48,7 @@ impl Scale {
     }
 }
 
-fn y(row: usize) -> f32 {
+fn row_y(row: usize) -> f32 {
     TOP + PITCH * row as f32
 }
 
@@ -57,41 +57,41 @@ pub fn strip(input: &SceneInput<'_>, tracks: &[BranchTrack<'_>], width: f32, hei
     let mut list = DisplayList::new(width, height);
     let span = span(tracks.iter().copied()) as f32;
     let scale = Scale { per_step: ((width - MARGIN - margin_after(tracks.len(), width)) / span).max(0.0) };
-    let own = own_parts(tracks);
+    let segments = current_segments(tracks);
     for (row, track) in tracks.iter().enumerate() {
         let last = track.recording.last() as f32;
         let from = track.leaves.map_or(0.0, |(_, from)| from as f32);
-        let leaf = |stroke: Stroke| (leave(&scale, tracks, row), stroke);
+        let fork = |stroke: Stroke| (fork_path(&scale, tracks, row), stroke);
         // The part of a run that another one left is not a part of that other one.
-        let mine = own.iter().find(|(other, ..)| *other == row);
-        let (start, end) = mine.map_or((from, from), |(_, start, end)| (*start, *end));
-        let (path, stroke) = leaf(Stroke::new(if mine.is_some() { Tone::Ink0 } else { Tone::Ink2 }, 1.5));
+        let segment = segments.iter().find(|(other, ..)| *other == row);
+        let (start, end) = segment.map_or((from, from), |(_, start, end)| (*start, *end));
+        let (path, stroke) = fork(Stroke::new(if segment.is_some() { Tone::Ink0 } else { Tone::Ink2 }, 1.5));
         if let Some(path) = path {
-            let passed = mine.is_some() && input.moment > start;
+            let passed = segment.is_some() && input.moment > start;
             list.stroke_path(path, if passed { Stroke { width: 3.0, ..stroke } } else { stroke });
         }
         let corner = if row > 0 { 6.0 } else { 0.0 };
-        let at = |event: f32| pt(scale.x(event).max(scale.x(from) + corner), y(row));
+        let at = |event: f32| pt(scale.x(event).max(scale.x(from) + corner), row_y(row));
         let here = input.moment.max(start).min(end);
         list.line(at(end), at(last), Stroke::new(Tone::Ink2, 1.5));
-        if mine.is_some() {
+        if segment.is_some() {
             list.line(at(here), at(end), Stroke::new(Tone::Ink2, 2.0).dash(Dash::Dots));
             list.line(at(start), at(here), Stroke::new(Tone::Ink0, 3.0));
-            ticks(&mut list, &scale, input.moment, (start, end), y(row));
+            draw_ticks(&mut list, &scale, input.moment, (start, end), row_y(row));
         }
-        landmarks(&mut list, &scale, input.moment, track, row);
+        draw_landmarks(&mut list, &scale, input.moment, track, row);
         if tracks.len() > 1 {
             let tone = if track.current { Tone::Ink0 } else { Tone::Ink2 };
             let node = Stroke::new(tone, if track.current { 2.5 } else { 1.5 });
             list.circle(at(last), 3.5, Some(Fill::Solid(Tone::Panel)), Some(node));
         }
     }
-    playhead(&mut list, &scale, input.moment, &own);
+    draw_playhead(&mut list, &scale, input.moment, &segments);
     list
 }
 
 /// Parts of the tracks that the shown run consists of: row, first and last event.
-fn own_parts(tracks: &[BranchTrack<'_>]) -> Vec<(usize, f32, f32)> {
+fn current_segments(tracks: &[BranchTrack<'_>]) -> Vec<(usize, f32, f32)> {
     let Some(mut row) = tracks.iter().position(|track| track.current) else { return Vec::new() };
     let mut end = tracks[row].recording.last() as f32;
     let mut parts = Vec::new();
@@ -106,9 +106,9 @@ fn own_parts(tracks: &[BranchTrack<'_>]) -> Vec<(usize, f32, f32)> {
 }
 
 /// From the track that it leaves down to its own.
-fn leave(scale: &Scale, tracks: &[BranchTrack<'_>], row: usize) -> Option<Path> {
+fn fork_path(scale: &Scale, tracks: &[BranchTrack<'_>], row: usize) -> Option<Path> {
     let (parent, from) = tracks[row].leaves?;
-    let (x, above, below) = (scale.x(from as f32), y(parent), y(row));
+    let (x, above, below) = (scale.x(from as f32), row_y(parent), row_y(row));
     Some(Path(vec![
         PathSegment::Move(pt(x, above)),
         PathSegment::Line(pt(x, below - 6.0)),
@@ -116,7 +116,7 @@ fn leave(scale: &Scale, tracks: &[BranchTrack<'_>], row: usize) -> Option<Path> 
     ]))
 }
 
-fn ticks(list: &mut DisplayList, scale: &Scale, moment: f32, (start, end): (f32, f32), y: f32) {
+fn draw_ticks(list: &mut DisplayList, scale: &Scale, moment: f32, (start, end): (f32, f32), y: f32) {
     if scale.per_step < 6.0 {
         return;
     }
@@ -127,9 +127,9 @@ fn ticks(list: &mut DisplayList, scale: &Scale, moment: f32, (start, end): (f32,
     }
 }
 
-fn landmarks(list: &mut DisplayList, scale: &Scale, moment: f32, track: &BranchTrack<'_>, row: usize) {
+fn draw_landmarks(list: &mut DisplayList, scale: &Scale, moment: f32, track: &BranchTrack<'_>, row: usize) {
     let from = track.leaves.map_or(0, |(_, from)| from);
-    for (event, glyph) in landmarks_of(track.recording, from, |event| pt(scale.x(event), y(row))) {
+    for (event, glyph) in landmarks_of(track.recording, from, |event| pt(scale.x(event), row_y(row))) {
         let opacity = if track.current && event as f32 > moment { 0.5 } else { 1.0 };
         list.circle(glyph.centre, 8.0, Some(Fill::Solid(Tone::Panel)), None);
         list.faded(opacity, |list| list.glyph(glyph.on(Tone::Panel)));
@@ -141,16 +141,16 @@ fn landmarks(list: &mut DisplayList, scale: &Scale, moment: f32, track: &BranchT
 pub fn landmarks_of(recording: &Recording, from: u32, place: impl Fn(f32) -> Point) -> Vec<(u32, Glyph)> {
     let events = recording.interesting();
     let mut found: Vec<(u32, Glyph, u8)> = Vec::new();
-    for &event in spread(&events[events.partition_point(|event| *event <= from)..]).iter() {
+    for &event in thin_out(&events[events.partition_point(|event| *event <= from)..]).iter() {
         let Some(row) = recording.row(event) else { continue };
         if let Some((glyph, weight)) = landmark(row) {
             found.push((event, Glyph { centre: place(event as f32), ..glyph }, weight));
         }
     }
     let mut taken: Vec<(u32, Glyph)> = Vec::new();
-    let by_weight = (0..=HEAVIEST).rev().flat_map(|weight| found.iter().filter(move |landmark| landmark.2 == weight));
+    let by_weight = (0..=MAX_WEIGHT).rev().flat_map(|weight| found.iter().filter(move |landmark| landmark.2 == weight));
     for &(event, glyph, _) in by_weight {
-        if !taken.iter().any(|(_, other)| (other.centre.x - glyph.centre.x).abs() < ROOM) {
+        if !taken.iter().any(|(_, other)| (other.centre.x - glyph.centre.x).abs() < MIN_LANDMARK_GAP) {
             taken.push((event, glyph));
         }
     }
@@ -158,9 +158,9 @@ pub fn landmarks_of(recording: &Recording, from: u32, place: impl Fn(f32) -> Poi
 }
 
 /// On the track to which the moment belongs.
-fn playhead(list: &mut DisplayList, scale: &Scale, moment: f32, own: &[(usize, f32, f32)]) {
-    let Some(&(row, ..)) = own.iter().find(|(row, start, _)| *row == 0 || moment > *start) else { return };
-    let thumb = pt(scale.x(moment), y(row));
+fn draw_playhead(list: &mut DisplayList, scale: &Scale, moment: f32, segments: &[(usize, f32, f32)]) {
+    let Some(&(row, ..)) = segments.iter().find(|(row, start, _)| *row == 0 || moment > *start) else { return };
+    let thumb = pt(scale.x(moment), row_y(row));
     if row > 0 {
         // The slider runs along the first row.
         let grip: Point = pt(thumb.x, TOP);
@@ -171,9 +171,9 @@ fn playhead(list: &mut DisplayList, scale: &Scale, moment: f32, own: &[(usize, f
 }
 
 /// The weight of a violation.
-const HEAVIEST: u8 = 9;
+const MAX_WEIGHT: u8 = 9;
 /// At most 2,000 of them, evenly.
-fn spread(events: &[u32]) -> Vec<u32> {
+fn thin_out(events: &[u32]) -> Vec<u32> {
     let every = events.len() / 2_000 + 1;
     events.iter().step_by(every).copied().collect()
 }
@@ -182,7 +182,7 @@ fn landmark(row: &EventRow) -> Option<(Glyph, u8)> {
     let glyph = |kind, tone| Glyph::new(kind, pt(0.0, 0.0), tone).size(14.0);
     let red = Tone::Hue(Hue::Red);
     if row.has(flags::VIOLATION) {
-        return Some((glyph(GlyphKind::Violation, red).size(16.0), HEAVIEST));
+        return Some((glyph(GlyphKind::Violation, red).size(16.0), MAX_WEIGHT));
     }
     if row.has(flags::CRASHED) {
         return Some((glyph(GlyphKind::Crash, red), 7));

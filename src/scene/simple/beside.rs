@@ -5,8 +5,8 @@
 
 use super::held::{HeldArea, draw_held};
 use super::layout::Layout;
-use super::options::Now;
-use super::words::halves;
+use super::options::NowPanelOptions;
+use super::words::split_in_two;
 use crate::model::ProcessId;
 use crate::scene::draw::display_list::{DisplayList, Glyph, Stroke, Text};
 use crate::scene::draw::glyph::GlyphKind;
@@ -14,23 +14,23 @@ use crate::scene::draw::path::{Point, pt};
 use crate::scene::draw::text::Font;
 use crate::scene::draw::theme::Tone;
 use crate::scene::input::scene_input::SceneInput;
-use crate::scene::words::short::rough;
+use crate::scene::words::short::short_duration;
 use crate::sim::{ArmedTimer, Holdings, ProcessStatus, World};
 
 /// Length of the longest timer's line, px.
-const LONGEST: f32 = 216.0;
-const LONGEST_ON_A_PHONE: f32 = 84.0;
+const MAX_TIMER_LENGTH: f32 = 216.0;
+const PHONE_TIMER_LENGTH: f32 = 84.0;
 /// Room that is kept for words behind a timer, px on a laptop.
-const WORDS: f32 = 124.0;
+const TIMER_LABEL_WIDTH: f32 = 124.0;
 /// Distance from the line of now, px.
-const GAP: f32 = 40.0;
+const PLAYHEAD_GAP: f32 = 40.0;
 /// From a timer to what stands under it, px on a laptop.
-const UNDER: f32 = 28.0;
+const SECOND_ROW_OFFSET: f32 = 28.0;
 
 /// Draws what stands right of now, on a phone under it.
-pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, now: &Now, layout: &Layout) {
-    let (longest, usual) = (longest(input), usual_timer(input));
-    let before = before(input);
+pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, panel: &NowPanelOptions, layout: &Layout) {
+    let (longest, unnamed_timer) = (timer_full_scale(input), majority_timer(input));
+    let before = before_newest_event(input);
     let (mut waits, mut holds) = (false, false);
     // How far down something stands, on a phone.
     let mut lowest = 0.0f32;
@@ -39,7 +39,7 @@ pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, now: &Now, layout: &
             continue;
         }
         let Some(host) = input.world.host(process) else { continue };
-        let mut area = held_area(list, input, now, layout, (process, across));
+        let mut area = held_area(list, input, panel, layout, (process, across));
         if host.status() == ProcessStatus::Crashed {
             draw_held(list, &mut area, &Holdings::state("is down"), None);
             continue;
@@ -49,7 +49,7 @@ pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, now: &Now, layout: &
         waits |= timer.is_some();
         let held = match timer {
             Some(timer) => {
-                draw_timer(list, &mut area, timer, longest, usual);
+                draw_timer(list, &mut area, timer, longest, unnamed_timer);
                 // Beside a timer there is room for little.
                 let count = held.count;
                 Holdings { cells: if count.is_some() { Vec::new() } else { held.cells }, count, ..Holdings::default() }
@@ -59,86 +59,97 @@ pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, now: &Now, layout: &
         let earlier = before.as_ref().filter(|(acted, _)| *acted == process);
         let earlier = earlier.and_then(|(_, world)| world.holdings(process));
         holds |= draw_held(list, &mut area, &held, earlier.as_ref());
-        lowest = lowest.max(area.lowest);
+        lowest = lowest.max(area.used_bottom);
     }
-    if layout.is_down() && lowest > list.height - now.acts - 26.0 {
+    if layout.is_vertical() && lowest > list.height - panel.buttons_width - 26.0 {
         return;
     }
-    heading(list, input, now, layout, (waits, holds));
+    draw_heading(list, input, panel, layout, (waits, holds));
 }
 
 /// Area of one process right of now.
 pub fn held_area<'a>(
     list: &DisplayList,
     input: &'a SceneInput<'a>,
-    now: &Now,
+    panel: &NowPanelOptions,
     layout: &'a Layout,
     (process, across): (ProcessId, f32),
 ) -> HeldArea<'a> {
-    let scale = layout.scale();
-    let gap = if layout.is_down() { layout.disc() + 8.0 } else { GAP * scale };
+    let scale = layout.panel_scale();
+    let gap = if layout.is_vertical() { layout.disc_radius() + 8.0 } else { PLAYHEAD_GAP * scale };
     let at = layout.point(layout.playhead() + gap, across);
-    let (end, bottom) = match layout.is_down() {
-        true => (across + 0.5 * layout.pitch - 4.0, list.height - now.acts - 26.0),
-        false => (list.width - now.acts - 12.0, (across + 0.5 * layout.pitch).min(list.height) - 1.0),
+    let (end, bottom) = match layout.is_vertical() {
+        true => (across + 0.5 * layout.lane_pitch - 4.0, list.height - panel.buttons_width - 26.0),
+        false => (list.width - panel.buttons_width - 12.0, (across + 0.5 * layout.lane_pitch).min(list.height) - 1.0),
     };
-    let font = Font::new(if layout.is_down() { 13.0 } else { 15.0 } * scale);
-    HeldArea { input, layout, process, at, end, bottom, font, scale, lowest: at.y, right: at.x }
+    let font = Font::new(if layout.is_vertical() { 13.0 } else { 15.0 } * scale);
+    HeldArea {
+        input,
+        layout,
+        process,
+        cursor: at,
+        max_x: end,
+        max_y: bottom,
+        font,
+        scale,
+        used_bottom: at.y,
+        used_right: at.x,
+    }
 }
 
 /// Process of the newest event, and the world before that.
-fn before(input: &SceneInput<'_>) -> Option<(ProcessId, std::rc::Rc<World>)> {
+fn before_newest_event(input: &SceneInput<'_>) -> Option<(ProcessId, std::rc::Rc<World>)> {
     let acted = input.acting_process()?;
     let before = input.event.checked_sub(1).filter(|before| *before >= input.recording.first())?;
     Some((acted, input.recording.world_at(before)))
 }
 
 /// Writes over the first lane, on a phone at the lower end, what it is that stands there.
-pub fn heading(
+pub fn draw_heading(
     list: &mut DisplayList,
     input: &SceneInput<'_>,
-    now: &Now,
+    panel: &NowPanelOptions,
     layout: &Layout,
     (waits, holds): (bool, bool),
 ) {
-    let words = match (now.heading.as_str(), waits, holds) {
+    let label = match (panel.heading.as_str(), waits, holds) {
         (_, false, false) => return,
         ("", true, _) => "what each still waits for",
         ("", false, true) => "what each holds",
         (heading, ..) => heading,
     };
-    let Some((at, font)) = heading_place(list, now, layout) else { return };
-    write_heading(list, input, words, at, font);
+    let Some((at, font)) = heading_anchor(list, panel, layout) else { return };
+    draw_heading_text(list, input, label, at, font);
 }
 
 /// Writes a heading: in two lines where one is too narrow, and not at all where those have no room either.
-pub fn write_heading(list: &mut DisplayList, input: &SceneInput<'_>, words: &str, at: Point, font: Font) {
+pub fn draw_heading_text(list: &mut DisplayList, input: &SceneInput<'_>, label: &str, at: Point, font: Font) {
     let fits = |lines: &Vec<&str>| {
         let is_narrow = |line: &&str| at.x + input.measure.width(line, font) <= list.width - 8.0;
         lines.iter().all(is_narrow) && (lines.len() == 1 || at.y >= 1.9 * font.size)
     };
-    let lines = [vec![words], halves(words)].into_iter().find(fits).unwrap_or_default();
+    let lines = [vec![label], split_in_two(label)].into_iter().find(fits).unwrap_or_default();
     for (line, above) in lines.into_iter().rev().zip([0.0, 1.1 * font.size]) {
         list.text(Text::new(line, at - pt(0.0, above), font, Tone::Ink1));
     }
 }
 
 /// Place and size of the heading; none if there is no room.
-pub fn heading_place(list: &DisplayList, now: &Now, layout: &Layout) -> Option<(Point, Font)> {
-    let (_, first) = layout.lanes().first()?;
-    let size = if layout.is_room() { 22.0 } else { 13.0 };
-    let lift = if layout.is_room() { 42.0 } else { 26.0 };
-    let at = match layout.is_down() {
-        true => pt(16.0, list.height - now.acts - 14.0),
-        false if layout.beyond.shows_all() => pt(layout.beside.x, layout.beside.y - 0.4 * size),
-        false if first - lift < 0.8 * size => return None,
-        false => pt(layout.playhead() + GAP * layout.scale(), first - lift),
+pub fn heading_anchor(list: &DisplayList, panel: &NowPanelOptions, layout: &Layout) -> Option<(Point, Font)> {
+    let (_, first_lane) = layout.lanes().first()?;
+    let size = if layout.is_presenting() { 22.0 } else { 13.0 };
+    let lift = if layout.is_presenting() { 42.0 } else { 26.0 };
+    let at = match layout.is_vertical() {
+        true => pt(16.0, list.height - panel.buttons_width - 14.0),
+        false if layout.now_panel.is_overview() => pt(layout.overview_area.x, layout.overview_area.y - 0.4 * size),
+        false if first_lane - lift < 0.8 * size => return None,
+        false => pt(layout.playhead() + PLAYHEAD_GAP * layout.panel_scale(), first_lane - lift),
     };
     Some((at, Font::new(size)))
 }
 
 /// Duration that the longest line stands for, µs: a round number, so that the scale seldom changes.
-fn longest(input: &SceneInput<'_>) -> u64 {
+fn timer_full_scale(input: &SceneInput<'_>) -> u64 {
     let timers = input.world.hosts().iter().filter_map(|host| input.next_timer(host));
     let longest = timers.map(|timer| timer.due.since(timer.set)).max().unwrap_or(1).max(1);
     let mut unit = 1;
@@ -153,7 +164,7 @@ fn longest(input: &SceneInput<'_>) -> u64 {
 }
 
 /// Kind of timer that most processes wait for: it needs no name.
-fn usual_timer<'a>(input: &'a SceneInput<'_>) -> Option<&'a str> {
+fn majority_timer<'a>(input: &'a SceneInput<'_>) -> Option<&'a str> {
     let hosts = input.world.hosts().iter().filter_map(|host| input.next_timer(host));
     let names: Vec<&str> = hosts.map(|timer| input.world.algorithm().timer_name(timer.timer)).collect();
     let count = |name: &str| names.iter().filter(|other| **other == name).count();
@@ -161,40 +172,46 @@ fn usual_timer<'a>(input: &'a SceneInput<'_>) -> Option<&'a str> {
 }
 
 /// Draws a timer as a line as long as the time that is left, and leaves the room under it.
-fn draw_timer(list: &mut DisplayList, area: &mut HeldArea<'_>, timer: &ArmedTimer, longest: u64, usual: Option<&str>) {
+fn draw_timer(
+    list: &mut DisplayList,
+    area: &mut HeldArea<'_>,
+    timer: &ArmedTimer,
+    full_scale: u64,
+    unnamed_timer: Option<&str>,
+) {
     let (input, layout, scale) = (area.input, area.layout, area.scale);
-    let left = timer.due.since(input.world.now());
+    let remaining = timer.due.since(input.world.now());
     // In the step in which it fires it runs out.
-    let part = input.moment - input.event as f32;
-    let next = input.recording.row(input.event + 1).filter(|_| part > 0.0);
+    let step_progress = input.moment - input.event as f32;
+    let next = input.recording.row(input.event + 1).filter(|_| step_progress > 0.0);
     let until = next.map_or(0, |next| next.at.since(input.world.now()));
-    let left = left.saturating_sub((until as f32 * part) as u64);
-    let most = match layout.is_down() {
-        true => LONGEST_ON_A_PHONE,
-        false => (LONGEST * scale).min(area.end - area.at.x - WORDS * scale).max(40.0),
+    let remaining = remaining.saturating_sub((until as f32 * step_progress) as u64);
+    let max_length = match layout.is_vertical() {
+        true => PHONE_TIMER_LENGTH,
+        false => (MAX_TIMER_LENGTH * scale).min(area.max_x - area.cursor.x - TIMER_LABEL_WIDTH * scale).max(40.0),
     };
-    let length = most * (left as f32 / longest as f32).min(1.0);
-    let time = layout.time();
-    let end = area.at + time * (length + 6.0 * scale);
-    list.line(area.at, area.at + time * length, Stroke::new(Tone::Ink1, 2.5 * scale));
+    let length = max_length * (remaining as f32 / full_scale as f32).min(1.0);
+    let time = layout.time_direction();
+    let end = area.cursor + time * (length + 6.0 * scale);
+    list.line(area.cursor, area.cursor + time * length, Stroke::new(Tone::Ink1, 2.5 * scale));
     list.glyph(Glyph::new(GlyphKind::TimerSet, end, Tone::Ink1).size(20.0 * scale));
     let name = input.world.algorithm().timer_name(timer.timer);
-    let rounded = rough(if left >= 1_000 { left / 1_000 * 1_000 } else { left });
-    let beyond = end + time * (10.0 * scale);
-    if layout.is_down() {
-        area.at.y = beyond.y;
-        area.line(list, rounded.trim_end_matches(" ms"), Tone::Ink1);
+    let rounded = short_duration(if remaining >= 1_000 { remaining / 1_000 * 1_000 } else { remaining });
+    let label_start = end + time * (10.0 * scale);
+    if layout.is_vertical() {
+        area.cursor.y = label_start.y;
+        area.draw_text_line(list, rounded.trim_end_matches(" ms"), Tone::Ink1);
         return;
     }
     let named = format!("{name} in {rounded}");
-    let forms = if usual == Some(name) { vec![rounded] } else { vec![named, rounded] };
+    let forms = if unnamed_timer == Some(name) { vec![rounded] } else { vec![named, rounded] };
     let width = |text: &String| input.measure.width(text, area.font);
-    let Some(words) = forms.iter().find(|text| beyond.x + width(text) <= area.end) else { return };
-    let at = beyond + pt(0.0, area.font.baseline_offset());
-    list.text(Text::new(words.clone(), at, area.font, Tone::Ink1));
+    let Some(label) = forms.iter().find(|text| label_start.x + width(text) <= area.max_x) else { return };
+    let at = label_start + pt(0.0, area.font.baseline_offset());
+    list.text(Text::new(label.clone(), at, area.font, Tone::Ink1));
     // What else there is stands under the timer if there is room, else beside it.
-    match area.at.y + (UNDER + 12.0) * scale <= area.bottom {
-        true => area.at.y += UNDER * scale,
-        false => area.at.x = beyond.x + width(words) + 14.0 * scale,
+    match area.cursor.y + (SECOND_ROW_OFFSET + 12.0) * scale <= area.max_y {
+        true => area.cursor.y += SECOND_ROW_OFFSET * scale,
+        false => area.cursor.x = label_start.x + width(label) + 14.0 * scale,
     }
 }

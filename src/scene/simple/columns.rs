@@ -9,16 +9,16 @@ use crate::scene::input::scene_input::SceneInput;
 use crate::sim::{DeliveryStatus, EventKind, EventRow};
 
 /// From one event to the next: the first of these widths that keeps lines clear, px.
-pub const STEPS: [f32; 10] = [78.0, 92.0, 66.0, 106.0, 54.0, 120.0, 42.0, 134.0, 36.0, 150.0];
+pub const PREFERRED_STEPS: [f32; 10] = [78.0, 92.0, 66.0, 106.0, 54.0, 120.0, 42.0, 134.0, 36.0, 150.0];
 /// Bounds of the widths that are tried where none of them does, px.
-pub const LEAST_STEP: f32 = 36.0;
-const MOST_STEP: f32 = 240.0;
+pub const MIN_STEP_PX: f32 = 36.0;
+const MAX_STEP_PX: f32 = 240.0;
 /// Distance that a message keeps from an event that is not its own, px along time.
-const CLEAR: f32 = 24.0;
+const MESSAGE_CLEARANCE: f32 = 24.0;
 /// Least distance between two events of one lane, and beside a folded stretch, px.
-const APART: f32 = 19.0;
+const MIN_EVENT_GAP: f32 = 19.0;
 /// Least sine of the angle between two messages of one event, 4° and a little.
-const FAN: f32 = 0.074;
+const MIN_FAN_SINE: f32 = 0.074;
 
 /// Event, or a folded stretch of several.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -26,19 +26,19 @@ pub struct Column {
     pub first: u32,
     pub last: u32,
     /// Position along time, px.
-    pub at: f32,
+    pub position: f32,
     /// Position of its lane; none for a stretch, and for an event of the network.
     lane: Option<f32>,
     /// Event that sent what arrives here, with the lane of the sender and the kind of message.
-    from: Option<(u32, f32, u16)>,
+    sender: Option<(u32, f32, u16)>,
 }
 
 impl Column {
-    pub fn stretch(first: u32, last: u32) -> Column {
-        Column { first, last, at: 0.0, lane: None, from: None }
+    pub fn folded(first: u32, last: u32) -> Column {
+        Column { first, last, position: 0.0, lane: None, sender: None }
     }
 
-    pub fn is_stretch(&self) -> bool {
+    pub fn is_folded(&self) -> bool {
         self.first < self.last
     }
 }
@@ -51,7 +51,7 @@ pub struct Scale {
 }
 
 /// The events from `first` up to now that are drawn on these lanes. They have no places yet.
-pub fn drawn(input: &SceneInput<'_>, lanes: &[(ProcessId, f32)], first: u32) -> Vec<Column> {
+pub fn event_columns(input: &SceneInput<'_>, lanes: &[(ProcessId, f32)], first: u32) -> Vec<Column> {
     let lane = |process: ProcessId| lanes.iter().find(|(lane, _)| *lane == process).map(|(_, across)| *across);
     let column = |event: u32| {
         // A crash that is only armed says nothing before it strikes.
@@ -61,7 +61,7 @@ pub fn drawn(input: &SceneInput<'_>, lanes: &[(ProcessId, f32)], first: u32) -> 
             None => None,
         };
         let from = sender(input, event, row).and_then(|(sent, process, kind)| Some((sent, lane(process)?, kind)));
-        Some(Column { first: event, last: event, at: 0.0, lane: own, from })
+        Some(Column { first: event, last: event, position: 0.0, lane: own, sender: from })
     };
     (first.max(1)..=input.event).filter_map(column).collect()
 }
@@ -74,44 +74,50 @@ fn sender(input: &SceneInput<'_>, event: u32, row: &EventRow) -> Option<(u32, Pr
 }
 
 /// Gives each column its place behind the first one, which stands at 0.
-pub fn place(columns: &mut [Column], scale: Scale) {
+pub fn position_columns(columns: &mut [Column], scale: Scale) {
     for next in 0..columns.len() {
         let (before, column) = (&columns[..next], &columns[next]);
-        columns[next].at = before.last().map_or(0.0, |last| last.at + step(before, last, column, scale));
+        columns[next].position =
+            before.last().map_or(0.0, |last| last.position + step_width(before, last, column, scale));
     }
 }
 
 /// Width of the step to this column: the first that keeps its message clear of other events, and apart from what its sender
 /// sent to others.
-fn step(before: &[Column], last: &Column, column: &Column, scale: Scale) -> f32 {
+fn step_width(before: &[Column], last: &Column, column: &Column, scale: Scale) -> f32 {
     let shares_lane = |other: &&Column| other.lane == column.lane || other.lane.is_none() || column.lane.is_none();
-    let least = before.iter().rfind(shares_lane).map_or(0.0, |other| other.at + APART * scale.marks - last.at);
-    let usual = (STEPS[0] * scale.steps).max(least);
-    let (Some((sent, a, _)), Some(b)) = (column.from, column.lane) else { return usual };
+    let min_width = before
+        .iter()
+        .rfind(shares_lane)
+        .map_or(0.0, |other| other.position + MIN_EVENT_GAP * scale.marks - last.position);
+    let usual = (PREFERRED_STEPS[0] * scale.steps).max(min_width);
+    let (Some((sent, a, _)), Some(b)) = (column.sender, column.lane) else { return usual };
     let begin = before.partition_point(|other| other.last < sent);
     let Some(sender) = before.get(begin).filter(|other| other.first <= sent) else { return usual };
-    let clear = CLEAR * scale.marks.min(1.5 * scale.steps);
+    let clearance = MESSAGE_CLEARANCE * scale.marks.min(1.5 * scale.steps);
     let cost = |width: f32| {
-        let at = last.at + width;
+        let at = last.position + width;
         let crossed = before[begin + 1..].iter().filter_map(|other| {
-            let part = (other.lane? - a) / (b - a);
-            let crosses = part > 0.01 && part < 0.99;
-            crosses.then(|| (clear - (sender.at + (at - sender.at) * part - other.at).abs()).max(0.0))
+            let fraction = (other.lane? - a) / (b - a);
+            let crosses = fraction > 0.01 && fraction < 0.99;
+            crosses.then(|| {
+                (clearance - (sender.position + (at - sender.position) * fraction - other.position).abs()).max(0.0)
+            })
         });
-        let direction = |lane: f32, at: f32| pt(at - sender.at, lane - a).unit();
+        let direction = |lane: f32, at: f32| pt(at - sender.position, lane - a).unit();
         let own = direction(b, at);
-        let siblings = before[begin + 1..].iter().filter(|other| other.from == column.from);
+        let siblings = before[begin + 1..].iter().filter(|other| other.sender == column.sender);
         let close = siblings.filter_map(|other| {
-            let other = direction(other.lane?, other.at);
-            let apart = (own.x * other.y - own.y * other.x).abs();
-            Some((FAN - apart).max(0.0) / FAN * 20.0 * clear)
+            let other = direction(other.lane?, other.position);
+            let sine = (own.x * other.y - own.y * other.x).abs();
+            Some((MIN_FAN_SINE - sine).max(0.0) / MIN_FAN_SINE * 20.0 * clearance)
         });
         crossed.sum::<f32>() + close.sum::<f32>()
     };
-    let others = (1..=81u8).flat_map(|n| [1.0, -1.0].map(|side| STEPS[0] + side * 2.0 * f32::from(n)));
-    let others = others.filter(|width| (LEAST_STEP..=MOST_STEP).contains(width));
+    let others = (1..=81u8).flat_map(|n| [1.0, -1.0].map(|side| PREFERRED_STEPS[0] + side * 2.0 * f32::from(n)));
+    let others = others.filter(|width| (MIN_STEP_PX..=MAX_STEP_PX).contains(width));
     let mut best = (usual, f32::MAX);
-    for width in STEPS.into_iter().chain(others).map(|width| (width * scale.steps).max(least)) {
+    for width in PREFERRED_STEPS.into_iter().chain(others).map(|width| (width * scale.steps).max(min_width)) {
         let cost = cost(width);
         if cost < 0.5 {
             return width;

@@ -6,46 +6,46 @@ use crate::scene::draw::display_list::{DisplayList, Fill, Stroke};
 use crate::scene::draw::path::{Path, Point};
 
 /// Number of straight pieces in a curve.
-const PIECES: u8 = 24;
+const SEGMENTS: u8 = 24;
 
 /// Points along a way, at equal parts of it.
 #[derive(Clone, Debug)]
 pub struct Curve(Vec<Point>);
 
 impl Curve {
-    /// From one disc to another, drawn towards a point in between. `clear` is the distance from the middle of each.
-    pub fn bent(from: Point, to: Point, towards: Point, clear: (f32, f32)) -> Curve {
-        let (from, to) = (from + (towards - from).unit() * clear.0, to + (towards - to).unit() * clear.1);
+    /// From one disc to another, drawn towards a point in between. `clearance` is the distance from the middle of each.
+    pub fn bent(from: Point, to: Point, towards: Point, clearance: (f32, f32)) -> Curve {
+        let (from, to) = (from + (towards - from).unit() * clearance.0, to + (towards - to).unit() * clearance.1);
         Curve::sampled(|t| from.lerp(towards, t).lerp(towards.lerp(to, t), t))
     }
 
     /// Clockwise round a centre, from one turn to another.
-    pub fn round(centre: Point, radius: f32, from: f32, to: f32, clear: (f32, f32)) -> Curve {
-        let way = (to - from).rem_euclid(1.0);
-        let way = if way == 0.0 { 1.0 } else { way };
-        let (begin, end) = (from + clear.0 / radius / TAU, from + way - clear.1 / radius / TAU);
+    pub fn arc(centre: Point, radius: f32, from: f32, to: f32, clearance: (f32, f32)) -> Curve {
+        let sweep = (to - from).rem_euclid(1.0);
+        let sweep = if sweep == 0.0 { 1.0 } else { sweep };
+        let (begin, end) = (from + clearance.0 / radius / TAU, from + sweep - clearance.1 / radius / TAU);
         Curve::sampled(|t| centre + Point::at_turn(begin + (end - begin).max(0.0) * t) * radius)
     }
 
     fn sampled(at: impl Fn(f32) -> Point) -> Curve {
-        Curve((0..=PIECES).map(|piece| at(f32::from(piece) / f32::from(PIECES))).collect())
+        Curve((0..=SEGMENTS).map(|piece| at(f32::from(piece) / f32::from(SEGMENTS))).collect())
     }
 
     /// Point at this part of the way, from 0 to 1.
-    pub fn at(&self, part: f32) -> Point {
-        let place = part.clamp(0.0, 1.0) * f32::from(PIECES);
-        let piece = (place as usize).min(self.0.len().saturating_sub(2));
+    pub fn at(&self, fraction: f32) -> Point {
+        let position = fraction.clamp(0.0, 1.0) * f32::from(SEGMENTS);
+        let piece = (position as usize).min(self.0.len().saturating_sub(2));
         match self.0.get(piece..piece + 2) {
-            Some(&[from, to]) => from.lerp(to, place - piece as f32),
+            Some(&[from, to]) => from.lerp(to, position - piece as f32),
             _ => Point::default(),
         }
     }
 
-    pub fn direction(&self, part: f32) -> Point {
-        (self.at(part + 0.04) - self.at(part - 0.04)).unit()
+    pub fn direction(&self, fraction: f32) -> Point {
+        (self.at(fraction + 0.04) - self.at(fraction - 0.04)).unit()
     }
 
-    pub fn pieces(&self) -> impl Iterator<Item = (Point, Point)> + '_ {
+    pub fn segments(&self) -> impl Iterator<Item = (Point, Point)> + '_ {
         self.0.windows(2).map(|ends| (ends[0], ends[1]))
     }
 
@@ -54,19 +54,19 @@ impl Curve {
     }
 
     /// Draws the way with an arrowhead of this length at its end.
-    pub fn arrow(&self, list: &mut DisplayList, stroke: Stroke, head: f32) {
-        let length: f32 = self.pieces().map(|(from, to)| from.distance(to)).sum();
+    pub fn draw_arrow(&self, list: &mut DisplayList, stroke: Stroke, head: f32) {
+        let length: f32 = self.segments().map(|(from, to)| from.distance(to)).sum();
         let shaft = 1.0 - (0.8 * head / length.max(1.0)).min(0.8);
         let mut points: Vec<Point> = self.0.clone();
-        points.truncate((shaft * f32::from(PIECES)) as usize + 1);
+        points.truncate((shaft * f32::from(SEGMENTS)) as usize + 1);
         points.push(self.at(shaft));
         list.polyline(points, stroke);
-        self.head(list, 1.0, stroke, head);
+        self.draw_arrowhead(list, 1.0, stroke, head);
     }
 
     /// Draws an arrowhead whose tip is at this part of the way.
-    pub fn head(&self, list: &mut DisplayList, part: f32, stroke: Stroke, length: f32) {
-        let (tip, along) = (self.at(part), self.direction(part));
+    pub fn draw_arrowhead(&self, list: &mut DisplayList, fraction: f32, stroke: Stroke, length: f32) {
+        let (tip, along) = (self.at(fraction), self.direction(fraction));
         let (back, side) = (tip - along * length, along.perp() * (0.42 * length));
         list.fill_path(Path::polygon(&[back - side, tip, back + side]), Fill::Solid(stroke.tone));
     }

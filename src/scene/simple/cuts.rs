@@ -2,7 +2,7 @@
 
 use super::layout::Layout;
 use super::options::{Cut, CutKind, Options};
-use super::words::Words;
+use super::words::Labels;
 use crate::model::ProcessId;
 use crate::scene::draw::display_list::{Anchor, Dash, DisplayList, Fill, HitShape, HitTarget, Stroke, Text};
 use crate::scene::draw::path::{Path, Point, pt};
@@ -12,19 +12,20 @@ use crate::scene::input::scene_input::SceneInput;
 
 /// Places where the line meets each lane: behind the last event before the cut, before the next one, and as straight as
 /// can be.
-fn places(input: &SceneInput<'_>, layout: &Layout, cut: &Cut) -> Vec<(ProcessId, Point)> {
+fn lane_crossings(input: &SceneInput<'_>, layout: &Layout, cut: &Cut) -> Vec<(ProcessId, Point)> {
     let history = input.recording.causal_order();
-    let margin = 0.55 * layout.sizes().least;
-    let around = |process: ProcessId| {
+    let margin = 0.55 * layout.sizes().min_step;
+    let allowed_range = |process: ProcessId| {
         let last = cut.last.get(process.index()).copied().unwrap_or(0);
-        let low = if last == 0 { layout.sizes().start } else { layout.along(last) };
+        let low = if last == 0 { layout.sizes().lane_start } else { layout.position_of_event(last) };
         let lane = history.events_of(process);
         let next =
             lane.get(lane.partition_point(|event| *event <= last)).filter(|next| **next <= input.event && **next > 0);
-        let high = next.map_or(layout.playhead() - layout.disc(), |next| layout.along(*next));
+        let high = next.map_or(layout.playhead() - layout.disc_radius(), |next| layout.position_of_event(*next));
         (low, high)
     };
-    let lanes: Vec<_> = layout.lanes().iter().map(|&(process, across)| (process, across, around(process))).collect();
+    let lanes: Vec<_> =
+        layout.lanes().iter().map(|&(process, across)| (process, across, allowed_range(process))).collect();
     let straight = lanes.iter().map(|(_, _, (low, _))| low + margin).fold(0.0, f32::max);
     let place = |&(process, across, (low, high)): &(ProcessId, f32, (f32, f32))| {
         let margin = margin.min((high - low) / 2.0);
@@ -34,11 +35,11 @@ fn places(input: &SceneInput<'_>, layout: &Layout, cut: &Cut) -> Vec<(ProcessId,
 }
 
 /// The line, from the edge of the sheet to its other edge.
-fn line(layout: &Layout, places: &[(ProcessId, Point)]) -> Vec<Point> {
+fn line_points(layout: &Layout, places: &[(ProcessId, Point)]) -> Vec<Point> {
     let sheet = layout.sheet();
     let (Some((_, first)), Some((_, last))) = (places.first(), places.last()) else { return Vec::new() };
-    let top = 2.2 * layout.sizes().word;
-    let (before, behind) = match layout.is_down() {
+    let top = 2.2 * layout.sizes().label_font;
+    let (before, behind) = match layout.is_vertical() {
         true => (pt(sheet.x + 4.0, first.y), pt(sheet.right() - 4.0, last.y)),
         false => (pt(first.x, sheet.y + top), pt(last.x, sheet.bottom() - 24.0)),
     };
@@ -46,55 +47,62 @@ fn line(layout: &Layout, places: &[(ProcessId, Point)]) -> Vec<Point> {
 }
 
 /// Tints the past of a cut, unless the cut is inconsistent.
-pub fn ground(list: &mut DisplayList, input: &SceneInput<'_>, options: &Options, layout: &Layout) {
+pub fn tint_past(list: &mut DisplayList, input: &SceneInput<'_>, options: &Options, layout: &Layout) {
     let Some(cut) = options.cuts.iter().rfind(|cut| cut.kind != CutKind::Inconsistent) else { return };
-    let mut corners = line(layout, &places(input, layout, cut));
+    let mut corners = line_points(layout, &lane_crossings(input, layout, cut));
     let (Some(first), Some(last)) = (corners.first().copied(), corners.last().copied()) else { return };
-    let start = layout.sizes().start;
-    let back = |point: Point| if layout.is_down() { pt(point.x, start) } else { pt(start, point.y) };
+    let start = layout.sizes().lane_start;
+    let back = |point: Point| if layout.is_vertical() { pt(point.x, start) } else { pt(start, point.y) };
     corners.extend([back(last), back(first)]);
     list.fill_path(Path::polygon(&corners), Fill::Solid(Tone::Wash(Hue::Blue)));
 }
 
-pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, options: &Options, layout: &Layout, words: &mut Words<'_>) {
-    let mut labels: Vec<(Point, Text)> = Vec::new();
+pub fn draw(
+    list: &mut DisplayList,
+    input: &SceneInput<'_>,
+    options: &Options,
+    layout: &Layout,
+    obstacles: &mut Labels<'_>,
+) {
+    let mut captions: Vec<(Point, Text)> = Vec::new();
     for cut in &options.cuts {
-        let places = places(input, layout, cut);
-        let line = line(layout, &places);
+        let places = lane_crossings(input, layout, cut);
+        let line = line_points(layout, &places);
         let wrong = cut.kind == CutKind::Inconsistent;
         let tone = if wrong { Tone::Hue(Hue::Red) } else { Tone::Ink0 };
-        let stroke = Stroke::new(tone, 1.2 * layout.sizes().lifeline);
+        let stroke = Stroke::new(tone, 1.2 * layout.sizes().lifeline_width);
         let stroke = if wrong { stroke.dash(Dash::Of(8.0, 5.0)) } else { stroke };
-        line.windows(2).for_each(|pair| words.avoid(pair[0], pair[1]));
+        line.windows(2).for_each(|pair| obstacles.avoid(pair[0], pair[1]));
         let Some(&top) = line.first() else { continue };
         list.polyline(line, stroke);
         for (process, at) in places {
-            let radius = 5.0 * layout.sizes().marks;
+            let radius = 5.0 * layout.sizes().max_mark_scale;
             list.circle(at, radius, Some(Fill::Solid(Tone::Canvas)), Some(stroke.dash(Dash::None)));
-            words.block(at, radius + 1.0);
+            obstacles.block(at, radius + 1.0);
             if cut.handles {
-                let says = format!("the cut at process {process}");
-                list.hit(HitShape::Circle(at, 1.5 * radius), HitTarget::Handle(u32::from(process.0)), says);
+                let description = format!("the cut at process {process}");
+                list.hit(HitShape::Circle(at, 1.5 * radius), HitTarget::Handle(u32::from(process.0)), description);
             }
         }
         if !cut.label.is_empty() {
-            let font = Font::new(layout.sizes().word).weight(FontWeight::Strong);
+            let font = Font::new(layout.sizes().label_font).weight(FontWeight::Strong);
             let tone = if wrong { Tone::TextHue(Hue::Red) } else { Tone::Ink0 };
             // It keeps off the sign of now, and the processes there.
             let last = layout.playhead() - 2.4 * font.size - 0.5 * input.measure.width(&cut.label, font);
-            let at = if layout.is_down() { top + pt(4.0, -6.0) } else { pt(top.x.min(last), top.y - 0.6 * font.size) };
+            let at =
+                if layout.is_vertical() { top + pt(4.0, -6.0) } else { pt(top.x.min(last), top.y - 0.6 * font.size) };
             let text = Text::new(cut.label.clone(), at, font, tone).halo(Tone::Canvas);
-            labels.push((at, if layout.is_down() { text } else { text.middle() }));
+            captions.push((at, if layout.is_vertical() { text } else { text.middle() }));
         }
     }
     // Two that are close stand on both sides.
-    if let [(a, first), (b, second)] = labels.as_mut_slice()
-        && !layout.is_down()
-        && (a.x - b.x).abs() < 5.0 * layout.sizes().word
+    if let [(a, first), (b, second)] = captions.as_mut_slice()
+        && !layout.is_vertical()
+        && (a.x - b.x).abs() < 5.0 * layout.sizes().label_font
     {
         let (left, right) = if a.x <= b.x { (first, second) } else { (second, first) };
         (left.anchor, right.anchor) = (Anchor::End, Anchor::Start);
         (left.at.x, right.at.x) = (left.at.x + 4.0, right.at.x - 4.0);
     }
-    labels.into_iter().for_each(|(_, text)| list.text(text));
+    captions.into_iter().for_each(|(_, text)| list.text(text));
 }

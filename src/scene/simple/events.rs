@@ -3,7 +3,7 @@
 use super::layout::Layout;
 use super::messages::IDLE_OPACITY;
 use super::options::Options;
-use super::words::{Rank, Words, word};
+use super::words::{LabelRank, Labels, ranked_label};
 use crate::scene::diagram::event::glyph_of;
 use crate::scene::draw::display_list::{Dash, DisplayList, Glyph, HitShape, HitTarget, Stroke};
 use crate::scene::draw::glyph::GlyphKind;
@@ -14,41 +14,49 @@ use crate::scene::words::sentence;
 use crate::sim::{EventKind, EventRow, NO_MESSAGE, NO_PROCESS, flags};
 
 /// Draws the events that have happened, as far as the picture reaches.
-pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, options: &Options, layout: &Layout, words: &mut Words<'_>) {
-    let start = layout.sizes().start;
-    for column in layout.columns.iter().filter(|column| column.at >= start) {
-        if column.is_stretch() {
+pub fn draw(
+    list: &mut DisplayList,
+    input: &SceneInput<'_>,
+    options: &Options,
+    layout: &Layout,
+    labels: &mut Labels<'_>,
+) {
+    let start = layout.sizes().lane_start;
+    for column in layout.columns.iter().filter(|column| column.position >= start) {
+        if column.is_folded() {
             let count = column.last - column.first + 1;
             if let Some((_, across)) = layout.lanes().first() {
-                let before = if layout.is_down() { -4.0 } else { 2.0 * layout.sizes().role };
-                let at = layout
-                    .point(column.at - before, across + if layout.is_down() { 8.0 } else { -15.0 * layout.marks });
-                words.aside(format!("{count} steps"), at);
+                let before = if layout.is_vertical() { -4.0 } else { 2.0 * layout.sizes().small_font };
+                let at = layout.point(
+                    column.position - before,
+                    across + if layout.is_vertical() { 8.0 } else { -15.0 * layout.mark_scale },
+                );
+                labels.add_secondary(format!("{count} steps"), at);
             }
             continue;
         }
         let Some(row) = input.recording.row(column.first) else { continue };
-        event(list, input, options, layout, (column.first, row), words);
+        draw_event(list, input, options, layout, (column.first, row), labels);
     }
 }
 
-fn event(
+fn draw_event(
     list: &mut DisplayList,
     input: &SceneInput<'_>,
     options: &Options,
     layout: &Layout,
     (event, row): (u32, &EventRow),
-    words: &mut Words<'_>,
+    labels: &mut Labels<'_>,
 ) {
-    let mark_scale = layout.marks;
+    let mark_scale = layout.mark_scale;
     let on_a_lane = row.at_process().and_then(|process| layout.event(event, process));
-    let Some(at) = on_a_lane else { return network(list, input, options, layout, (event, row), words) };
+    let Some(at) = on_a_lane else { return draw_network_event(list, input, options, layout, (event, row), labels) };
     let kinds = input.recording.algorithm().kinds();
-    let about = (row.message != NO_MESSAGE).then(|| input.recording.message(row.message)).flatten();
+    let subject = (row.message != NO_MESSAGE).then(|| input.recording.message(row.message)).flatten();
     // A request has the colour of what it makes the process say.
-    let said =
+    let first_sent =
         (row.sent > 0 && row.kind == EventKind::Request).then(|| input.recording.message(row.first_sent)).flatten();
-    let tone = about.or(said).map_or(Tone::Hue(Hue::Slate), |message| family_of(kinds, message).tone());
+    let tone = subject.or(first_sent).map_or(Tone::Hue(Hue::Slate), |message| family_of(kinds, message).tone());
     let on_link = row.kind.is_injected_fault() && row.peer != NO_PROCESS;
     let mut glyph = glyph_of(row, at, tone);
     if on_link {
@@ -76,19 +84,19 @@ fn event(
     let is_idle = row.has(flags::IGNORED) || row.kind == EventKind::LostAtCrashed;
     let is_faded = layout.is_watched() && is_idle && event != input.event && state == MarkState::Rest;
     list.faded(if is_faded { IDLE_OPACITY } else { 1.0 }, |list| {
-        mark(list, glyph.size(size), state, mark_scale, layout.time())
+        mark(list, glyph.size(size), state, mark_scale, layout.time_direction())
     });
     let radius = if state == MarkState::Selected { 9.5 * mark_scale } else { 7.0 * mark_scale };
-    words.block(glyph.centre, radius);
-    if layout.is_card() {
+    labels.block(glyph.centre, radius);
+    if layout.is_thumbnail() {
         return;
     }
-    let (text, rank) = word(input, options, event, row);
+    let (text, rank) = ranked_label(input, options, event, row);
     // The sentence over the picture tells of the newest event, and that a process is down is seen on now.
-    let is_told = layout.is_watched() && event == input.event || row.kind == EventKind::LostAtCrashed;
-    let text = if is_told && rank < Rank::Note { String::new() } else { text };
-    if layout.pitch >= 2.4 * layout.sizes().word || rank == Rank::Note {
-        words.add_label(text, glyph.centre, radius, rank);
+    let is_redundant = layout.is_watched() && event == input.event || row.kind == EventKind::LostAtCrashed;
+    let text = if is_redundant && rank < LabelRank::Note { String::new() } else { text };
+    if layout.lane_pitch >= 2.4 * layout.sizes().label_font || rank == LabelRank::Note {
+        labels.add_label(text, glyph.centre, radius, rank);
     }
     list.hit(
         HitShape::Circle(glyph.centre, 8.0 * mark_scale),
@@ -98,29 +106,29 @@ fn event(
 }
 
 /// Draws an event of the network as a line through all lanes.
-fn network(
+fn draw_network_event(
     list: &mut DisplayList,
     input: &SceneInput<'_>,
     options: &Options,
     layout: &Layout,
     (event, row): (u32, &EventRow),
-    words: &mut Words<'_>,
+    labels: &mut Labels<'_>,
 ) {
     let lanes = layout.lanes();
     let (Some((_, first)), Some((_, last))) = (lanes.first(), lanes.last()) else { return };
-    let (mark_scale, along) = (layout.marks, layout.along(event));
+    let (mark_scale, along) = (layout.mark_scale, layout.position_of_event(event));
     let half = 12.0 * mark_scale;
     let (a, b) = (layout.point(along, first - half), layout.point(along, last + half));
     list.line(a, b, Stroke::new(Tone::Ink1, 1.25).dash(Dash::Dots));
-    if layout.is_card() {
+    if layout.is_thumbnail() {
         return;
     }
     let top = layout.point(along, first - half - 6.0 * mark_scale);
     let state = if options.lit.contains(&event) { MarkState::Selected } else { MarkState::Rest };
     let glyph = Glyph::new(fault_icon(row.kind), top, Tone::Ink0).size(14.0 * mark_scale);
-    mark(list, glyph, state, mark_scale, layout.time());
-    words.block(top, 8.0 * mark_scale);
-    let (text, rank) = word(input, options, event, row);
-    words.add_label(text, top, 8.0 * mark_scale, rank);
+    mark(list, glyph, state, mark_scale, layout.time_direction());
+    labels.block(top, 8.0 * mark_scale);
+    let (text, rank) = ranked_label(input, options, event, row);
+    labels.add_label(text, top, 8.0 * mark_scale, rank);
     list.hit(HitShape::Circle(top, 9.0 * mark_scale), HitTarget::Event(event), sentence::event_label(input, event));
 }

@@ -3,13 +3,13 @@
 use crate::model::Map;
 
 /// Least angle between two messages of one event, in radians: 4° and a little.
-const LEAST: f32 = 0.075;
+const MIN_ANGLE: f32 = 0.075;
 /// Rounds in which messages that leave too close to each other move apart.
-const ROUNDS: usize = 30;
+const RELAXATION_ROUNDS: usize = 30;
 
 /// Direction of one message, in radians.
 #[derive(Clone, Copy, Debug)]
-pub struct Leaving {
+pub struct Departure {
     pub serial: u32,
     pub sent: u32,
     pub angle: f32,
@@ -18,38 +18,38 @@ pub struct Leaving {
 }
 
 /// Turn of each message that is on its way, in radians, by its serial. Those that are far enough from others have none.
-pub fn turns(mut all: Vec<Leaving>) -> Map<u32, f32> {
+pub fn fan_out(mut all: Vec<Departure>) -> Map<u32, f32> {
     all.sort_by(|a, b| {
         (a.sent, a.angle, a.serial).partial_cmp(&(b.sent, b.angle, b.serial)).unwrap_or(a.sent.cmp(&b.sent))
     });
-    let mut turns = Map::new();
+    let mut rotations = Map::new();
     for siblings in all.chunk_by(|a, b| a.sent == b.sent) {
-        let mut now = siblings.to_vec();
-        for _ in 0..ROUNDS {
-            for next in 1..now.len() {
-                let missing = LEAST - (now[next].angle - now[next - 1].angle);
-                let (before, after) = (!now[next - 1].is_fixed, !now[next].is_fixed);
+        let mut adjusted = siblings.to_vec();
+        for _ in 0..RELAXATION_ROUNDS {
+            for next in 1..adjusted.len() {
+                let missing = MIN_ANGLE - (adjusted[next].angle - adjusted[next - 1].angle);
+                let (before, after) = (!adjusted[next - 1].is_fixed, !adjusted[next].is_fixed);
                 if missing <= 0.0 || !before && !after {
                     continue;
                 }
                 let share = if before && after { 0.5 } else { 1.0 };
-                now[next - 1].angle -= if before { share * missing } else { 0.0 };
-                now[next].angle += if after { share * missing } else { 0.0 };
+                adjusted[next - 1].angle -= if before { share * missing } else { 0.0 };
+                adjusted[next].angle += if after { share * missing } else { 0.0 };
             }
         }
-        for (was, is) in siblings.iter().zip(&now).filter(|(was, is)| was.angle != is.angle) {
-            turns.insert(was.serial, is.angle - was.angle);
+        for (was, is) in siblings.iter().zip(&adjusted).filter(|(was, is)| was.angle != is.angle) {
+            rotations.insert(was.serial, is.angle - was.angle);
         }
     }
-    turns
+    rotations
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn leaving(serial: u32, sent: u32, degrees: f32, is_fixed: bool) -> Leaving {
-        Leaving { serial, sent, angle: degrees.to_radians(), is_fixed }
+    fn leaving(serial: u32, sent: u32, degrees: f32, is_fixed: bool) -> Departure {
+        Departure { serial, sent, angle: degrees.to_radians(), is_fixed }
     }
 
     #[test]
@@ -62,7 +62,7 @@ mod tests {
             // Of another event.
             leaving(5, 8, 20.0, false),
         ];
-        let turns = turns(all.clone());
+        let turns = fan_out(all.clone());
         let mut after: Vec<f32> = all[..4]
             .iter()
             .map(|one| (one.angle + turns.get(&one.serial).copied().unwrap_or(0.0)).to_degrees())

@@ -1,25 +1,25 @@
 //! Paper that keeps in view what a question or a sentence names: it shrinks, and then folds, before it lets that go.
 
-use super::columns::{Column, LEAST_STEP, Scale, place};
+use super::columns::{Column, MIN_STEP_PX, Scale, position_columns};
 use crate::model::{IndicationKind, Set};
 use crate::scene::input::folded_stretches::is_quiet;
 use crate::scene::input::scene_input::SceneInput;
 use crate::sim::{EventKind, EventRow, flags};
 
 /// Factors on the steps that are tried, the widest first. They are few, so that most events move no other one.
-const FACTORS: [f32; 10] = [1.5, 1.2, 1.0, 0.8, 0.64, 0.5, 0.4, 0.3, 0.22, 0.14];
+const STEP_FACTORS: [f32; 10] = [1.5, 1.2, 1.0, 0.8, 0.64, 0.5, 0.4, 0.3, 0.22, 0.14];
 /// Below this factor the picture is crowded: folding comes first.
-const CROWDED: f32 = 0.3;
+const CROWDED_FACTOR: f32 = 0.3;
 /// A run of at most this many events is shown whole.
-const SHORT: usize = 25;
+const MAX_SHORT_RUN: usize = 25;
 /// Number of the newest events that stay in view, named or not.
-const RECENT: usize = 8;
+const RECENT_EVENTS: usize = 8;
 /// Least number of events in a folded stretch.
-const STRETCH: usize = 3;
+const MIN_FOLDED_EVENTS: usize = 3;
 
 /// What is folded.
 #[derive(Clone, Copy, PartialEq)]
-enum Folded {
+enum FoldLevel {
     Nothing,
     /// Heartbeats and the like.
     Quiet,
@@ -29,57 +29,69 @@ enum Folded {
     Unnamed,
 }
 
-/// Places these events so that the `named` ones lie within `room` px before the last. `marks`: factor on a laptop's marks.
-pub fn fitted(input: &SceneInput<'_>, events: &[Column], named: &Set<u32>, room: f32, marks: f32) -> Vec<Column> {
-    let recent = events.get(events.len().saturating_sub(RECENT)).map_or(0, |column| column.first);
+/// Places these events so that the `named` ones lie within `space` px before the last. `mark_scale`: factor on a laptop's marks.
+pub fn fit_columns(
+    input: &SceneInput<'_>,
+    events: &[Column],
+    named: &Set<u32>,
+    space: f32,
+    mark_scale: f32,
+) -> Vec<Column> {
+    let recent = events.get(events.len().saturating_sub(RECENT_EVENTS)).map_or(0, |column| column.first);
     let first_named = named.iter().next().copied().unwrap_or(u32::MAX);
     let first = first_named.min(recent);
     let tries = [
-        (0, Folded::Nothing, if events.len() <= SHORT { 0.0 } else { CROWDED }),
-        (first, Folded::Nothing, 0.5),
-        (first, Folded::Quiet, CROWDED),
-        (first, Folded::Minor, 0.2),
-        (first_named, Folded::Unnamed, 0.0),
+        (0, FoldLevel::Nothing, if events.len() <= MAX_SHORT_RUN { 0.0 } else { CROWDED_FACTOR }),
+        (first, FoldLevel::Nothing, 0.5),
+        (first, FoldLevel::Quiet, CROWDED_FACTOR),
+        (first, FoldLevel::Minor, 0.2),
+        (first_named, FoldLevel::Unnamed, 0.0),
     ];
     let mut columns = Vec::new();
-    for (first, folded, least) in tries {
-        columns = fold(input, events, named, folded, recent);
+    for (first, level, min_factor) in tries {
+        columns = fold(input, events, named, level, recent);
         // What stands before the first one that is needed fills the paper, as far as there is any.
         let needed = columns.partition_point(|column| column.last < first);
-        columns.drain(..needed.saturating_sub(RECENT));
-        let needed = needed.min(RECENT);
+        columns.drain(..needed.saturating_sub(RECENT_EVENTS));
+        let needed = needed.min(RECENT_EVENTS);
         let steps = columns.len().saturating_sub(needed + 1) as f32;
-        for factor in FACTORS.into_iter().filter(|factor| *factor >= least) {
-            if steps * LEAST_STEP * factor * marks > room || (needed > 0 && factor > 0.64) {
+        for factor in STEP_FACTORS.into_iter().filter(|factor| *factor >= min_factor) {
+            if steps * MIN_STEP_PX * factor * mark_scale > space || (needed > 0 && factor > 0.64) {
                 continue;
             }
-            place(&mut columns, Scale { steps: factor * marks, marks });
-            if columns.get(needed).zip(columns.last()).is_none_or(|(first, last)| last.at - first.at <= room) {
+            position_columns(&mut columns, Scale { steps: factor * mark_scale, marks: mark_scale });
+            if columns
+                .get(needed)
+                .zip(columns.last())
+                .is_none_or(|(first, last)| last.position - first.position <= space)
+            {
                 return columns;
             }
         }
     }
-    place(&mut columns, Scale { steps: CROWDED * marks, marks });
+    position_columns(&mut columns, Scale { steps: CROWDED_FACTOR * mark_scale, marks: mark_scale });
     columns
 }
 
 /// The same events with stretches in place of those that are folded. From `recent` on they are the newest ones.
-fn fold(input: &SceneInput<'_>, events: &[Column], named: &Set<u32>, folded: Folded, recent: u32) -> Vec<Column> {
+fn fold(input: &SceneInput<'_>, events: &[Column], named: &Set<u32>, level: FoldLevel, recent: u32) -> Vec<Column> {
     let newest = events.last().map_or(0, |column| column.first);
     let is_folded = |column: &Column| {
         let event = column.first;
         let row = input.recording.row(event).filter(|_| event != newest && !named.contains(&event));
-        row.is_some_and(|row| match folded {
-            Folded::Nothing => false,
-            Folded::Quiet => event < recent && is_quiet(input.recording, row),
-            Folded::Minor => event < recent && !matters(row),
-            Folded::Unnamed => true,
+        row.is_some_and(|row| match level {
+            FoldLevel::Nothing => false,
+            FoldLevel::Quiet => event < recent && is_quiet(input.recording, row),
+            FoldLevel::Minor => event < recent && !is_major(row),
+            FoldLevel::Unnamed => true,
         })
     };
     let mut columns = Vec::new();
     for stretch in events.chunk_by(|one, next| is_folded(one) && is_folded(next)) {
         match stretch {
-            [first, .., last] if stretch.len() >= STRETCH => columns.push(Column::stretch(first.first, last.last)),
+            [first, .., last] if stretch.len() >= MIN_FOLDED_EVENTS => {
+                columns.push(Column::folded(first.first, last.last))
+            }
             single => columns.extend_from_slice(single),
         }
     }
@@ -87,7 +99,7 @@ fn fold(input: &SceneInput<'_>, events: &[Column], named: &Set<u32>, folded: Fol
 }
 
 /// Is it a request, a fault, a decision or a violation?
-fn matters(row: &EventRow) -> bool {
+fn is_major(row: &EventRow) -> bool {
     let decides = row.mark.is_some_and(|mark| mark > IndicationKind::Deliver) || row.has(flags::VIOLATION);
     decides || row.kind == EventKind::Request || row.kind.is_injected_fault() || row.has(flags::CRASHED)
 }

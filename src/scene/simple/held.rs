@@ -10,11 +10,11 @@ use crate::scene::input::scene_input::{SceneInput, tint_of};
 use crate::sim::{HeldCell, HeldCount, Holdings, PendingEvent};
 
 /// Greatest number of dots; a larger count is written as a number.
-const MOST_DOTS: u16 = 9;
+const MAX_DOTS: u16 = 9;
 /// Greatest number of cells; the oldest are left out.
-const MOST_CELLS: usize = 5;
+const MAX_CELLS: usize = 5;
 /// From what stands on the lane to a count under it, px on a laptop.
-const UNDER: f32 = 31.0;
+const SECOND_ROW_OFFSET: f32 = 31.0;
 
 /// Area of one process right of now, on a phone under it. It shrinks by what is drawn into it.
 pub struct HeldArea<'a> {
@@ -22,16 +22,16 @@ pub struct HeldArea<'a> {
     pub layout: &'a Layout,
     pub process: ProcessId,
     /// Start of the free area: its left end on the lane, on a phone the middle of its upper end.
-    pub at: Point,
+    pub cursor: Point,
     /// Its right end, and its lower one.
-    pub end: f32,
-    pub bottom: f32,
+    pub max_x: f32,
+    pub max_y: f32,
     pub font: Font,
     /// How much larger than on a laptop everything is.
     pub scale: f32,
     /// Lower and right end of what has been drawn.
-    pub lowest: f32,
-    pub right: f32,
+    pub used_bottom: f32,
+    pub used_right: f32,
 }
 
 /// Draws what a process holds, as far as there is room. What differs from before is lit. Says whether there was anything.
@@ -39,80 +39,80 @@ pub fn draw_held(list: &mut DisplayList, area: &mut HeldArea<'_>, held: &Holding
     if *held == Holdings::default() {
         return false;
     }
-    if area.layout.is_down() {
-        area.column(list, held);
+    if area.layout.is_vertical() {
+        area.draw_column(list, held);
         return true;
     }
-    let start = area.at;
+    let start = area.cursor;
     let has_line = !held.cells.is_empty() || !held.result.is_empty() || held.count.is_none();
     if has_line {
-        area.cells(list, &held.cells, before.map(|before| &before.cells[..]));
-        area.words(list, held);
+        area.draw_cells(list, &held.cells, before.map(|before| &before.cells[..]));
+        area.draw_state(list, held);
     }
     let Some(count) = &held.count else { return true };
     let label = if has_line || held.label.is_empty() { &count.label } else { &held.label };
-    if has_line && start.y + (UNDER + 12.0) * area.scale <= area.bottom {
-        area.at = start + pt(0.0, UNDER * area.scale);
+    if has_line && start.y + (SECOND_ROW_OFFSET + 12.0) * area.scale <= area.max_y {
+        area.cursor = start + pt(0.0, SECOND_ROW_OFFSET * area.scale);
     }
-    area.count(list, count, label);
+    area.draw_count(list, count, label);
     true
 }
 
 impl HeldArea<'_> {
     /// Font of this size on a laptop. In a room nothing is too small for the last row.
     fn scaled_font(&self, size: f32) -> Font {
-        Font::new(if self.layout.is_room() { (size * self.scale).max(22.0) } else { size * self.scale })
+        Font::new(if self.layout.is_presenting() { (size * self.scale).max(22.0) } else { size * self.scale })
     }
 
     /// Writes a line in the middle of the column of a phone, in two where one is too narrow. What does not fit is left out.
-    pub fn line(&mut self, list: &mut DisplayList, text: &str, tone: Tone) {
-        let width = 2.0 * (self.end - self.at.x);
+    pub fn draw_text_line(&mut self, list: &mut DisplayList, text: &str, tone: Tone) {
+        let width = 2.0 * (self.max_x - self.cursor.x);
         let fits = |text: &str| self.input.measure.width(text, self.font) <= width;
         let lines = wrap(self.input.measure, text, self.font, width);
         let height = 1.25 * self.font.size;
-        if lines.iter().any(|line| !fits(line)) || self.at.y + height * lines.len() as f32 > self.bottom {
+        if lines.iter().any(|line| !fits(line)) || self.cursor.y + height * lines.len() as f32 > self.max_y {
             return;
         }
         for line in lines {
-            self.at.y += height;
-            list.text(Text::new(line, self.at - pt(0.0, 0.2 * self.font.size), self.font, tone).middle());
+            self.cursor.y += height;
+            list.text(Text::new(line, self.cursor - pt(0.0, 0.2 * self.font.size), self.font, tone).middle());
         }
-        self.lowest = self.at.y;
+        self.used_bottom = self.cursor.y;
     }
 
     /// What a process holds on a phone: line under line.
-    fn column(&mut self, list: &mut DisplayList, held: &Holdings) {
+    fn draw_column(&mut self, list: &mut DisplayList, held: &Holdings) {
         let font = self.font;
-        for cell in held.cells.iter().rev().take(MOST_CELLS).rev() {
+        for cell in held.cells.iter().rev().take(MAX_CELLS).rev() {
             let tone = if cell.settled { Tone::Ink0 } else { Tone::Ink1 };
-            self.line(list, format!("{} {}", cell.name, cell.value).trim(), tone);
+            self.draw_text_line(list, format!("{} {}", cell.name, cell.value).trim(), tone);
         }
         if held.settled {
             self.font = font.weight(FontWeight::Strong);
         }
         let has_words = !held.label.is_empty() || !held.result.is_empty();
         if has_words {
-            self.line(list, &held.state_text(), if held.settled { Tone::Ink0 } else { Tone::Ink1 });
+            self.draw_text_line(list, &held.state_text(), if held.settled { Tone::Ink0 } else { Tone::Ink1 });
         }
         self.font = font;
         let Some(count) = &held.count else { return };
-        self.small_dots(list, count);
-        self.line(list, &format!("{} of {}", count.counted, count.total), Tone::Ink0);
+        self.draw_small_dots(list, count);
+        self.draw_text_line(list, &format!("{} of {}", count.counted, count.total), Tone::Ink0);
     }
 
     /// Dots without letters, in one row.
-    fn small_dots(&mut self, list: &mut DisplayList, count: &HeldCount) {
+    fn draw_small_dots(&mut self, list: &mut DisplayList, count: &HeldCount) {
         let (step, radius) = (11.0, 4.5);
         let bar = if count.threshold > 0 && count.threshold < count.total { 5.0 } else { 0.0 };
         let width = step * f32::from(count.total) + bar;
-        if width > 2.0 * (self.end - self.at.x) || self.at.y + 16.0 > self.bottom {
+        if width > 2.0 * (self.max_x - self.cursor.x) || self.cursor.y + 16.0 > self.max_y {
             return;
         }
-        let (first, line) = (self.at.x - 0.5 * width + 0.5 * step, self.at.y + 9.0);
-        for place in 0..count.total {
-            let behind = if place >= count.threshold { bar } else { 0.0 };
-            let at = pt(first + step * f32::from(place) + behind, line);
-            match place < count.counted {
+        let (first, line) = (self.cursor.x - 0.5 * width + 0.5 * step, self.cursor.y + 9.0);
+        for index in 0..count.total {
+            let bar_offset = if index >= count.threshold { bar } else { 0.0 };
+            let at = pt(first + step * f32::from(index) + bar_offset, line);
+            match index < count.counted {
                 true => list.circle(at, radius, Some(Fill::Solid(Tone::Hue(Hue::Green))), None),
                 false => list.circle(at, radius - 0.5, None, Some(Stroke::new(Tone::Ink1, 1.0))),
             }
@@ -121,40 +121,42 @@ impl HeldArea<'_> {
             let x = first + step * (f32::from(count.threshold) - 0.5) + 0.5 * bar;
             list.line(pt(x, line - 6.5), pt(x, line + 6.5), Stroke::new(Tone::Ink0, 1.75));
         }
-        self.at.y += 16.0;
+        self.cursor.y += 16.0;
     }
 
     /// Draws the newest cells. One with a name has it before its value.
-    fn cells(&mut self, list: &mut DisplayList, cells: &[HeldCell], before: Option<&[HeldCell]>) {
+    fn draw_cells(&mut self, list: &mut DisplayList, cells: &[HeldCell], before: Option<&[HeldCell]>) {
         let (small, s) = (self.scaled_font(11.0), self.scale);
         let is_named = cells.iter().any(|cell| !cell.name.is_empty());
         let size = if is_named { 17.0 } else { 13.0 };
         let font = self.scaled_font(size).weight(if is_named { FontWeight::Strong } else { FontWeight::Text });
         let measure = self.input.measure;
-        let (least, height, gap) = if is_named { (50.0, 34.0, 8.0) } else { (26.0, 24.0, 4.0) };
+        let (min_width, height, gap) = if is_named { (50.0, 34.0, 8.0) } else { (26.0, 24.0, 4.0) };
         let name =
             |cell: &HeldCell| if cell.name.is_empty() { 0.0 } else { measure.width(&cell.name, small) + 7.0 * s };
         let width = |cell: &HeldCell| {
             let value = if cell.value.is_empty() { 0.0 } else { measure.width(&cell.value, font) };
-            (name(cell) + value + 14.0 * s).max(least * s)
+            (name(cell) + value + 14.0 * s).max(min_width * s)
         };
         // The oldest are left out.
-        let mut first = cells.len().saturating_sub(MOST_CELLS.max(if is_named { usize::from(MOST_DOTS) } else { 0 }));
-        let room = |first: usize| cells[first..].iter().map(|cell| width(cell) + gap * s).sum::<f32>() - gap * s;
-        while first < cells.len() && self.at.x + room(first) > self.end {
-            first += 1;
+        let mut first_index =
+            cells.len().saturating_sub(MAX_CELLS.max(if is_named { usize::from(MAX_DOTS) } else { 0 }));
+        let width_from =
+            |first_index: usize| cells[first_index..].iter().map(|cell| width(cell) + gap * s).sum::<f32>() - gap * s;
+        while first_index < cells.len() && self.cursor.x + width_from(first_index) > self.max_x {
+            first_index += 1;
         }
-        for (place, cell) in cells.iter().enumerate().skip(first) {
-            let area = Rect::new(self.at.x, self.at.y - 0.5 * height * s, width(cell), height * s);
+        for (index, cell) in cells.iter().enumerate().skip(first_index) {
+            let area = Rect::new(self.cursor.x, self.cursor.y - 0.5 * height * s, width(cell), height * s);
             let edge = Stroke::new(if cell.settled { Tone::Ink0 } else { Tone::Ink1 }, 1.25);
             let edge = if cell.settled { edge } else { edge.dash(Dash::Of(3.0, 2.5)) };
-            let is_new = before.is_some_and(|before| before.get(place).is_none_or(|before| before != cell));
-            let ground = match cell.tint {
+            let is_new = before.is_some_and(|before| before.get(index).is_none_or(|before| before != cell));
+            let fill = match cell.tint {
                 _ if is_new => Tone::Selection,
                 0 => Tone::Canvas,
                 tint => Tone::Tint(tint_of(tint).0),
             };
-            list.rect(area, 3.0, Some(Fill::Solid(ground)), Some(edge));
+            list.rect(area, 3.0, Some(Fill::Solid(fill)), Some(edge));
             let (line, ink) = (area.centre().y, if cell.settled { Tone::Ink0 } else { Tone::Ink1 });
             if !cell.name.is_empty() {
                 let at = pt(area.x + 7.0 * s, line + small.baseline_offset());
@@ -163,14 +165,14 @@ impl HeldArea<'_> {
             let middle = if is_named { area.right() - 7.0 * s } else { area.centre().x };
             let value = Text::new(cell.value.clone(), pt(middle, line + font.baseline_offset()), font, ink);
             list.text(if is_named { value.end() } else { value.middle() });
-            self.right = area.right();
-            self.at.x = area.right() + gap * s;
+            self.used_right = area.right();
+            self.cursor.x = area.right() + gap * s;
         }
-        self.at.x += if first < cells.len() { 8.0 * s } else { 0.0 };
+        self.cursor.x += if first_index < cells.len() { 8.0 * s } else { 0.0 };
     }
 
     /// Writes a state, or words with the result to which they lead.
-    fn words(&mut self, list: &mut DisplayList, held: &Holdings) {
+    fn draw_state(&mut self, list: &mut DisplayList, held: &Holdings) {
         if held.label.is_empty() && held.result.is_empty() {
             return;
         }
@@ -180,52 +182,52 @@ impl HeldArea<'_> {
         let large = strong.scaled(1.25);
         let gap = if held.label.is_empty() || held.result.is_empty() { 0.0 } else { 0.35 * font.size };
         let (width, result) = (measure.width(&held.label, font), measure.width(&held.result, large));
-        if self.at.x + width + gap + result > self.end {
+        if self.cursor.x + width + gap + result > self.max_x {
             return;
         }
         let ink = if held.settled { Tone::Ink0 } else { Tone::Ink1 };
         let base = pt(0.0, font.baseline_offset());
         if !held.label.is_empty() {
-            list.text(Text::new(held.label.clone(), self.at + base, font, ink));
+            list.text(Text::new(held.label.clone(), self.cursor + base, font, ink));
         }
         if !held.result.is_empty() {
-            list.text(Text::new(held.result.clone(), self.at + base + pt(width + gap, 0.0), large, Tone::Ink0));
+            list.text(Text::new(held.result.clone(), self.cursor + base + pt(width + gap, 0.0), large, Tone::Ink0));
         }
-        self.right = self.at.x + width + gap + result;
-        self.at.x = self.right + 14.0 * self.scale;
+        self.used_right = self.cursor.x + width + gap + result;
+        self.cursor.x = self.used_right + 14.0 * self.scale;
     }
 
     /// Draws a dot for each process that may be in a count, and a bar after the number that is enough. Who is on the way into
     /// it has a dashed dot with a letter.
-    fn count(&mut self, list: &mut DisplayList, count: &HeldCount, label: &str) {
+    fn draw_count(&mut self, list: &mut DisplayList, count: &HeldCount, label: &str) {
         let (radius, step) = (11.0 * self.scale, 25.0 * self.scale);
         let bar = if count.threshold > 0 && count.threshold < count.total { 8.0 * self.scale } else { 0.0 };
         let measure = self.input.measure;
         let font = self.scaled_font(13.0);
         let dots = step * f32::from(count.total) + bar;
-        if count.total > MOST_DOTS || self.at.x + dots > self.end {
+        if count.total > MAX_DOTS || self.cursor.x + dots > self.max_x {
             let short = format!("{} of {}", count.counted, count.total);
             let forms = [format!("{short} {label}"), short];
-            let fits = |text: &&String| self.at.x + measure.width(text.trim(), self.font) <= self.end;
+            let fits = |text: &&String| self.cursor.x + measure.width(text.trim(), self.font) <= self.max_x;
             if let Some(text) = forms.iter().find(fits) {
-                let at = self.at + pt(0.0, self.font.baseline_offset());
-                self.right = self.at.x + measure.width(text.trim(), self.font);
+                let at = self.cursor + pt(0.0, self.font.baseline_offset());
+                self.used_right = self.cursor.x + measure.width(text.trim(), self.font);
                 list.text(Text::new(text.trim(), at, self.font, Tone::Ink0));
             }
             return;
         }
         let letter = self.scaled_font(12.0).weight(FontWeight::Id);
-        let coming = self.coming(count);
-        for place in 0..count.total {
-            let behind = if place >= count.threshold { bar } else { 0.0 };
-            let middle = self.at + pt(radius + step * f32::from(place) + behind, 0.0);
-            let member = match place.checked_sub(count.counted) {
-                None => count.members.get(usize::from(place)),
-                Some(place) => coming.get(usize::from(place)),
+        let coming = self.pending_members(count);
+        for index in 0..count.total {
+            let bar_offset = if index >= count.threshold { bar } else { 0.0 };
+            let middle = self.cursor + pt(radius + step * f32::from(index) + bar_offset, 0.0);
+            let member = match index.checked_sub(count.counted) {
+                None => count.members.get(usize::from(index)),
+                Some(index) => coming.get(usize::from(index)),
             };
-            let is_lit = member.is_some_and(|member| count.highlighted.contains(member));
-            let ink = match place < count.counted {
-                _ if is_lit => {
+            let is_highlighted = member.is_some_and(|member| count.highlighted.contains(member));
+            let ink = match index < count.counted {
+                _ if is_highlighted => {
                     let edge = Stroke::new(Tone::Ink0, 1.5);
                     list.circle(middle, radius, Some(Fill::Solid(Tone::Selection)), Some(edge));
                     Tone::Ink0
@@ -246,21 +248,25 @@ impl HeldArea<'_> {
             }
         }
         if bar > 0.0 {
-            let x = self.at.x + step * f32::from(count.threshold) + 0.5 * bar - 1.0;
+            let x = self.cursor.x + step * f32::from(count.threshold) + 0.5 * bar - 1.0;
             let half = 13.0 * self.scale;
-            list.line(pt(x, self.at.y - half), pt(x, self.at.y + half), Stroke::new(Tone::Ink0, 2.0 * self.scale));
+            list.line(
+                pt(x, self.cursor.y - half),
+                pt(x, self.cursor.y + half),
+                Stroke::new(Tone::Ink0, 2.0 * self.scale),
+            );
         }
-        self.right = self.at.x + dots;
-        self.at.x += dots + 8.0 * self.scale;
-        if self.at.x + measure.width(label, font) <= self.end {
-            self.right = self.at.x + measure.width(label, font);
-            list.text(Text::new(label, self.at + pt(0.0, font.baseline_offset()), font, Tone::Ink1));
+        self.used_right = self.cursor.x + dots;
+        self.cursor.x += dots + 8.0 * self.scale;
+        if self.cursor.x + measure.width(label, font) <= self.max_x {
+            self.used_right = self.cursor.x + measure.width(label, font);
+            list.text(Text::new(label, self.cursor + pt(0.0, font.baseline_offset()), font, Tone::Ink1));
         }
     }
 
     /// Processes whose message will put them into the count of the process on this lane. Nobody sees what is on its way to
     /// itself.
-    fn coming(&self, count: &HeldCount) -> Vec<ProcessId> {
+    fn pending_members(&self, count: &HeldCount) -> Vec<ProcessId> {
         let world = &self.input.world;
         let host = world.host(self.process).filter(|_| self.input.viewpoint().is_none());
         let Some(state) = host.and_then(|host| host.state.as_ref()) else { return Vec::new() };

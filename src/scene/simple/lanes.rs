@@ -2,10 +2,10 @@
 
 use super::layout::Layout;
 use super::options::Options;
-use super::words::{Words, name};
+use super::words::{Labels, draw_lane_name};
 use crate::model::{ProcessId, RoleStyle};
-use crate::scene::diagram::lanes::changes;
-use crate::scene::diagram::spans::broken;
+use crate::scene::diagram::lanes::worlds_at_changes;
+use crate::scene::diagram::spans::link_state_changes;
 use crate::scene::draw::display_list::{Dash, DisplayList, Fill, Hatch, HitShape, HitTarget, Stroke};
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::input::scene_input::SceneInput;
@@ -14,67 +14,68 @@ use crate::sim::{ProcessStatus, World};
 use std::rc::Rc;
 
 /// The names of the lanes, and the ground that can be pointed at.
-pub fn names(list: &mut DisplayList, input: &SceneInput<'_>, options: &Options, layout: &Layout) {
-    if layout.is_card() {
+pub fn draw_names(list: &mut DisplayList, input: &SceneInput<'_>, options: &Options, layout: &Layout) {
+    if layout.is_thumbnail() {
         return;
     }
-    let sparse = (1.5 * layout.sizes().role / layout.pitch).ceil().max(1.0) as usize;
-    for (place, &(process, across)) in layout.lanes().iter().enumerate() {
-        let breadth = layout.pitch.min(44.0);
+    let name_stride = (1.5 * layout.sizes().small_font / layout.lane_pitch).ceil().max(1.0) as usize;
+    for (index, &(process, across)) in layout.lanes().iter().enumerate() {
+        let breadth = layout.lane_pitch.min(44.0);
         let lane = layout.span(0.0, layout.playhead(), across, breadth);
         let role = options.roles.get(&process).map_or(String::new(), |role| format!(", {role}"));
         let label = format!("process {process}{role}");
         list.hit(HitShape::Rect(lane), HitTarget::Lane(process.0), label.clone());
-        if place % sparse == 0 && !layout.is_down() {
-            name(list, input, layout, process, across);
-            let name = layout.span(0.0, layout.sizes().start - 8.0, across, breadth);
+        if index % name_stride == 0 && !layout.is_vertical() {
+            draw_lane_name(list, input, layout, process, across);
+            let name = layout.span(0.0, layout.sizes().lane_start - 8.0, across, breadth);
             list.hit(HitShape::Rect(name), HitTarget::Process(process.0), label);
         }
     }
 }
 
 /// The lanes up to the playhead.
-pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, layout: &Layout, words: &mut Words<'_>) {
+pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, layout: &Layout, labels: &mut Labels<'_>) {
     // Up to its first event a lane is as it was before.
-    let first = layout.first().saturating_sub(1);
-    let worlds = changes(input, first, input.event);
-    for column in layout.columns.iter().filter(|column| column.is_stretch()) {
-        stretch(list, layout, column.at);
+    let first = layout.first_event().saturating_sub(1);
+    let worlds = worlds_at_changes(input, first, input.event);
+    for column in layout.columns.iter().filter(|column| column.is_folded()) {
+        draw_fold(list, layout, column.position);
     }
     for &(process, across) in layout.lanes() {
-        words.avoid(layout.point(layout.sizes().start, across), layout.point(layout.playhead(), across));
+        labels.avoid(layout.point(layout.sizes().lane_start, across), layout.point(layout.playhead(), across));
         let until = match input.viewpoint() {
             // Nobody knows more of others than what was heard.
             Some(viewpoint) if viewpoint.process != process => {
-                viewpoint.last_heard(process).map_or(0.0, |heard| layout.along(heard.event) + 20.0)
+                viewpoint.last_heard(process).map_or(0.0, |heard| layout.position_of_event(heard.event) + 20.0)
             }
             _ => layout.playhead(),
         };
         let state =
             |world: &Rc<World>| world.host(process).map(|host| (host.status(), host.percent, world.style(process)));
-        let mut from = layout.sizes().start;
-        for (place, (_, world)) in worlds.iter().enumerate() {
-            let next = worlds.get(place + 1);
+        let mut from = layout.sizes().lane_start;
+        for (index, (_, world)) in worlds.iter().enumerate() {
+            let next = worlds.get(index + 1);
             if next.is_some_and(|(_, next)| state(next) == state(world)) {
                 continue;
             }
-            let to = next.map_or(layout.playhead(), |(next, _)| layout.along(*next)).min(until);
+            let to = next.map_or(layout.playhead(), |(next, _)| layout.position_of_event(*next)).min(until);
             if from < to {
-                lifeline(list, layout, process, across, (from, to), world);
+                draw_lifeline(list, layout, process, across, (from, to), world);
             }
             from = to.max(from);
         }
         if until < layout.playhead() {
-            let fog = layout.span(until.max(layout.sizes().start), layout.playhead(), across, 0.5 * layout.pitch);
+            let fog =
+                layout.span(until.max(layout.sizes().lane_start), layout.playhead(), across, 0.5 * layout.lane_pitch);
             list.faded(0.5, |list| list.fill_rect(fog, Fill::DOTS));
         }
     }
     if input.viewpoint().is_none() {
-        seams(list, input, layout, &worlds, words);
+        draw_seams(list, input, layout, &worlds, labels);
     }
 }
 
-fn lifeline(
+fn draw_lifeline(
     list: &mut DisplayList,
     layout: &Layout,
     process: ProcessId,
@@ -83,9 +84,9 @@ fn lifeline(
     world: &Rc<World>,
 ) {
     let Some(host) = world.host(process) else { return };
-    let mark_scale = layout.marks;
+    let mark_scale = layout.mark_scale;
     let (a, b) = (layout.point(from, across), layout.point(to, across));
-    let width = layout.sizes().lifeline * (mark_scale / layout.sizes().marks).max(0.35);
+    let width = layout.sizes().lifeline_width * (mark_scale / layout.sizes().max_mark_scale).max(0.35);
     let band = layout.span(from, to, across, 11.0 * mark_scale);
     match host.status() {
         ProcessStatus::Crashed => list.faded(0.75, |list| list.fill_rect(band, Fill::CROSS)),
@@ -97,51 +98,51 @@ fn lifeline(
         ProcessStatus::Up => {
             let dash = if host.percent == 100 { Dash::None } else { Dash::Of(5.0 * mark_scale, 2.5 * mark_scale) };
             let stroke = Stroke::new(Tone::Ink0, width).dash(dash);
-            rail(list, layout, world.style(process), across, (from, to));
+            draw_role_rail(list, layout, world.style(process), across, (from, to));
             list.line(a, b, stroke);
         }
     }
 }
 
 /// Draws a broad line beside the lane of a leader, or of a process in the critical section.
-fn rail(list: &mut DisplayList, layout: &Layout, role: RoleStyle, across: f32, (from, to): (f32, f32)) {
+fn draw_role_rail(list: &mut DisplayList, layout: &Layout, role: RoleStyle, across: f32, (from, to): (f32, f32)) {
     let hue = match role {
         RoleStyle::Leader => Hue::Amber,
         RoleStyle::Holder => Hue::Magenta,
         _ => return,
     };
-    let aside = across - 4.2 * layout.marks;
-    list.line(layout.point(from, aside), layout.point(to, aside), Stroke::new(Tone::Hue(hue), 2.2 * layout.marks));
+    let aside = across - 4.2 * layout.mark_scale;
+    list.line(layout.point(from, aside), layout.point(to, aside), Stroke::new(Tone::Hue(hue), 2.2 * layout.mark_scale));
 }
 
 /// Draws a gap where events are left out.
-fn stretch(list: &mut DisplayList, layout: &Layout, at: f32) {
+fn draw_fold(list: &mut DisplayList, layout: &Layout, at: f32) {
     let lanes = layout.lanes();
     let (Some((_, first)), Some((_, last))) = (lanes.first(), lanes.last()) else { return };
-    let (middle, breadth) = (f32::midpoint(*first, *last), last - first + 24.0 * layout.marks);
-    let half = 0.25 * layout.sizes().least;
+    let (middle, breadth) = (f32::midpoint(*first, *last), last - first + 24.0 * layout.mark_scale);
+    let half = 0.25 * layout.sizes().min_step;
     list.fill_rect(layout.span(at - half, at + half, middle, breadth), Fill::Solid(Tone::Raised));
 }
 
 /// Draws the seams of a split network, between two lanes.
-fn seams(
+fn draw_seams(
     list: &mut DisplayList,
     input: &SceneInput<'_>,
     layout: &Layout,
     worlds: &[(u32, Rc<World>)],
-    words: &mut Words<'_>,
+    labels: &mut Labels<'_>,
 ) {
     for pair in layout.lanes().windows(2) {
         let &[(before, a), (after, b)] = pair else { continue };
-        let changes = broken(input, (before, after), worlds, input.event);
+        let changes = link_state_changes(input, (before, after), worlds, input.event);
         let middle = f32::midpoint(a, b);
-        for (place, (event, (there, back))) in changes.iter().enumerate() {
-            let from = layout.along(*event).max(layout.sizes().start);
-            let to = changes.get(place + 1).map_or(layout.playhead(), |(next, _)| layout.along(*next));
+        for (index, (event, (there, back))) in changes.iter().enumerate() {
+            let from = layout.position_of_event(*event).max(layout.sizes().lane_start);
+            let to = changes.get(index + 1).map_or(layout.playhead(), |(next, _)| layout.position_of_event(*next));
             if (*there || *back) && from < to {
                 let (from, to) = (layout.point(from, middle), layout.point(to, middle));
-                seam(list, from, to, layout.marks);
-                words.avoid(from, to);
+                seam(list, from, to, layout.mark_scale);
+                labels.avoid(from, to);
             }
         }
     }

@@ -1,16 +1,16 @@
 //! Messages of a simple picture. What is under way leads on to its receiver in dots: what will become of it is not known yet.
 
-use super::beyond::Field;
-use super::fan::{Leaving, turns};
+use super::beyond::ProcessGrid;
+use super::fan::{Departure, fan_out};
 use super::layout::Layout;
 use super::options::{CutKind, Options};
 use super::thicken;
-use super::words::{Rank, Words};
+use super::words::{LabelRank, Labels};
 use crate::model::{Map, Set};
-use crate::scene::diagram::arrow_states::seam_at;
+use crate::scene::diagram::arrow_states::seam_progress;
 use crate::scene::diagram::event::glyph_of;
 use crate::scene::draw::display_list::{Dash, DisplayList, Glyph, HitShape, HitTarget, Stroke};
-use crate::scene::draw::glyph::LOST_AT;
+use crate::scene::draw::glyph::PROGRESS_AT_LOSS;
 use crate::scene::draw::path::{Point, pt};
 use crate::scene::draw::theme::Tone;
 use crate::scene::input::delivery::is_held_back;
@@ -25,12 +25,12 @@ use crate::trace::MessageRow;
 /// Opacity of what can change nothing any more while a run is watched.
 pub const IDLE_OPACITY: f32 = 0.26;
 /// Greatest number of pending events at which messages are tested for whether they would be ignored.
-const MOST_ASKED: usize = 120;
+const MAX_PENDING_TESTED: usize = 120;
 
 /// State of a message as it is known at the playhead.
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum KnownStatus {
-    UnderWay,
+    InFlight,
     /// Reached its receiver at this event.
     Arrived(u32),
     /// Lost, which could be known from this event on.
@@ -40,12 +40,12 @@ enum KnownStatus {
 }
 
 /// The recording knows at once that a link loses a message. The picture does when the message should have arrived.
-fn known(input: &SceneInput<'_>, row: &MessageRow) -> KnownStatus {
+fn known_status(input: &SceneInput<'_>, row: &MessageRow) -> KnownStatus {
     if row.ended > input.event || input.is_end_unknown(row) {
-        return KnownStatus::UnderWay;
+        return KnownStatus::InFlight;
     }
     match row.fate {
-        DeliveryStatus::InFlight => KnownStatus::UnderWay,
+        DeliveryStatus::InFlight => KnownStatus::InFlight,
         DeliveryStatus::Delivered | DeliveryStatus::Ignored | DeliveryStatus::ReceiverDown => {
             KnownStatus::Arrived(row.ended)
         }
@@ -54,57 +54,66 @@ fn known(input: &SceneInput<'_>, row: &MessageRow) -> KnownStatus {
         _ if row.ended > row.sent => KnownStatus::Lost(row.ended),
         _ => {
             let due = input.recording.last_event_before(row.due) + 1;
-            if due <= input.event { KnownStatus::Lost(due) } else { KnownStatus::UnderWay }
+            if due <= input.event { KnownStatus::Lost(due) } else { KnownStatus::InFlight }
         }
     }
 }
 
 /// Draws the messages that were sent by now, as far as the picture reaches.
-pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, options: &Options, layout: &Layout, words: &mut Words<'_>) {
+pub fn draw(
+    list: &mut DisplayList,
+    input: &SceneInput<'_>,
+    options: &Options,
+    layout: &Layout,
+    labels: &mut Labels<'_>,
+) {
     // That a message will be ignored may be the answer to a question.
-    let idle = if layout.is_watched() { idle(input) } else { Set::new() };
-    let turns = leaving(input, layout);
-    for serial in input.messages_between(layout.first(), input.event) {
+    let idle = if layout.is_watched() { to_be_ignored(input) } else { Set::new() };
+    let rotations = fan_rotations(input, layout);
+    for serial in input.messages_between(layout.first_event(), input.event) {
         let Some(row) = input.recording.message(serial) else { continue };
         let ends = (layout.event(row.sent, row.id.from), layout.lane(row.id.to));
         let is_named = options.choices.iter().any(|(choice, _)| *choice == HitTarget::Message(serial));
         // What ends in a folded stretch is left out with it.
         let is_folded = !is_named && row.ended <= input.event && layout.is_folded(row.ended);
         if let (Some(from), Some(lane), false) = (ends.0, ends.1, is_folded) {
-            let turn = turns.get(&serial).copied().unwrap_or(0.0);
+            let rotation = rotations.get(&serial).copied().unwrap_or(0.0);
             let was_idle = layout.is_watched()
                 && matches!(row.fate, DeliveryStatus::Ignored | DeliveryStatus::ReceiverDown)
                 && row.ended < input.event;
             let is_chosen = input.selection == Selection::Message(serial);
             let is_faded = (was_idle || idle.contains(&serial)) && !is_chosen;
             list.faded(if is_faded { IDLE_OPACITY } else { 1.0 }, |list| {
-                message(list, input, options, layout, (serial, row), (from, lane, turn), words);
+                draw_message(list, input, options, layout, (serial, row), (from, lane, rotation), labels);
             });
         }
     }
 }
 
 /// Turns that keep the messages of one event apart.
-fn leaving(input: &SceneInput<'_>, layout: &Layout) -> Map<u32, f32> {
+fn fan_rotations(input: &SceneInput<'_>, layout: &Layout) -> Map<u32, f32> {
     let direction = |serial: u32| {
         let row = input.recording.message(serial)?;
         let (from, lane) = (layout.event(row.sent, row.id.from)?, layout.lane(row.id.to)?);
-        let (to, is_fixed) = match known(input, row) {
-            KnownStatus::UnderWay => (layout.playhead(), false),
-            KnownStatus::Arrived(event) => (layout.along(event), true),
+        let (to, is_fixed) = match known_status(input, row) {
+            KnownStatus::InFlight => (layout.playhead(), false),
+            KnownStatus::Arrived(event) => (layout.position_of_event(event), true),
             KnownStatus::Lost(_) | KnownStatus::Stopped => return None,
         };
-        let way = layout.point(to, lane) - from;
-        let (along, across) = if layout.is_down() { (way.y, way.x) } else { (way.x, way.y) };
-        Some(Leaving { serial, sent: row.sent, angle: libm::atan2f(across, along), is_fixed })
+        let offset = layout.point(to, lane) - from;
+        let (along, across) = if layout.is_vertical() { (offset.y, offset.x) } else { (offset.x, offset.y) };
+        Some(Departure { serial, sent: row.sent, angle: libm::atan2f(across, along), is_fixed })
     };
-    turns(input.messages_between(layout.first(), input.event).into_iter().filter_map(direction).collect())
+    fan_out(input.messages_between(layout.first_event(), input.event).into_iter().filter_map(direction).collect())
 }
 
 /// Messages on their way that their receivers would ignore. Those of the newest event are what the sentence is about.
-fn idle(input: &SceneInput<'_>) -> Set<u32> {
+fn to_be_ignored(input: &SceneInput<'_>) -> Set<u32> {
     let world = &input.world;
-    if world.pending().len() > MOST_ASKED || input.viewpoint().is_some() || world.algorithm().recorded().is_some() {
+    if world.pending().len() > MAX_PENDING_TESTED
+        || input.viewpoint().is_some()
+        || world.algorithm().recorded().is_some()
+    {
         return Set::new();
     }
     let idle = world.pending().iter().filter_map(|pending| match &pending.what {
@@ -117,37 +126,41 @@ fn idle(input: &SceneInput<'_>) -> Set<u32> {
         .collect()
 }
 
-fn message(
+fn draw_message(
     list: &mut DisplayList,
     input: &SceneInput<'_>,
     options: &Options,
     layout: &Layout,
     (serial, row): (u32, &MessageRow),
-    (from, lane, turn): (Point, f32, f32),
-    words: &mut Words<'_>,
+    (from, lane, rotation): (Point, f32, f32),
+    labels: &mut Labels<'_>,
 ) {
-    let (mark_scale, sizes) = (layout.marks, layout.sizes());
-    let known = known(input, row);
+    let (mark_scale, sizes) = (layout.mark_scale, layout.sizes());
+    let known = known_status(input, row);
     let (to, fate) = match known {
-        KnownStatus::UnderWay => {
-            let process = (layout.point(layout.playhead(), lane), layout.disc());
-            return in_flight(list, input, layout, (serial, row), (from, turn), process, words);
+        KnownStatus::InFlight => {
+            let process = (layout.point(layout.playhead(), lane), layout.disc_radius());
+            return draw_in_flight(list, input, layout, (serial, row), (from, rotation), process, labels);
         }
-        KnownStatus::Arrived(event) => (layout.point(layout.along(event), lane), arrived(input, row)),
+        KnownStatus::Arrived(event) => (layout.point(layout.position_of_event(event), lane), arrival_state(input, row)),
         // The cross is where the message should have arrived, or where it was when it was lost.
         KnownStatus::Lost(event) => {
-            let way = layout.along(event) - layout.along_of(from);
-            (layout.point(layout.along_of(from) + way.max(0.0) / LOST_AT, lane), ArrowState::Lost)
+            let distance = layout.position_of_event(event) - layout.along_of(from);
+            (layout.point(layout.along_of(from) + distance.max(0.0) / PROGRESS_AT_LOSS, lane), ArrowState::Lost)
         }
         KnownStatus::Stopped => {
-            let seam = seam_at(input, row).max(0.05);
+            let seam = seam_progress(input, row).max(0.05);
             let usual = if row.ended > row.sent {
-                layout.along(row.ended) - layout.along_of(from)
+                layout.position_of_event(row.ended) - layout.along_of(from)
             } else {
-                0.6 * sizes.usual * seam
+                0.6 * sizes.usual_step * seam
             };
-            let way = usual.max(8.0 * mark_scale).min(layout.playhead() - layout.along_of(from) - 3.0 * mark_scale);
-            (layout.point(layout.along_of(from) + way / seam, lane), ArrowState::Cut { seam, along: layout.time() })
+            let distance =
+                usual.max(8.0 * mark_scale).min(layout.playhead() - layout.along_of(from) - 3.0 * mark_scale);
+            (
+                layout.point(layout.along_of(from) + distance / seam, lane),
+                ArrowState::Cut { seam, along: layout.time_direction() },
+            )
         }
     };
     if layout.along_of(to) - layout.along_of(from) < 1.0 {
@@ -156,18 +169,22 @@ fn message(
     }
     let aside = (to - from).unit().perp() * (5.0 * mark_scale * f32::from(row.id.copy));
     let (from, to) = (from + aside, to + aside);
-    let offends = options.cuts.iter().any(|cut| cut.kind == CutKind::Inconsistent && is_torn(&cut.last, row));
+    let offends = options.cuts.iter().any(|cut| cut.kind == CutKind::Inconsistent && violates_cut(&cut.last, row));
     let kinds = input.recording.algorithm().kinds();
     let spec = ArrowSpec {
         from_reach: if row.sent == 0 || layout.is_folded(row.sent) {
             0.0
         } else {
-            radius(input, options, layout, row.sent)
+            arrow_clearance(input, options, layout, row.sent)
         },
-        to_reach: if let KnownStatus::Arrived(event) = known { radius(input, options, layout, event) } else { 0.0 },
+        to_reach: if let KnownStatus::Arrived(event) = known {
+            arrow_clearance(input, options, layout, event)
+        } else {
+            0.0
+        },
         verdict: verdict_of(row.sign).filter(|_| mark_scale > 0.7),
         fate,
-        progress: LOST_AT,
+        progress: PROGRESS_AT_LOSS,
         emphasis: if offends { ArrowEmphasis::Offending } else { ArrowEmphasis::None },
         scale: mark_scale,
         ..ArrowSpec::new(from, to, family_of(kinds, row))
@@ -177,16 +194,16 @@ fn message(
     let before = list.items.len();
     arrow(list, &spec);
     thicken(list, before, (0.8 * mark_scale).max(0.5));
-    words.avoid(from, end);
-    words.keep_off(&list.items[before..]);
+    labels.avoid(from, end);
+    labels.block_items(&list.items[before..]);
     if fate == ArrowState::Lost {
-        words.add_label("lost".to_owned(), end, 6.0 * mark_scale, Rank::Minor);
+        labels.add_label("lost".to_owned(), end, 6.0 * mark_scale, LabelRank::Minor);
     }
     list.hit(HitShape::Segment(from, end), HitTarget::Message(serial), sentence::message(input, serial));
 }
 
 /// Form of the arrow of a message that reached its receiver.
-fn arrived(input: &SceneInput<'_>, row: &MessageRow) -> ArrowState {
+fn arrival_state(input: &SceneInput<'_>, row: &MessageRow) -> ArrowState {
     match row.fate {
         DeliveryStatus::ReceiverDown | DeliveryStatus::Omitted => ArrowState::ReceiverDown,
         DeliveryStatus::Corrupted => ArrowState::Forged,
@@ -207,48 +224,50 @@ pub fn progress(input: &SceneInput<'_>, (serial, row): (u32, &MessageRow)) -> f3
     // Of a large broadcast every other message is ahead, so that none hides another.
     let is_ahead = sent.is_some_and(|sent| sent.sent > 3 && serial.wrapping_sub(sent.first_sent) % 2 == 1);
     let start = if is_ahead { 0.4 } else { 0.25 };
-    let way = start + (0.75 - start) * elapsed / (elapsed + usual);
-    let part = input.moment - input.event as f32;
-    if row.ended == input.event + 1 { way + (1.0 - way) * part } else { way }
+    let travelled = start + (0.75 - start) * elapsed / (elapsed + usual);
+    let step_progress = input.moment - input.event as f32;
+    if row.ended == input.event + 1 { travelled + (1.0 - travelled) * step_progress } else { travelled }
 }
 
 /// Draws the messages on their way to processes without a lane: they end at the discs of the field.
-pub fn to_the_field(
+pub fn draw_to_grid(
     list: &mut DisplayList,
     input: &SceneInput<'_>,
     layout: &Layout,
-    field: &Field,
-    words: &mut Words<'_>,
+    grid: &ProcessGrid,
+    labels: &mut Labels<'_>,
 ) {
-    for serial in input.messages_between(layout.first(), input.event) {
+    for serial in input.messages_between(layout.first_event(), input.event) {
         let Some(row) = input.recording.message(serial) else { continue };
         let from = layout.event(row.sent, row.id.from).filter(|_| layout.lane(row.id.to).is_none());
-        if let (Some(from), Some(to), KnownStatus::UnderWay) = (from, field.place(row.id.to), known(input, row)) {
+        if let (Some(from), Some(to), KnownStatus::InFlight) =
+            (from, grid.centre_of(row.id.to), known_status(input, row))
+        {
             // Names stand before the lanes.
-            let hidden =
-                (layout.sizes().start - layout.along_of(from)) / (layout.along_of(to) - layout.along_of(from)).max(1.0);
+            let hidden = (layout.sizes().lane_start - layout.along_of(from))
+                / (layout.along_of(to) - layout.along_of(from)).max(1.0);
             let from = from.lerp(to, hidden.clamp(0.0, 1.0));
-            in_flight(list, input, layout, (serial, row), (from, 0.0), (to, field.radius), words);
+            draw_in_flight(list, input, layout, (serial, row), (from, 0.0), (to, grid.radius), labels);
         }
     }
 }
 
 /// Draws a message on its way to a disc. It leaves with a turn, by which it keeps off others of the same event.
-fn in_flight(
+fn draw_in_flight(
     list: &mut DisplayList,
     input: &SceneInput<'_>,
     layout: &Layout,
     (serial, row): (u32, &MessageRow),
-    (from, turn): (Point, f32),
+    (from, rotation): (Point, f32),
     (process, radius): (Point, f32),
-    words: &mut Words<'_>,
+    labels: &mut Labels<'_>,
 ) {
-    let mark_scale = layout.marks;
+    let mark_scale = layout.mark_scale;
     let end = process - (process - from).unit() * (radius + 3.0 * mark_scale);
-    let part = progress(input, (serial, row));
+    let fraction = progress(input, (serial, row));
     // It comes to its end along the straight line that it will have been.
-    let turn = turn * (4.0 * (1.0 - part)).min(1.0) * if layout.is_down() { -1.0 } else { 1.0 };
-    let at = from + ((end - from) * part).rotated(turn);
+    let rotation = rotation * (4.0 * (1.0 - fraction)).min(1.0) * if layout.is_vertical() { -1.0 } else { 1.0 };
+    let at = from + ((end - from) * fraction).rotated(rotation);
     let family = family_of(input.recording.algorithm().kinds(), row);
     let stroke = Stroke::new(family.tone(), family.width() * (0.8 * mark_scale).max(0.5));
     highlight(list, input, serial, (from, at), (mark_scale, layout.is_watched()));
@@ -256,11 +275,12 @@ fn in_flight(
     list.line(at, end, stroke.dash(Dash::Of(1.6 * mark_scale, 2.6 * mark_scale)));
     let verdict = verdict_of(row.sign).filter(|_| mark_scale > 0.7);
     token(list, at, end - from, family, verdict, mark_scale);
-    words.block(at, 7.0 * mark_scale);
-    words.avoid(from, at);
-    words.avoid(at, end);
-    let says = format!("{} from {} to {}, on its way.", sentence::titled(input.recording, row), row.id.from, row.id.to);
-    list.hit(HitShape::Segment(from, end), HitTarget::Message(serial), says);
+    labels.block(at, 7.0 * mark_scale);
+    labels.avoid(from, at);
+    labels.avoid(at, end);
+    let description =
+        format!("{} from {} to {}, on its way.", sentence::message_title(input.recording, row), row.id.from, row.id.to);
+    list.hit(HitShape::Segment(from, end), HitTarget::Message(serial), description);
 }
 
 /// Draws the highlight under a message that is selected or pointed at.
@@ -282,7 +302,7 @@ fn highlight(
 }
 
 /// Was it received before the cut and sent behind it?
-fn is_torn(last: &[u32], row: &MessageRow) -> bool {
+fn violates_cut(last: &[u32], row: &MessageRow) -> bool {
     let before = |process: crate::model::ProcessId| last.get(process.index()).copied().unwrap_or(0);
     matches!(row.fate, DeliveryStatus::Delivered | DeliveryStatus::Ignored)
         && row.ended <= before(row.id.to)
@@ -290,9 +310,9 @@ fn is_torn(last: &[u32], row: &MessageRow) -> bool {
 }
 
 /// Distance that arrows keep from the middle of an event.
-fn radius(input: &SceneInput<'_>, options: &Options, layout: &Layout, event: u32) -> f32 {
+fn arrow_clearance(input: &SceneInput<'_>, options: &Options, layout: &Layout, event: u32) -> f32 {
     let Some(row) = input.recording.row(event) else { return 0.0 };
-    let mark_scale = layout.marks;
+    let mark_scale = layout.mark_scale;
     let glyph = glyph_of(row, pt(0.0, 0.0), Tone::Ink0);
     let chosen = input.selection == Selection::Event(event) || options.lit.contains(&event);
     let state = if chosen { MarkState::Selected } else { MarkState::Rest };

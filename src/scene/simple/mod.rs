@@ -57,7 +57,7 @@ mod signs;
 mod thumbnail;
 
 pub use layout::Layout;
-pub use options::{Cut, CutKind, Line, Now, Options, Screen, Way};
+pub use options::{Cut, CutKind, Line, NowPanelOptions, Options, Screen, Way};
 pub use signs::sign_meaning;
 pub use thumbnail::thumbnail;
 
@@ -67,8 +67,8 @@ use crate::scene::draw::path::{Path, PathSegment, Point, Rect, pt};
 use crate::scene::draw::theme::Tone;
 use crate::scene::input::scene_input::SceneInput;
 use crate::scene::input::timestamps::own_timestamp;
-use beyond::Beyond;
-use words::Words;
+use beyond::NowPanel;
+use words::Labels;
 
 /// Draws the run up to the playhead at this size, in pixels.
 pub fn simple(input: &SceneInput<'_>, options: &Options, width: f32, height: f32) -> DisplayList {
@@ -77,59 +77,65 @@ pub fn simple(input: &SceneInput<'_>, options: &Options, width: f32, height: f32
     list.fill_rect(Rect::new(0.0, 0.0, width, height), Fill::Solid(Tone::Panel));
     let sheet = layout.sheet();
     list.fill_rect(sheet, Fill::Solid(Tone::Canvas));
-    edge(&mut list, &layout);
-    let mut words = Words::new(input, &layout);
+    draw_top_border(&mut list, &layout);
+    let mut labels = Labels::new(input, &layout);
     // At the start the paper carries words.
-    let is_blank = options.now.is_some() && input.moment == 0.0 && options.screen != Screen::Card;
+    let is_blank = options.now_panel.is_some() && input.moment == 0.0 && options.screen != Screen::Card;
     if !is_blank {
-        lanes::names(&mut list, input, options, &layout);
+        lanes::draw_names(&mut list, input, options, &layout);
     }
-    let seen = list.hits.len();
+    let first_hit = list.hits.len();
     let plot = layout.plot();
     list.items.push(DrawItem::Push(ItemGroup::Clip(plot)));
-    cuts::ground(&mut list, input, options, &layout);
+    cuts::tint_past(&mut list, input, options, &layout);
     if !is_blank {
-        lanes::draw(&mut list, input, &layout, &mut words);
+        lanes::draw(&mut list, input, &layout, &mut labels);
     }
-    ways::answered(&mut list, input, options, &layout, &mut words);
-    messages::draw(&mut list, input, options, &layout, &mut words);
+    ways::draw_answered_line(&mut list, input, options, &layout, &mut labels);
+    messages::draw(&mut list, input, options, &layout, &mut labels);
     list.items.push(DrawItem::Pop);
-    list.clip_hits(seen, &plot);
+    list.clip_hits(first_hit, &plot);
     ways::draw(&mut list, options, &layout);
     if !options.whole {
-        ways::playhead(&mut list, &layout, &mut words);
+        ways::draw_playhead(&mut list, &layout, &mut labels);
     }
-    events::draw(&mut list, input, options, &layout, &mut words);
-    if let Some(now) = &options.now {
-        (now.drawer.draw)(&mut list, input, now, &layout, &mut words);
-    } else if !layout.is_card() {
-        now::draw(&mut list, input, &layout, options.about.filter(|_| !options.answered), &mut words);
+    events::draw(&mut list, input, options, &layout, &mut labels);
+    if let Some(now) = &options.now_panel {
+        (now.renderer.draw)(&mut list, input, now, &layout, &mut labels);
+    } else if !layout.is_thumbnail() {
+        now::draw(&mut list, input, &layout, options.about.filter(|_| !options.answered), &mut labels);
     }
-    cuts::draw(&mut list, input, options, &layout, &mut words);
-    ways::choices(&mut list, input, options, &layout, &mut words);
-    words.write(&mut list);
+    cuts::draw(&mut list, input, options, &layout, &mut labels);
+    ways::draw_choices(&mut list, input, options, &layout, &mut labels);
+    labels.draw(&mut list);
     list
 }
 
 /// Draws the processes on the line of now, and what stands beyond it.
-fn on_now(list: &mut DisplayList, input: &SceneInput<'_>, now: &Now, layout: &Layout, words: &mut Words<'_>) {
-    if let Beyond::Field(field) = &layout.beyond {
-        messages::to_the_field(list, input, layout, field, words);
+fn draw_now_panel(
+    list: &mut DisplayList,
+    input: &SceneInput<'_>,
+    now: &NowPanelOptions,
+    layout: &Layout,
+    labels: &mut Labels<'_>,
+) {
+    if let NowPanel::Grid(grid) = &layout.now_panel {
+        messages::draw_to_grid(list, input, layout, grid, labels);
     }
-    let broken = violated::broken(input);
-    broken.iter().for_each(|broken| violated::line(list, layout, broken));
-    now::draw(list, input, layout, None, words);
-    match (&layout.beyond, &broken) {
-        (Beyond::Rows, None) => beside::draw(list, input, now, layout),
-        (Beyond::Rows, Some(broken)) => violated::draw(list, input, now, layout, broken),
-        (Beyond::Shape(shape), broken) => {
-            match broken {
-                None => beside::heading(list, input, now, layout, (false, true)),
-                Some(broken) => violated::over_all(list, input, now, layout, broken),
+    let violation = violated::new_violation(input);
+    violation.iter().for_each(|violation| violated::draw_conflict_line(list, layout, violation));
+    now::draw(list, input, layout, None, labels);
+    match (&layout.now_panel, &violation) {
+        (NowPanel::Rows, None) => beside::draw(list, input, now, layout),
+        (NowPanel::Rows, Some(violation)) => violated::draw(list, input, now, layout, violation),
+        (NowPanel::Shape(shape), violation) => {
+            match violation {
+                None => beside::draw_heading(list, input, now, layout, (false, true)),
+                Some(violation) => violated::draw_as_heading(list, input, now, layout, violation),
             }
             shape::draw(list, input, layout, shape);
         }
-        (Beyond::Field(field), _) => field::draw(list, input, layout, field),
+        (NowPanel::Grid(grid), _) => field::draw(list, input, layout, grid),
     }
     if let Some(fault) = &now.preview {
         preview::draw(list, input, layout, fault);
@@ -137,7 +143,7 @@ fn on_now(list: &mut DisplayList, input: &SceneInput<'_>, now: &Now, layout: &La
 }
 
 /// Time that the algorithm gives an event, if it is a clock: “5”, “(2,1,0)”.
-fn own_time(input: &SceneInput<'_>, event: u32) -> Option<String> {
+fn timestamp_text(input: &SceneInput<'_>, event: u32) -> Option<String> {
     Some(match own_timestamp(input.recording, event)? {
         Timestamp::Lamport(time) => time.to_string(),
         Timestamp::Vector(vector) => vector.to_string(),
@@ -146,12 +152,12 @@ fn own_time(input: &SceneInput<'_>, event: u32) -> Option<String> {
 }
 
 /// An event in the fewest words: “asks for votes”, “crashes”.
-pub fn event_words(input: &SceneInput<'_>, event: u32) -> String {
-    input.recording.row(event).map_or(String::new(), |row| words::happened(input, event, row))
+pub fn event_text(input: &SceneInput<'_>, event: u32) -> String {
+    input.recording.row(event).map_or(String::new(), |row| words::describe_event(input, event, row))
 }
 
 /// The hairline over the sheet.
-fn edge(list: &mut DisplayList, layout: &Layout) {
+fn draw_top_border(list: &mut DisplayList, layout: &Layout) {
     let sheet = layout.sheet();
     if sheet.y > 0.0 {
         let y = sheet.y + 0.5;
@@ -160,22 +166,22 @@ fn edge(list: &mut DisplayList, layout: &Layout) {
 }
 
 /// Multiplies the line widths of the items from index `from` on. Symbols do not scale their own lines.
-fn thicken(list: &mut DisplayList, from: usize, times: f32) {
+fn thicken(list: &mut DisplayList, from: usize, factor: f32) {
     for item in list.items.iter_mut().skip(from) {
         match item {
             DrawItem::Line { stroke, .. } | DrawItem::Polyline { stroke, .. } | DrawItem::Arc { stroke, .. } => {
-                stroke.width *= times;
+                stroke.width *= factor;
             }
             DrawItem::Path { stroke: Some(stroke), .. }
             | DrawItem::Rect { stroke: Some(stroke), .. }
-            | DrawItem::Circle { stroke: Some(stroke), .. } => stroke.width *= times,
+            | DrawItem::Circle { stroke: Some(stroke), .. } => stroke.width *= factor,
             _ => {}
         }
     }
 }
 
 /// A soft way from one point to another that leaves and arrives along the direction of time.
-fn bend(from: Point, to: Point, time: Point) -> Path {
+fn s_curve(from: Point, to: Point, time: Point) -> Path {
     let length = (to - from).x * time.x + (to - from).y * time.y;
     Path(vec![
         PathSegment::Move(from),

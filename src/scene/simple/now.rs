@@ -1,7 +1,7 @@
 //! Line of now: the processes stand on it, each at the end of its lane.
 
 use super::layout::Layout;
-use super::words::Words;
+use super::words::Labels;
 use crate::model::{ProcessId, RoleStyle};
 use crate::scene::draw::display_list::{Dash, DisplayList, Fill, Glyph, HitShape, HitTarget, Stroke, Text};
 use crate::scene::draw::glyph::GlyphKind;
@@ -9,85 +9,91 @@ use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::text::{Font, FontWeight, fit, fit_name};
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::input::scene_input::{SceneInput, Selection};
-use crate::scene::symbols::role::{role_disc, role_sign};
+use crate::scene::symbols::role::{draw_role_disc, draw_role_sign};
 use crate::scene::words::sentence;
 use crate::sim::{Host, ProcessStatus};
 
 /// Opacity of a process of which nothing is known.
-const UNKNOWN: f32 = 0.26;
+const UNKNOWN_OPACITY: f32 = 0.26;
 /// Longest name that stands in a disc, in letters.
-const LETTERS: usize = 2;
+const MAX_DISC_LETTERS: usize = 2;
 /// Width of the longest box for a name, px on a laptop. What is longer is cut.
-const LONGEST_NAME: f32 = 96.0;
+const MAX_NAME_WIDTH: f32 = 96.0;
 /// Radius of the smallest disc that holds a name, px.
-const SMALLEST: f32 = 8.0;
-const SMALLEST_IN_A_ROOM: f32 = 12.0;
+const MIN_NAMED_RADIUS: f32 = 8.0;
+const MIN_PRESENTING_RADIUS: f32 = 12.0;
 
-/// Draws the processes on the line of now. `lit`: the one that a question is about.
+/// Draws the processes on the line of now. `highlighted`: the one that a question is about.
 pub fn draw(
     list: &mut DisplayList,
     input: &SceneInput<'_>,
     layout: &Layout,
-    lit: Option<ProcessId>,
-    words: &mut Words<'_>,
+    highlighted: Option<ProcessId>,
+    labels: &mut Labels<'_>,
 ) {
     for &(process, across) in layout.lanes() {
         let unknown = input.viewpoint().is_some_and(|viewpoint| viewpoint.process != process);
         match unknown {
-            true => list.faded(UNKNOWN, |list| disc(list, input, layout, (process, across), lit == Some(process))),
-            false => disc(list, input, layout, (process, across), lit == Some(process)),
+            true => list.faded(UNKNOWN_OPACITY, |list| {
+                draw_on_playhead(list, input, layout, (process, across), highlighted == Some(process))
+            }),
+            false => draw_on_playhead(list, input, layout, (process, across), highlighted == Some(process)),
         }
         let at = layout.point(layout.playhead(), across);
-        words.block(at, layout.disc() + 2.0);
-        if layout.disc() < SMALLEST {
+        labels.block(at, layout.disc_radius() + 2.0);
+        if layout.disc_radius() < MIN_NAMED_RADIUS {
             // Its lane can be pointed at.
             continue;
         }
-        let says = sentence::hit(input, HitTarget::Process(process.0));
-        list.hit(HitShape::Circle(at, layout.disc().max(12.0)), HitTarget::Process(process.0), says);
+        let description = sentence::hit(input, HitTarget::Process(process.0));
+        list.hit(HitShape::Circle(at, layout.disc_radius().max(12.0)), HitTarget::Process(process.0), description);
     }
 }
 
-fn disc(
+fn draw_on_playhead(
     list: &mut DisplayList,
     input: &SceneInput<'_>,
     layout: &Layout,
     (process, across): (ProcessId, f32),
-    is_lit: bool,
+    is_highlighted: bool,
 ) {
-    let (at, radius) = (layout.point(layout.playhead(), across), layout.disc());
-    if radius < if layout.is_room() { SMALLEST_IN_A_ROOM } else { SMALLEST } {
+    let (at, radius) = (layout.point(layout.playhead(), across), layout.disc_radius());
+    if radius < if layout.is_presenting() { MIN_PRESENTING_RADIUS } else { MIN_NAMED_RADIUS } {
         let (fill, edge) = role_style(input.world.style(process));
-        let fill = if is_lit { Fill::Solid(Tone::Selection) } else { fill };
+        let fill = if is_highlighted { Fill::Solid(Tone::Selection) } else { fill };
         return list.circle(at, radius, Some(fill), Some(edge));
     }
     // The line of now ends at the disc.
     list.circle(at, radius + 2.0, Some(Fill::Solid(Tone::Panel)), None);
     let crown = radius * 34.0 / 22.0;
-    let place = Place::Now { is_lit, is_under_sign: at.y - crown < layout.now_sign(), is_room: layout.is_room() };
-    self::process(list, input, process, (at, radius), place);
+    let placement = DiscPlacement::Playhead {
+        is_highlighted,
+        is_under_flag: at.y - crown < layout.now_flag_bottom(),
+        is_presenting: layout.is_presenting(),
+    };
+    self::draw_process(list, input, process, (at, radius), placement);
 }
 
 /// Place at which a process is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Place {
-    Now {
-        is_lit: bool,
+pub enum DiscPlacement {
+    Playhead {
+        is_highlighted: bool,
         /// Whether the sign of now leaves no space for a crown above the disc.
-        is_under_sign: bool,
-        is_room: bool,
+        is_under_flag: bool,
+        is_presenting: bool,
     },
     /// In a ring or tree, which has less room: a raised hand is left out there, because the dashed ring says the same.
-    Shape { is_lit: bool },
+    Shape { is_highlighted: bool },
 }
 
 /// Draws a process with its role, its name and the sign of its fault.
-pub fn process(
+pub fn draw_process(
     list: &mut DisplayList,
     input: &SceneInput<'_>,
     process: ProcessId,
     (at, radius): (Point, f32),
-    place: Place,
+    placement: DiscPlacement,
 ) {
     let Some(host) = input.world.host(process) else { return };
     let scale = radius / 22.0;
@@ -99,45 +105,52 @@ pub fn process(
     let style = if is_down { RoleStyle::Retired } else { input.world.style(process) };
     let role = (style, !is_down && input.is_superseded(&input.world, process));
     let fill = match style {
-        _ if matches!(place, Place::Shape { is_lit: true } | Place::Now { is_lit: true, .. }) => Tone::Selection,
+        _ if matches!(
+            placement,
+            DiscPlacement::Shape { is_highlighted: true } | DiscPlacement::Playhead { is_highlighted: true, .. }
+        ) =>
+        {
+            Tone::Selection
+        }
         _ if is_down => Tone::Raised,
         RoleStyle::Leader => Tone::Tint(Hue::Amber),
         RoleStyle::Informed => Tone::Tint(Hue::Green),
         RoleStyle::Holder | RoleStyle::Candidate => Tone::Tint(Hue::Magenta),
         _ => Tone::Canvas,
     };
-    let letters = Font::new(0.82 * radius).weight(FontWeight::Id);
-    let length = input.measure.width(&process.to_string(), letters);
-    if !matches!(place, Place::Shape { .. }) && process.to_string().chars().count() > LETTERS {
+    let name_font = Font::new(0.82 * radius).weight(FontWeight::Id);
+    let length = input.measure.width(&process.to_string(), name_font);
+    if !matches!(placement, DiscPlacement::Shape { .. }) && process.to_string().chars().count() > MAX_DISC_LETTERS {
         // A long name stands in a box.
-        let area = Rect::centred(at, (length + 0.7 * radius).min(LONGEST_NAME * scale), 1.64 * radius);
+        let area = Rect::centred(at, (length + 0.7 * radius).min(MAX_NAME_WIDTH * scale), 1.64 * radius);
         let (fill, edge) = if is_down { role_style(RoleStyle::Retired) } else { role_style(style) };
         list.rect(area.inflate(2.0), 9.0, Some(Fill::Solid(Tone::Panel)), None);
         list.rect(area, 8.0, Some(fill), Some(edge));
-        let (font, name) = (letters, process.to_string());
+        let (font, name) = (name_font, process.to_string());
         let name = fit(input.measure, &name, font, area.w - 0.4 * radius);
         list.text(Text::new(name, at + pt(0.0, font.baseline_offset()), font, Tone::Ink0).middle());
-        return sign(list, input, host, at + pt(0.5 * area.w, -0.82 * radius), scale);
+        return draw_fault_sign(list, input, host, at + pt(0.5 * area.w, -0.82 * radius), scale);
     }
     if is_down {
         let edge = Stroke::new(Tone::Ink2, 2.0).dash(Dash::Of(3.0, 3.0));
         list.circle(at, radius, Some(Fill::Solid(fill)), Some(edge));
     } else {
-        role_disc(list, (at, radius), role, fill, scale);
+        draw_role_disc(list, (at, radius), role, fill, scale);
         let above = at - pt(0.0, radius + 2.0 * scale);
-        match (style, place) {
-            (RoleStyle::Candidate, Place::Shape { .. }) => {}
+        match (style, placement) {
+            (RoleStyle::Candidate, DiscPlacement::Shape { .. }) => {}
             // Straight above it might reach into the sign of now.
-            (RoleStyle::Candidate, _) => role_sign(list, at - pt(0.95, 0.7) * radius, role, 8.0, scale),
-            (_, Place::Now { is_under_sign: true, .. }) => {
-                role_sign(list, at - pt(0.85, 0.8) * radius, role, 8.0, scale)
+            (RoleStyle::Candidate, _) => draw_role_sign(list, at - pt(0.95, 0.7) * radius, role, 8.0, scale),
+            (_, DiscPlacement::Playhead { is_under_flag: true, .. }) => {
+                draw_role_sign(list, at - pt(0.85, 0.8) * radius, role, 8.0, scale)
             }
-            _ => role_sign(list, above, role, 8.0, scale),
+            _ => draw_role_sign(list, above, role, 8.0, scale),
         }
     }
-    let least = if matches!(place, Place::Now { is_room: true, .. }) { 22.0 } else { 0.0 };
-    write_name(list, input, process, (at, radius), least, if is_down { Tone::Ink2 } else { Tone::Ink0 });
-    sign(list, input, host, at + pt(0.8, -0.8) * radius, scale);
+    let min_font_size =
+        if matches!(placement, DiscPlacement::Playhead { is_presenting: true, .. }) { 22.0 } else { 0.0 };
+    draw_name(list, input, process, (at, radius), min_font_size, if is_down { Tone::Ink2 } else { Tone::Ink0 });
+    draw_fault_sign(list, input, host, at + pt(0.8, -0.8) * radius, scale);
 }
 
 /// Look of a small disc or box by its role. Fill, edge and pattern tell roles apart, also without colours.
@@ -156,7 +169,7 @@ pub fn role_style(style: RoleStyle) -> (Fill, Stroke) {
 }
 
 /// Draws beside a process that it is down, pauses or is byzantine.
-fn sign(list: &mut DisplayList, input: &SceneInput<'_>, host: &Host, beside: Point, scale: f32) {
+fn draw_fault_sign(list: &mut DisplayList, input: &SceneInput<'_>, host: &Host, beside: Point, scale: f32) {
     let sign = match host.status() {
         ProcessStatus::Crashed => Some((GlyphKind::Crash, Hue::Red)),
         ProcessStatus::Paused => Some((GlyphKind::Pause, Hue::Amber)),
@@ -171,18 +184,18 @@ fn sign(list: &mut DisplayList, input: &SceneInput<'_>, host: &Host, beside: Poi
 }
 
 /// Writes the name of a process into its disc, at least this large.
-pub fn write_name(
+pub fn draw_name(
     list: &mut DisplayList,
     input: &SceneInput<'_>,
     process: ProcessId,
     (at, radius): (Point, f32),
-    least: f32,
+    min_font_size: f32,
     ink: Tone,
 ) {
-    let font = Font::new((0.91 * radius).max(least)).weight(FontWeight::Id);
+    let font = Font::new((0.91 * radius).max(min_font_size)).weight(FontWeight::Id);
     let name = process.to_string();
     // In a room a name may come closer to the edge than be too small.
-    let width = if least >= 22.0 { 1.8 } else { 1.5 } * radius;
+    let width = if min_font_size >= 22.0 { 1.8 } else { 1.5 } * radius;
     let (font, name) = fit_name(input.measure, &name, font, width);
     list.text(Text::new(name, at + pt(0.0, font.baseline_offset()), font, ink).middle());
 }

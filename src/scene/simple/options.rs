@@ -1,7 +1,7 @@
 //! Options of a simple picture: everything that it shows besides the run itself.
 
 use super::layout::Layout;
-use super::words::Words;
+use super::words::Labels;
 use crate::faults::Fault;
 use crate::model::{Map, ProcessId, Set};
 use crate::scene::draw::display_list::{DisplayList, HitTarget};
@@ -43,9 +43,9 @@ pub struct Options {
     pub whole: bool,
     /// Events with a halo.
     pub lit: Set<u32>,
-    /// Events that stay on the paper, which shrinks and folds for them. Without [`Options::now`], so do those that are lit,
+    /// Events that stay on the paper, which shrinks and folds for them. Without [`Options::now_panel`], so do those that are lit,
     /// have notes or may be chosen.
-    pub kept: Set<u32>,
+    pub kept_in_view: Set<u32>,
     /// Possible continuations of lanes beyond the playhead.
     pub ways: Vec<Way>,
     /// Events and messages that may be chosen, each with the number of its answer.
@@ -56,47 +56,47 @@ pub struct Options {
     /// Distance of the paper from its place along time, px.
     pub shift: f32,
     /// Part of its way that the paper still has to move since the newest event was written: 1 at first, 0 when it rests.
-    pub lag: f32,
+    pub scroll_lag: f32,
     /// The run is watched: beyond now stands what the processes wait for or hold. In a question the answers stand there.
-    pub now: Option<Now>,
+    pub now_panel: Option<NowPanelOptions>,
 }
 
 /// What stands beyond the line of now while a run is watched.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Now {
+pub struct NowPanelOptions {
     /// What stands right of now, in a few words: “how long each still waits for a leader”. Empty for usual words.
     pub heading: String,
     /// Width beyond the line of now that buttons need, px.
-    pub acts: f32,
+    pub buttons_width: f32,
     /// Fault that somebody is about to cause: what it would hit is marked.
     pub preview: Option<Fault>,
     /// What draws the line of now and all beyond it.
-    pub drawer: Drawer,
+    pub renderer: NowPanelRenderer,
 }
 
-/// Drawing functions of a watched run. Only [`Now`] refers to them, so the first part of the page's download, which
+/// Drawing functions of a watched run. Only [`NowPanelOptions`] refers to them, so the first part of the page's download, which
 /// asks a question, does not contain their code.
 #[derive(Clone, Copy)]
-pub struct Drawer {
+pub struct NowPanelRenderer {
     /// Draws the processes on the line of now, and what stands beyond it.
-    pub(super) draw: fn(&mut DisplayList, &SceneInput<'_>, &Now, &Layout, &mut Words<'_>),
+    pub(super) draw: fn(&mut DisplayList, &SceneInput<'_>, &NowPanelOptions, &Layout, &mut Labels<'_>),
     /// Time that the algorithm gives an event, if it is a clock.
-    pub(super) time: fn(&SceneInput<'_>, u32) -> Option<String>,
+    pub(super) timestamp_text: fn(&SceneInput<'_>, u32) -> Option<String>,
 }
 
-impl Default for Drawer {
-    fn default() -> Drawer {
-        Drawer { draw: super::on_now, time: super::own_time }
+impl Default for NowPanelRenderer {
+    fn default() -> NowPanelRenderer {
+        NowPanelRenderer { draw: super::draw_now_panel, timestamp_text: super::timestamp_text }
     }
 }
 
-impl PartialEq for Drawer {
-    fn eq(&self, _: &Drawer) -> bool {
+impl PartialEq for NowPanelRenderer {
+    fn eq(&self, _: &NowPanelRenderer) -> bool {
         true
     }
 }
 
-impl std::fmt::Debug for Drawer {
+impl std::fmt::Debug for NowPanelRenderer {
     fn fmt(&self, out: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         out.write_str("Drawer")
     }

@@ -11,42 +11,49 @@ use crate::scene::input::scene_input::SceneInput;
 use crate::scene::symbols::mark::seam;
 
 /// Length of a seam before the line of now, px.
-const SEAM: f32 = 120.0;
+const SEAM_LENGTH: f32 = 120.0;
 
 /// Draws over the processes and messages that are in the list.
 pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, layout: &Layout, fault: &Fault) {
     match fault {
         Fault::Crash { process } => {
-            crosses(list, input, layout, &|message| message.to == *process);
+            draw_crosses(list, input, layout, &|message| message.to == *process);
             if let Some(across) = layout.lane(*process) {
                 let at = layout.point(layout.playhead(), across);
-                list.glyph(Glyph::new(GlyphKind::Crash, at, Tone::Hue(Hue::Red)).size(1.5 * layout.disc()));
+                list.glyph(Glyph::new(GlyphKind::Crash, at, Tone::Hue(Hue::Red)).size(1.5 * layout.disc_radius()));
             }
         }
-        Fault::Drop { message } => crosses(list, input, layout, &|other| other == *message),
-        Fault::Isolate { group } => seams(list, layout, &|one, next| group.contains(&one) != group.contains(&next)),
-        Fault::Cut { from, to, .. } => seams(list, layout, &|one, next| (one, next) == (*from, *to)),
+        Fault::Drop { message } => draw_crosses(list, input, layout, &|other| other == *message),
+        Fault::Isolate { group } => {
+            draw_seams(list, layout, &|one, next| group.contains(&one) != group.contains(&next))
+        }
+        Fault::Cut { from, to, .. } => draw_seams(list, layout, &|one, next| (one, next) == (*from, *to)),
         _ => {}
     }
 }
 
 /// Draws a cross on each of these messages that is on its way.
-fn crosses(list: &mut DisplayList, input: &SceneInput<'_>, layout: &Layout, is_lost: &dyn Fn(MessageId) -> bool) {
+fn draw_crosses(list: &mut DisplayList, input: &SceneInput<'_>, layout: &Layout, is_lost: &dyn Fn(MessageId) -> bool) {
     let places = list.hits.iter().filter_map(|hit| {
         let (HitTarget::Message(serial), HitShape::Segment(from, to)) = (hit.id, &hit.shape) else { return None };
         let row = input.recording.message(serial).filter(|row| row.ended > input.event && is_lost(row.id))?;
         Some(from.lerp(*to, progress(input, (serial, row))))
     });
     for at in places.collect::<Vec<_>>() {
-        list.circle(at, 8.0 * layout.marks, Some(Fill::Solid(Tone::Canvas)), None);
-        list.glyph(Glyph::new(GlyphKind::Lost, at, Tone::Hue(Hue::Red)).size(14.0 * layout.marks));
+        list.circle(at, 8.0 * layout.mark_scale, Some(Fill::Solid(Tone::Canvas)), None);
+        list.glyph(Glyph::new(GlyphKind::Lost, at, Tone::Hue(Hue::Red)).size(14.0 * layout.mark_scale));
     }
 }
 
 /// Draws a seam between each two neighbours that would be apart.
-fn seams(list: &mut DisplayList, layout: &Layout, are_apart: &dyn Fn(ProcessId, ProcessId) -> bool) {
+fn draw_seams(list: &mut DisplayList, layout: &Layout, are_apart: &dyn Fn(ProcessId, ProcessId) -> bool) {
     for pair in layout.lanes().windows(2).filter(|pair| are_apart(pair[0].0, pair[1].0)) {
         let (middle, now) = (f32::midpoint(pair[0].1, pair[1].1), layout.playhead());
-        seam(list, layout.point(now - SEAM, middle), layout.point(now + layout.disc(), middle), layout.marks);
+        seam(
+            list,
+            layout.point(now - SEAM_LENGTH, middle),
+            layout.point(now + layout.disc_radius(), middle),
+            layout.mark_scale,
+        );
     }
 }

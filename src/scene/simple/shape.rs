@@ -3,7 +3,7 @@
 use super::curve::Curve;
 use super::layout::Layout;
 use super::messages::progress;
-use super::now::{Place, process};
+use super::now::{DiscPlacement, draw_process};
 use super::{ring, tree};
 use crate::model::ProcessId;
 use crate::scene::draw::display_list::{DisplayList, HitShape, HitTarget, Stroke, Text};
@@ -17,11 +17,11 @@ use crate::sim::{PendingEvent, Shape};
 use crate::trace::MessageRow;
 
 /// Greatest number of messages in the causal chain that is drawn.
-const MOST_STEPS: usize = 12;
+const MAX_CHAIN_LENGTH: usize = 12;
 
 /// A process at one of its places.
 #[derive(Clone, Copy, Debug)]
-pub struct Spot {
+pub struct ProcessDisc {
     pub process: ProcessId,
     pub at: Point,
     pub radius: f32,
@@ -41,13 +41,13 @@ pub struct ShapeArea<'a> {
 
 /// Draws the shape.
 pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, layout: &Layout, shape: &Shape) {
-    let is_room = layout.is_room();
+    let is_presenting = layout.is_presenting();
     let mut shape_area = ShapeArea {
         input,
         layout,
-        area: layout.beside,
-        scale: if is_room { 1.6 } else { 1.0 },
-        radii: if is_room { (29.0, 25.0) } else { (17.0, 13.5) },
+        area: layout.overview_area,
+        scale: if is_presenting { 1.6 } else { 1.0 },
+        radii: if is_presenting { (29.0, 25.0) } else { (17.0, 13.5) },
         labels: LabelPlacer::new(2.0),
     };
     match shape {
@@ -58,13 +58,13 @@ pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, layout: &Layout, sha
 
 impl<'a> ShapeArea<'a> {
     pub fn font(&self) -> Font {
-        Font::new(if self.layout.is_room() { 22.0 } else { 13.0 })
+        Font::new(if self.layout.is_presenting() { 22.0 } else { 13.0 })
     }
 
     /// Keeps labels off a disc, whose corners are free.
-    pub fn block(&mut self, spot: &Spot) {
-        let side = 1.75 * spot.radius;
-        self.labels.block(Rect::centred(spot.at, side, side));
+    pub fn block(&mut self, disc: &ProcessDisc) {
+        let side = 1.75 * disc.radius;
+        self.labels.block(Rect::centred(disc.at, side, side));
     }
 
     pub fn radius(&self, process: ProcessId) -> f32 {
@@ -72,29 +72,29 @@ impl<'a> ShapeArea<'a> {
     }
 
     /// Draws the processes, which can be touched here too.
-    pub fn spots(&mut self, list: &mut DisplayList, spots: &[Spot], lit: Option<ProcessId>) {
-        for spot in spots {
-            let place = Place::Shape { is_lit: lit == Some(spot.process) };
-            process(list, self.input, spot.process, (spot.at, spot.radius), place);
-            let says = sentence::hit(self.input, HitTarget::Process(spot.process.0));
-            list.hit(HitShape::Circle(spot.at, spot.radius), HitTarget::Process(spot.process.0), says);
+    pub fn draw_discs(&mut self, list: &mut DisplayList, discs: &[ProcessDisc], highlighted: Option<ProcessId>) {
+        for disc in discs {
+            let placement = DiscPlacement::Shape { is_highlighted: highlighted == Some(disc.process) };
+            draw_process(list, self.input, disc.process, (disc.at, disc.radius), placement);
+            let description = sentence::hit(self.input, HitTarget::Process(disc.process.0));
+            list.hit(HitShape::Circle(disc.at, disc.radius), HitTarget::Process(disc.process.0), description);
         }
     }
 
     /// Writes a text at the first of these places that is free, each the middle of its box.
-    pub fn label(&mut self, list: &mut DisplayList, text: &str, strong: bool, places: &[Point]) {
+    pub fn draw_label(&mut self, list: &mut DisplayList, text: &str, strong: bool, candidates: &[Point]) {
         let font = if strong { self.font().scaled(1.1).weight(FontWeight::Strong) } else { self.font() };
         let width = self.input.measure.width(text, font);
         let within = Rect::new(self.layout.playhead() + 4.0, 0.0, list.width, list.height);
         let is_inside = |area: &Rect| {
             let (left, end) =
-                if self.layout.is_down() { (2.0, list.width - 2.0) } else { (within.x, self.area.right() + 4.0) };
+                if self.layout.is_vertical() { (2.0, list.width - 2.0) } else { (within.x, self.area.right() + 4.0) };
             area.x >= left
                 && area.right() <= end
                 && area.y >= self.area.y - 6.0
                 && area.bottom() <= self.area.bottom() + 8.0
         };
-        let boxes = places.iter().map(|at| Rect::centred(*at, width + 2.0, font.size)).filter(is_inside);
+        let boxes = candidates.iter().map(|at| Rect::centred(*at, width + 2.0, font.size)).filter(is_inside);
         let boxes: Vec<Rect> = boxes.collect();
         let Some(found) = self.labels.place_clear(&boxes) else { return };
         let at = boxes[found].centre() + pt(0.0, font.baseline_offset());
@@ -105,15 +105,15 @@ impl<'a> ShapeArea<'a> {
     /// Messages that led to the newest event, the newest last: back to a request or a timer.
     pub fn causal_chain(&self) -> Vec<(u32, &'a MessageRow)> {
         let recording = self.input.recording;
-        let mut way = Vec::new();
+        let mut chain = Vec::new();
         let mut event = self.input.event;
-        while let Some(row) = recording.row(event).filter(|_| way.len() < MOST_STEPS) {
+        while let Some(row) = recording.row(event).filter(|_| chain.len() < MAX_CHAIN_LENGTH) {
             let Some(message) = recording.message(row.message).filter(|message| message.sent < event) else { break };
-            way.push((row.message, message));
+            chain.push((row.message, message));
             event = message.sent;
         }
-        way.reverse();
-        way
+        chain.reverse();
+        chain
     }
 
     /// Draws the ground under the message that the newest event is about.
@@ -128,28 +128,28 @@ impl<'a> ShapeArea<'a> {
 
     /// Draws the messages on their way for which there is a curve. What one says stands beside it, towards this point, if it
     /// is short.
-    pub fn under_way(
+    pub fn draw_in_flight(
         &mut self,
         list: &mut DisplayList,
         curve: impl Fn(ProcessId, ProcessId) -> Option<Curve>,
-        aside: Option<Point>,
+        label_side: Option<Point>,
     ) {
         let algorithm = self.input.world.algorithm().clone();
         for pending in self.input.world.pending() {
             let PendingEvent::Message(message) = &pending.what else { continue };
             let Some(row) = self.input.recording.message(message.serial) else { continue };
             let Some(curve) = curve(message.id.from, message.id.to) else { continue };
-            let part = progress(self.input, (message.serial, row));
-            let (at, family) = (curve.at(part), family_of(algorithm.kinds(), row));
-            token(list, at, curve.direction(part), family, verdict_of(row.sign), 1.2 * self.scale);
+            let fraction = progress(self.input, (message.serial, row));
+            let (at, family) = (curve.at(fraction), family_of(algorithm.kinds(), row));
+            token(list, at, curve.direction(fraction), family, verdict_of(row.sign), 1.2 * self.scale);
             self.labels.block(Rect::centred(at, 14.0 * self.scale, 14.0 * self.scale));
-            let says = sentence::hit(self.input, HitTarget::Message(message.serial));
-            list.hit(HitShape::Circle(at, 10.0 * self.scale), HitTarget::Message(message.serial), says);
-            let Some(aside) = aside else { continue };
-            let said = algorithm.fields(&*message.payload).first().map(|(_, value)| value.to_string());
-            if let Some(said) = said.filter(|said| said.chars().count() <= 3) {
-                let side = (aside - at).unit() * self.scale;
-                self.label(list, &said, true, &[20.0, 26.0, -22.0, 32.0, 40.0].map(|gap| at + side * gap));
+            let description = sentence::hit(self.input, HitTarget::Message(message.serial));
+            list.hit(HitShape::Circle(at, 10.0 * self.scale), HitTarget::Message(message.serial), description);
+            let Some(label_side) = label_side else { continue };
+            let text = algorithm.fields(&*message.payload).first().map(|(_, value)| value.to_string());
+            if let Some(text) = text.filter(|text| text.chars().count() <= 3) {
+                let side = (label_side - at).unit() * self.scale;
+                self.draw_label(list, &text, true, &[20.0, 26.0, -22.0, 32.0, 40.0].map(|gap| at + side * gap));
             }
         }
     }

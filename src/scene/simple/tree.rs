@@ -1,7 +1,7 @@
 //! Tree or network beyond the line of now: each process under the one that leads to it.
 
 use super::curve::Curve;
-use super::shape::{ShapeArea, Spot};
+use super::shape::{ProcessDisc, ShapeArea};
 use crate::model::{Map, ProcessId, Set};
 use crate::scene::draw::display_list::{Dash, DisplayList, Stroke, Text};
 use crate::scene::draw::path::{Point, Rect, pt, segment_distance};
@@ -19,48 +19,48 @@ struct Node {
 }
 
 pub fn draw(list: &mut DisplayList, shape_area: &mut ShapeArea<'_>, shape: &TreeShape) {
-    let (spots, outside) = laid_out(shape_area, shape);
-    for spot in &spots {
-        shape_area.block(spot);
+    let (discs, outside) = lay_out(shape_area, shape);
+    for disc in &discs {
+        shape_area.block(disc);
     }
     if let Some(line) = outside {
         let font = shape_area.font();
-        let words = fit(shape_area.input.measure, shape.unlinked_label, font, shape_area.area.w);
+        let caption = fit(shape_area.input.measure, shape.unlinked_label, font, shape_area.area.w);
         let at = pt(shape_area.area.x, line);
         shape_area.labels.block(Rect::new(at.x, at.y - font.size, shape_area.area.w, 1.2 * font.size));
-        list.text(Text::new(words, at, font, Tone::Ink1));
+        list.text(Text::new(caption, at, font, Tone::Ink1));
     }
     let newest = shape_area.input.newest_message();
-    let curve = |from, to| between(&spots, from, to);
+    let curve = |from, to| link_curve(&discs, from, to);
     for link in &shape.links {
         let Some(curve) = curve(link.ends.0, link.ends.1) else { continue };
         let ends = newest.map(|row| (row.id.from, row.id.to));
         if ends == Some(link.ends) || ends == Some((link.ends.1, link.ends.0)) {
             shape_area.highlight(list, &curve);
         }
-        line(list, shape_area, link, &curve);
-        curve.pieces().for_each(|(from, to)| shape_area.labels.avoid(from, to));
+        draw_link(list, shape_area, link, &curve);
+        curve.segments().for_each(|(from, to)| shape_area.labels.avoid(from, to));
     }
     let acted = newest.map(|row| row.id.to);
     let acted =
         acted.or_else(|| shape_area.input.recording.row(shape_area.input.event).and_then(|row| row.at_process()));
-    shape_area.spots(list, &spots, acted);
+    shape_area.draw_discs(list, &discs, acted);
     let is_link = |a, b| shape.links.iter().any(|link| link.ends == (a, b) || link.ends == (b, a));
-    shape_area.under_way(list, |from, to| curve(from, to).filter(|_| is_link(from, to)), None);
+    shape_area.draw_in_flight(list, |from, to| curve(from, to).filter(|_| is_link(from, to)), None);
     for (process, text) in &shape.labels {
-        let Some(spot) = spots.iter().find(|spot| spot.process == *process) else { continue };
+        let Some(disc) = discs.iter().find(|disc| disc.process == *process) else { continue };
         let (size, half) = (shape_area.font().size, 0.5 * shape_area.input.measure.width(text, shape_area.font()));
-        let (below, aside) = (spot.radius + 0.8 * size, spot.radius + half + 6.0);
+        let (below, aside) = (disc.radius + 0.8 * size, disc.radius + half + 6.0);
         let places =
             [pt(aside, 0.0), pt(-aside, 0.0), pt(0.0, below), pt(0.0, -below), pt(aside, below), pt(-aside, below)];
-        shape_area.label(list, text, false, &places.map(|by| spot.at + by));
+        shape_area.draw_label(list, text, false, &places.map(|by| disc.at + by));
     }
 }
 
-fn line(list: &mut DisplayList, shape_area: &ShapeArea<'_>, link: &TreeLink, curve: &Curve) {
+fn draw_link(list: &mut DisplayList, shape_area: &ShapeArea<'_>, link: &TreeLink, curve: &Curve) {
     let width = 2.25 * shape_area.scale.min(1.3);
     match link.kind {
-        TreeLinkKind::Parent => curve.arrow(list, Stroke::new(Tone::Ink0, width), 9.0 * shape_area.scale),
+        TreeLinkKind::Parent => curve.draw_arrow(list, Stroke::new(Tone::Ink0, width), 9.0 * shape_area.scale),
         TreeLinkKind::Branch => curve.draw(list, Stroke::new(Tone::Ink0, width)),
         TreeLinkKind::Lazy => curve.draw(list, Stroke::new(Tone::Ink1, 0.75 * width).dash(Dash::Of(5.0, 5.0))),
         TreeLinkKind::Unused => curve.draw(list, Stroke::new(Tone::Ink2, 1.0)),
@@ -68,38 +68,39 @@ fn line(list: &mut DisplayList, shape_area: &ShapeArea<'_>, link: &TreeLink, cur
 }
 
 /// The way between two discs. On one level it passes under the discs between them.
-fn between(spots: &[Spot], from: ProcessId, to: ProcessId) -> Option<Curve> {
-    let spot = |process| spots.iter().find(|spot| spot.process == process);
-    let (from, to) = (spot(from)?, spot(to)?);
+fn link_curve(discs: &[ProcessDisc], from: ProcessId, to: ProcessId) -> Option<Curve> {
+    let disc = |process| discs.iter().find(|disc| disc.process == process);
+    let (from, to) = (disc(from)?, disc(to)?);
     let middle = from.at.lerp(to.at, 0.5);
-    let is_between = |spot: &&Spot| {
-        let near = segment_distance(spot.at, from.at, to.at) < spot.radius + 4.0;
-        near && spot.process != from.process && spot.process != to.process
+    let is_between = |disc: &&ProcessDisc| {
+        let near = segment_distance(disc.at, from.at, to.at) < disc.radius + 4.0;
+        near && disc.process != from.process && disc.process != to.process
     };
-    let bend = if spots.iter().any(|spot| is_between(&spot)) { 2.0 * (from.radius + to.radius) } else { 0.0 };
+    let bend = if discs.iter().any(|disc| is_between(&disc)) { 2.0 * (from.radius + to.radius) } else { 0.0 };
     Some(Curve::bent(from.at, to.at, middle + pt(0.0, bend), (from.radius + 2.0, to.radius + 3.0)))
 }
 
 /// The discs, and the line of the words over those that no link reaches.
-fn laid_out(shape_area: &ShapeArea<'_>, shape: &TreeShape) -> (Vec<Spot>, Option<f32>) {
-    let nodes = levels(shape);
+fn lay_out(shape_area: &ShapeArea<'_>, shape: &TreeShape) -> (Vec<ProcessDisc>, Option<f32>) {
+    let nodes = breadth_first(shape);
     let reached: Set<ProcessId> = nodes.iter().map(|node| node.process).collect();
     let others: Vec<ProcessId> =
         shape_area.input.lanes().into_iter().filter(|process| !reached.contains(process)).collect();
     let depth = nodes.iter().map(|node| node.level + 1).max().unwrap_or(0);
-    let (area, disc) = (shape_area.area, shape_area.radii.0);
-    let words = if others.is_empty() || shape.unlinked_label.is_empty() { 0.0 } else { 1.7 * shape_area.font().size };
+    let (area, disc_radius) = (shape_area.area, shape_area.radii.0);
+    let caption_height =
+        if others.is_empty() || shape.unlinked_label.is_empty() { 0.0 } else { 1.7 * shape_area.font().size };
     let lines = depth + usize::from(!others.is_empty());
     let crown = 12.0 * shape_area.scale;
-    let room = area.h - 2.0 * disc - crown - words;
-    let pitch = (room / lines.saturating_sub(1).max(1) as f32).min(6.4 * disc);
-    let top = area.y + crown + disc + 0.5 * (room - pitch * lines.saturating_sub(1) as f32).max(0.0);
+    let space = area.h - 2.0 * disc_radius - crown - caption_height;
+    let pitch = (space / lines.saturating_sub(1).max(1) as f32).min(6.4 * disc_radius);
+    let top = area.y + crown + disc_radius + 0.5 * (space - pitch * lines.saturating_sub(1) as f32).max(0.0);
     let mut starts: Vec<f32> = Vec::new();
     let mut used: Vec<f32> = vec![0.0; nodes.len()];
     let mut roots = 0.0;
-    let all: f32 = nodes.iter().filter(|node| node.parent.is_none()).map(|node| node.leaves).sum();
-    let mut spots = Vec::new();
-    let unit = area.w / all.max(1.0);
+    let leaf_count: f32 = nodes.iter().filter(|node| node.parent.is_none()).map(|node| node.leaves).sum();
+    let mut discs = Vec::new();
+    let unit = area.w / leaf_count.max(1.0);
     let radius = |process| shape_area.radius(process).min(0.46 * unit).min(0.46 * pitch);
     for node in &nodes {
         let taken = match node.parent {
@@ -110,24 +111,24 @@ fn laid_out(shape_area: &ShapeArea<'_>, shape: &TreeShape) -> (Vec<Spot>, Option
         *taken += node.leaves;
         starts.push(start);
         let at = pt(area.x + (start + 0.5 * node.leaves) * unit, top + node.level as f32 * pitch);
-        spots.push(Spot { process: node.process, at, radius: radius(node.process) });
+        discs.push(ProcessDisc { process: node.process, at, radius: radius(node.process) });
     }
-    let below = top + depth as f32 * pitch + words;
-    let share = (area.w / others.len().max(1) as f32).min(5.0 * disc);
-    let first = area.x + 0.5 * (area.w - share * others.len() as f32) + 0.5 * share;
-    for (place, process) in others.iter().enumerate() {
-        let at: Point = pt(first + place as f32 * share, below);
-        spots.push(Spot {
+    let below = top + depth as f32 * pitch + caption_height;
+    let spacing = (area.w / others.len().max(1) as f32).min(5.0 * disc_radius);
+    let first = area.x + 0.5 * (area.w - spacing * others.len() as f32) + 0.5 * spacing;
+    for (index, process) in others.iter().enumerate() {
+        let at: Point = pt(first + index as f32 * spacing, below);
+        discs.push(ProcessDisc {
             process: *process,
             at,
-            radius: shape_area.radius(*process).min(0.46 * share).min(0.46 * pitch),
+            radius: shape_area.radius(*process).min(0.46 * spacing).min(0.46 * pitch),
         });
     }
-    (spots, (words > 0.0).then_some(below - disc - 0.7 * shape_area.font().size))
+    (discs, (caption_height > 0.0).then_some(below - disc_radius - 0.7 * shape_area.font().size))
 }
 
 /// The processes that links reach from the roots, level by level, each after its parent.
-fn levels(shape: &TreeShape) -> Vec<Node> {
+fn breadth_first(shape: &TreeShape) -> Vec<Node> {
     let mut neighbours: Map<ProcessId, Set<ProcessId>> = Map::new();
     for link in &shape.links {
         neighbours.get_or_insert_with(link.ends.0, Set::new).insert(link.ends.1);
@@ -135,20 +136,20 @@ fn levels(shape: &TreeShape) -> Vec<Node> {
     }
     let root = |process: &ProcessId| Node { process: *process, level: 0, parent: None, leaves: 0.0 };
     let mut nodes: Vec<Node> = shape.roots.iter().map(root).collect();
-    let mut place = 0;
-    while let Some(node) = nodes.get(place) {
+    let mut index = 0;
+    while let Some(node) = nodes.get(index) {
         let (level, process) = (node.level + 1, node.process);
         for next in neighbours.get(&process).into_iter().flat_map(Set::iter) {
             if nodes.iter().all(|node| node.process != *next) {
-                nodes.push(Node { process: *next, level, parent: Some(place), leaves: 0.0 });
+                nodes.push(Node { process: *next, level, parent: Some(index), leaves: 0.0 });
             }
         }
-        place += 1;
+        index += 1;
     }
-    for place in (0..nodes.len()).rev() {
-        let leaves = nodes[place].leaves.max(1.0);
-        nodes[place].leaves = leaves;
-        if let Some(parent) = nodes[place].parent {
+    for index in (0..nodes.len()).rev() {
+        let leaves = nodes[index].leaves.max(1.0);
+        nodes[index].leaves = leaves;
+        if let Some(parent) = nodes[index].parent {
             nodes[parent].leaves += leaves;
         }
     }

@@ -1,9 +1,9 @@
 //! The playhead, the ways in which a lane can go on from there, and what may be chosen in the picture itself.
 
-use super::bend;
 use super::layout::Layout;
 use super::options::{Line, Options};
-use super::words::Words;
+use super::s_curve;
+use super::words::Labels;
 use crate::scene::draw::display_list::{Dash, DisplayList, Fill, HitShape, HitTarget, Stroke, Text};
 use crate::scene::draw::path::{Path, Point, Rect, pt};
 use crate::scene::draw::text::{Font, FontWeight};
@@ -11,54 +11,55 @@ use crate::scene::draw::theme::Tone;
 use crate::scene::input::scene_input::SceneInput;
 
 /// The radius of a ring round something that may be chosen, px at the size of the workbench.
-const RING: f32 = 7.5;
+const RING_RADIUS: f32 = 7.5;
 
 /// The ways from the playhead to the buttons.
 pub fn draw(list: &mut DisplayList, options: &Options, layout: &Layout) {
-    let width = layout.sizes().lifeline;
-    for way in &options.ways {
+    let width = layout.sizes().lifeline_width;
+    for connector in &options.ways {
         // On a phone an act stands under the answers, and its way would lead through them.
-        let hidden = layout.is_down() && way.line == Line::Act;
-        let Some(across) = layout.lane(way.from).filter(|_| !hidden) else { continue };
+        let hidden = layout.is_vertical() && connector.line == Line::Act;
+        let Some(across) = layout.lane(connector.from).filter(|_| !hidden) else { continue };
         let from = layout.point(layout.playhead(), across);
         let dotted = Dash::Of(width, 2.4 * width);
-        let stroke = match way.line {
+        let stroke = match connector.line {
             Line::Open | Line::Chosen => Stroke::new(Tone::Ink2, width).dash(dotted).round(),
             Line::Happened => Stroke::new(Tone::Ink0, width),
             Line::Act => Stroke::new(Tone::Ink0, width).dash(dotted).round(),
         };
-        let path = bend(from + layout.time() * layout.disc(), way.to, layout.time());
+        let path =
+            s_curve(from + layout.time_direction() * layout.disc_radius(), connector.to, layout.time_direction());
         list.stroke_path(path, stroke);
     }
 }
 
 /// The line up to which the run has come, with its sign.
-pub fn playhead(list: &mut DisplayList, layout: &Layout, words: &mut Words<'_>) {
+pub fn draw_playhead(list: &mut DisplayList, layout: &Layout, labels: &mut Labels<'_>) {
     let (sheet, sizes) = (layout.sheet(), layout.sizes());
     let now = layout.playhead();
-    let stroke = Stroke::new(Tone::Ink0, 0.8 * sizes.lifeline);
-    let (a, b) = match layout.is_down() {
+    let stroke = Stroke::new(Tone::Ink0, 0.8 * sizes.lifeline_width);
+    let (a, b) = match layout.is_vertical() {
         true => (pt(sheet.x, now), pt(sheet.right(), now)),
         false => (pt(now, sheet.y), pt(now, sheet.bottom())),
     };
     list.line(a, b, stroke);
-    words.avoid(a, b);
+    labels.avoid(a, b);
     // On a phone the processes stand where the sign would.
-    if !layout.is_card() && !layout.is_down() {
-        flag(list, layout);
+    if !layout.is_thumbnail() && !layout.is_vertical() {
+        draw_now_flag(list, layout);
     }
 }
 
 /// The sign “now”.
-fn flag(list: &mut DisplayList, layout: &Layout) {
+fn draw_now_flag(list: &mut DisplayList, layout: &Layout) {
     let sizes = layout.sizes();
-    let font = Font::new(sizes.word).weight(FontWeight::Strong);
-    let (w, h) = (4.0 * sizes.word, 1.7 * sizes.word);
+    let font = Font::new(sizes.label_font).weight(FontWeight::Strong);
+    let (w, h) = (4.0 * sizes.label_font, 1.7 * sizes.label_font);
     let now = layout.playhead();
     let middle = pt(now, 0.5 * h);
     let body = Rect::centred(middle, w, h);
     list.rect(body, 4.0, Some(Fill::Solid(Tone::Ink0)), None);
-    let (tip, half) = (0.45 * sizes.word, 0.53 * sizes.word);
+    let (tip, half) = (0.45 * sizes.label_font, 0.53 * sizes.label_font);
     let corners =
         [pt(now - half, body.bottom() - 0.5), pt(now + half, body.bottom() - 0.5), pt(now, body.bottom() + tip)];
     list.fill_path(Path::polygon(&corners), Fill::Solid(Tone::Ink0));
@@ -67,52 +68,52 @@ fn flag(list: &mut DisplayList, layout: &Layout) {
 }
 
 /// Marks the place where the question was answered, once the run has gone on.
-pub fn answered(
+pub fn draw_answered_line(
     list: &mut DisplayList,
     input: &SceneInput<'_>,
     options: &Options,
     layout: &Layout,
-    words: &mut Words<'_>,
+    labels: &mut Labels<'_>,
 ) {
     let Some(event) = options.question.filter(|event| options.answered && input.moment > *event as f32) else { return };
-    let (at, sheet, size) = (layout.along(event), layout.sheet(), layout.sizes().role);
-    let (a, b) = match layout.is_down() {
+    let (at, sheet, size) = (layout.position_of_event(event), layout.sheet(), layout.sizes().small_font);
+    let (a, b) = match layout.is_vertical() {
         true => (pt(sheet.x, at), pt(sheet.right(), at)),
         false => (pt(at, sheet.y + 12.0), pt(at, sheet.bottom() - 4.0)),
     };
     list.line(a, b, Stroke::new(Tone::Ink2, 1.25).dash(Dash::Of(3.0, 4.0)));
-    words.avoid(a, b);
-    let place = match layout.is_down() {
+    labels.avoid(a, b);
+    let place = match layout.is_vertical() {
         true => pt(layout.lanes().first().map_or(0.0, |lane| lane.1) + 14.0, at + 1.2 * size),
         false => pt(at + 8.0, sheet.y + 12.0 + 0.9 * size),
     };
-    words.aside("you answered here".to_owned(), place);
+    labels.add_secondary("you answered here".to_owned(), place);
 }
 
 /// Events and messages that may be chosen, with the number of the answer that each stands for. An event has a ring, the
 /// chosen one a dashed one.
-pub fn choices(
+pub fn draw_choices(
     list: &mut DisplayList,
     input: &SceneInput<'_>,
     options: &Options,
     layout: &Layout,
-    words: &mut Words<'_>,
+    labels: &mut Labels<'_>,
 ) {
-    let (marks, font) = (layout.marks, Font::new(layout.sizes().role).weight(FontWeight::Strong));
+    let (mark_scale, font) = (layout.mark_scale, Font::new(layout.sizes().small_font).weight(FontWeight::Strong));
     let plot = layout.plot();
     for (choice, number) in &options.choices {
         // What has left the paper has no number any more.
         let is_on_paper = |at: &Point| at.x >= plot.x && at.y >= plot.y;
-        let Some(at) = place(list, input, layout, *choice).filter(is_on_paper) else { continue };
+        let Some(at) = choice_point(list, input, layout, *choice).filter(is_on_paper) else { continue };
         let chosen = options.chosen == Some(*choice);
         let stroke = Stroke::new(Tone::Ink0, if chosen { 2.5 } else { 1.5 });
         let stroke = if chosen { stroke.dash(Dash::Of(4.0, 3.0)) } else { stroke };
         let label = list.label(*choice).unwrap_or_default().to_owned();
-        let (ring, badge) = (RING * marks, 0.72 * font.size + 2.0);
+        let (ring, badge) = (RING_RADIUS * mark_scale, 0.72 * font.size + 2.0);
         let sign = match choice {
             HitTarget::Event(_) => {
                 list.circle(at, ring, None, Some(stroke));
-                words.block(at, ring);
+                labels.block(at, ring);
                 list.hit(HitShape::Circle(at, ring), *choice, label.clone());
                 at + pt(0.72, -0.72) * (ring + badge)
             }
@@ -120,13 +121,13 @@ pub fn choices(
         };
         list.circle(sign, badge, Some(Fill::Solid(Tone::Canvas)), Some(stroke));
         list.text(Text::new(number.to_string(), sign + pt(0.0, font.baseline_offset()), font, Tone::Ink0).middle());
-        words.block(sign, badge + 1.0);
+        labels.block(sign, badge + 1.0);
         list.hit(HitShape::Circle(sign, badge), *choice, label);
     }
 }
 
 /// Place of an event or message that may be chosen.
-fn place(list: &DisplayList, input: &SceneInput<'_>, layout: &Layout, choice: HitTarget) -> Option<Point> {
+fn choice_point(list: &DisplayList, input: &SceneInput<'_>, layout: &Layout, choice: HitTarget) -> Option<Point> {
     match choice {
         HitTarget::Event(event) if event <= input.event => {
             let process = input.recording.row(event)?.at_process()?;

@@ -14,17 +14,17 @@ use crate::sim::{Effect, EventKind, EventRow, flags};
 use crate::trace::MessageRow;
 
 /// Greatest number of labels in a picture.
-const MOST: usize = 40;
+const MAX_LABELS: usize = 40;
 
 /// From one line to the next, in sizes of the text.
-const LINE: f32 = 1.2;
+const LINE_SPACING: f32 = 1.2;
 
 /// Greatest length of a label taken from an algorithm, in bytes.
-const SHORT: usize = 26;
+const MAX_LABEL_BYTES: usize = 26;
 
 /// Importance of a label. Higher ranks get their places first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Rank {
+pub enum LabelRank {
     Minor,
     /// A fault, a decision, or an event that is lit.
     Major,
@@ -38,28 +38,28 @@ struct PendingLabel {
     at: Point,
     radius: f32,
     font: Font,
-    rank: Rank,
+    rank: LabelRank,
 }
 
 /// Text of a simple picture, and the areas and lines that it must keep off.
-pub struct Words<'a> {
+pub struct Labels<'a> {
     measure: &'a dyn TextMeasure,
     layout: &'a Layout,
     taken: Vec<Rect>,
     lines: Vec<(Point, Point)>,
     pending: Vec<PendingLabel>,
-    asides: Vec<(String, Point)>,
+    secondary: Vec<(String, Point)>,
 }
 
-impl<'a> Words<'a> {
-    pub fn new(input: &SceneInput<'a>, layout: &'a Layout) -> Words<'a> {
-        Words {
+impl<'a> Labels<'a> {
+    pub fn new(input: &SceneInput<'a>, layout: &'a Layout) -> Labels<'a> {
+        Labels {
             measure: input.measure,
             layout,
             taken: Vec::new(),
             lines: Vec::new(),
             pending: Vec::new(),
-            asides: Vec::new(),
+            secondary: Vec::new(),
         }
     }
 
@@ -69,7 +69,7 @@ impl<'a> Words<'a> {
     }
 
     /// Keeps words off the signs among these.
-    pub fn keep_off(&mut self, items: &[DrawItem]) {
+    pub fn block_items(&mut self, items: &[DrawItem]) {
         for item in items {
             match item {
                 DrawItem::Glyph(glyph) => self.block(glyph.centre, 0.36 * glyph.size),
@@ -85,44 +85,45 @@ impl<'a> Words<'a> {
     }
 
     /// Asks for a place for a text beside a mark.
-    pub fn add_label(&mut self, text: String, at: Point, radius: f32, rank: Rank) {
-        if !text.is_empty() && !self.layout.is_card() {
-            let font = Font::new(self.layout.sizes().word);
+    pub fn add_label(&mut self, text: String, at: Point, radius: f32, rank: LabelRank) {
+        if !text.is_empty() && !self.layout.is_thumbnail() {
+            let font = Font::new(self.layout.sizes().label_font);
             self.pending.push(PendingLabel { text, at, radius, font, rank });
         }
     }
 
     /// Asks for a secondary text at a fixed place. It is left out if anything else needs that.
-    pub fn aside(&mut self, text: String, at: Point) {
-        if !self.layout.is_card() {
-            self.asides.push((text, at));
+    pub fn add_secondary(&mut self, text: String, at: Point) {
+        if !self.layout.is_thumbnail() {
+            self.secondary.push((text, at));
         }
     }
 
     /// Writes what there is room for: words that somebody wrote wherever they fit, all others only where nothing crosses them.
-    pub fn write(mut self, list: &mut DisplayList) {
+    pub fn draw(mut self, list: &mut DisplayList) {
         let mut pending = std::mem::take(&mut self.pending);
         pending.sort_by_key(|label| std::cmp::Reverse(label.rank));
-        for label in pending.into_iter().take(MOST) {
+        for label in pending.into_iter().take(MAX_LABELS) {
             // In two lines where one does not fit.
-            let forms = [vec![label.text.as_str()], halves(&label.text)];
-            let found = forms.into_iter().filter_map(|lines| self.find(&label, &lines).map(|found| (found, lines)));
+            let forms = [vec![label.text.as_str()], split_in_two(&label.text)];
+            let found =
+                forms.into_iter().filter_map(|lines| self.best_area(&label, &lines).map(|found| (found, lines)));
             let Some(((crossed, area), lines)) = found.min_by_key(|((crossed, _), lines)| (*crossed, lines.len()))
             else {
                 continue;
             };
             // The sentence tells what matters: only a note is written over a line.
-            if crossed > 0 && label.rank < Rank::Note {
+            if crossed > 0 && label.rank < LabelRank::Note {
                 continue;
             }
             self.taken.push(area.inflate(3.0));
             for (line, n) in lines.into_iter().zip(0u8..) {
-                let at = pt(area.x, area.y + (0.78 + LINE * f32::from(n)) * label.font.size);
+                let at = pt(area.x, area.y + (0.78 + LINE_SPACING * f32::from(n)) * label.font.size);
                 list.text(Text::new(line, at, label.font, Tone::Ink0).halo(Tone::Canvas));
             }
         }
-        let (font, plot) = (Font::new(self.layout.sizes().role), self.layout.plot());
-        for (text, at) in self.asides {
+        let (font, plot) = (Font::new(self.layout.sizes().small_font), self.layout.plot());
+        for (text, at) in self.secondary {
             let area = text_box(self.measure, &text, font, at).inflate(2.0);
             let is_within = area.x >= plot.x && area.y >= plot.y && area.right() <= plot.right() - 2.0 * font.size;
             if is_within && !self.taken.iter().any(|taken| taken.intersects(&area)) {
@@ -133,23 +134,23 @@ impl<'a> Words<'a> {
     }
 
     /// The free place for these lines that the fewest lines of the picture cross, and how many do.
-    fn find(&self, label: &PendingLabel, lines: &[&str]) -> Option<(usize, Rect)> {
+    fn best_area(&self, label: &PendingLabel, lines: &[&str]) -> Option<(usize, Rect)> {
         let width = lines.iter().map(|line| self.measure.width(line, label.font)).fold(0.0, f32::max);
-        let height = (1.0 + LINE * (lines.len().checked_sub(1)? as f32)) * label.font.size;
+        let height = (1.0 + LINE_SPACING * (lines.len().checked_sub(1)? as f32)) * label.font.size;
         let crossed = |area: &Rect| self.lines.iter().filter(|(a, b)| area.inflate(2.0).is_crossed(*a, *b)).count();
-        let free = self.places(label, width, height).into_iter();
+        let free = self.candidate_areas(label, width, height).into_iter();
         let free = free.filter(|area| !self.taken.iter().any(|taken| taken.intersects(area)));
         free.map(|area| (crossed(&area), area)).min_by_key(|(crossed, _)| *crossed)
     }
 
     /// Places for a text of this width, the best place first. All of them are on the sheet.
-    fn places(&self, label: &PendingLabel, width: f32, height: f32) -> Vec<Rect> {
+    fn candidate_areas(&self, label: &PendingLabel, width: f32, height: f32) -> Vec<Rect> {
         let (size, at) = (label.font.size, label.at);
         let off = label.radius + 0.35 * size;
         // The lines of its box: over the mark, under it, beside it.
         let (over, under, beside) = (at.y - off - height, at.y + off + 0.1 * size, at.y - 0.5 * height - 0.05 * size);
         let (left, middle, right) = (at.x - width - 0.95 * size, at.x - width / 2.0, at.x + 0.95 * size);
-        let places = match self.layout.is_down() {
+        let places = match self.layout.is_vertical() {
             true => vec![
                 (right, beside),
                 (right, over + 0.35 * size),
@@ -182,8 +183,8 @@ impl<'a> Words<'a> {
         let sheet = self.layout.sheet();
         let within = |area: &Rect| {
             let (low, high) = (sheet.x + 1.0, sheet.right() - 5.0);
-            let lead = 0.4 * self.layout.sizes().lead;
-            let lanes = if self.layout.is_down() { 0.0 } else { self.layout.sizes().start - lead };
+            let lead = 0.4 * self.layout.sizes().lead_in;
+            let lanes = if self.layout.is_vertical() { 0.0 } else { self.layout.sizes().lane_start - lead };
             area.x >= low.max(lanes)
                 && area.right() <= high
                 && area.y >= sheet.y + 2.0
@@ -191,66 +192,72 @@ impl<'a> Words<'a> {
         };
         // Nearer to another lane it would be taken for a word of that one.
         let is_near = |area: &Rect| {
-            self.layout.is_down()
-                || label.rank == Rank::Note
-                || (area.centre().y - at.y).abs() <= 0.5 * self.layout.pitch
+            self.layout.is_vertical()
+                || label.rank == LabelRank::Note
+                || (area.centre().y - at.y).abs() <= 0.5 * self.layout.lane_pitch
         };
         places.into_iter().map(|(x, y)| Rect::new(x, y, width, height)).filter(within).filter(is_near).collect()
     }
 }
 
 /// A text in two lines that are about as long; nothing if it is one word.
-pub fn halves(text: &str) -> Vec<&str> {
+pub fn split_in_two(text: &str) -> Vec<&str> {
     let middle = text.len() / 2;
-    let gaps = text.match_indices(' ').map(|(place, _)| place);
-    let Some(gap) = gaps.min_by_key(|place| place.abs_diff(middle)) else { return Vec::new() };
+    let gaps = text.match_indices(' ').map(|(index, _)| index);
+    let Some(gap) = gaps.min_by_key(|index| index.abs_diff(middle)) else { return Vec::new() };
     let (first, last) = text.split_at(gap);
     vec![first, last.trim_start()]
 }
 
 /// Writes the name of a process before its lane.
-pub fn name(list: &mut DisplayList, input: &SceneInput<'_>, layout: &Layout, process: ProcessId, across: f32) {
+pub fn draw_lane_name(
+    list: &mut DisplayList,
+    input: &SceneInput<'_>,
+    layout: &Layout,
+    process: ProcessId,
+    across: f32,
+) {
     let sizes = layout.sizes();
-    let font = Font::new((0.42 * layout.pitch).clamp(sizes.role, sizes.id)).weight(FontWeight::Id);
+    let font = Font::new((0.42 * layout.lane_pitch).clamp(sizes.small_font, sizes.name_font)).weight(FontWeight::Id);
     let name = process.to_string();
     // A long name takes the margin before it gets smaller.
-    let left = (sizes.start - 8.0 - input.measure.width(&name, font)).clamp(6.0, sizes.left);
+    let left = (sizes.lane_start - 8.0 - input.measure.width(&name, font)).clamp(6.0, sizes.name_start);
     let at = pt(left, (across + font.baseline_offset()).min(list.height - 0.2 * font.size));
-    let (font, name) = fit_name(input.measure, &name, font, sizes.start - left - 7.0);
+    let (font, name) = fit_name(input.measure, &name, font, sizes.lane_start - left - 7.0);
     list.text(Text::new(name, at, font, Tone::Ink0));
 }
 
 /// Text at an event, and its rank.
-pub fn word(input: &SceneInput<'_>, options: &Options, event: u32, row: &EventRow) -> (String, Rank) {
+pub fn ranked_label(input: &SceneInput<'_>, options: &Options, event: u32, row: &EventRow) -> (String, LabelRank) {
     if let Some(note) = options.notes.get(&event) {
-        return (note.clone(), Rank::Note);
+        return (note.clone(), LabelRank::Note);
     }
     // A clock algorithm shows its timestamps instead of words.
-    if let Some(time) = options.now.as_ref().and_then(|now| (now.drawer.time)(input, event)) {
-        return (time, Rank::Note);
+    if let Some(time) = options.now_panel.as_ref().and_then(|now| (now.renderer.timestamp_text)(input, event)) {
+        return (time, LabelRank::Note);
     }
-    let word = happened(input, event, row);
-    let word = if word.is_empty() { entered(input, event, row).unwrap_or_default() } else { word };
+    let text = describe_event(input, event, row);
+    let text = if text.is_empty() { entered_state(input, event, row).unwrap_or_default() } else { text };
     let matters =
         row.kind.is_fault() || row.has(flags::CRASHED) || row.mark.is_some_and(|mark| mark > IndicationKind::Deliver);
-    let rank = if matters || options.lit.contains(&event) { Rank::Major } else { Rank::Minor };
-    (word, rank)
+    let rank = if matters || options.lit.contains(&event) { LabelRank::Major } else { LabelRank::Minor };
+    (text, rank)
 }
 
 /// State that a process has entered in this event, as it stands right of now: “prepared”.
-fn entered(input: &SceneInput<'_>, event: u32, row: &EventRow) -> Option<String> {
+fn entered_state(input: &SceneInput<'_>, event: u32, row: &EventRow) -> Option<String> {
     let process = row.at_process().filter(|_| input.viewpoint().is_none() && event > input.recording.first())?;
     let held = |event: u32| {
         let held = input.recording.world_at(event).holdings(process)?;
         (!held.label.is_empty()).then(|| held.state_text())
     };
-    let now = held(event).filter(|now| now.len() <= SHORT)?;
+    let now = held(event).filter(|now| now.len() <= MAX_LABEL_BYTES)?;
     (held(event - 1).as_ref() != Some(&now)).then_some(now)
 }
 
 /// Description of an event in the fewest words.
-pub(super) fn happened(input: &SceneInput<'_>, event: u32, row: &EventRow) -> String {
-    if let Some(recorded) = recorded::beside(input.recording, row) {
+pub(super) fn describe_event(input: &SceneInput<'_>, event: u32, row: &EventRow) -> String {
+    if let Some(recorded) = recorded::short_label(input.recording, row) {
         return recorded;
     }
     if row.has(flags::CRASHED) {
@@ -271,7 +278,7 @@ pub(super) fn happened(input: &SceneInput<'_>, event: u32, row: &EventRow) -> St
         EventKind::Heal if row.peer == crate::sim::NO_PROCESS => "the network heals",
         EventKind::Cut => "link cut",
         EventKind::Heal => "link healed",
-        EventKind::Request => return request(input, event),
+        EventKind::Request => return request_text(input, event),
         kind if kind.is_injected_fault() => return String::new(),
         _ => "",
     };
@@ -289,27 +296,27 @@ pub(super) fn happened(input: &SceneInput<'_>, event: u32, row: &EventRow) -> St
         Some(IndicationKind::Deliver) => "delivers",
         Some(IndicationKind::Note) | None => "",
     };
-    let said = said(input, &sentence::sent_by(input.recording, row));
+    let said = describe_sends(input, &sentence::sent_by(input.recording, row));
     if row.mark.is_some() && (said.is_empty() || row.mark > Some(IndicationKind::Note)) {
-        let told = indicated(input, event, row);
-        let word = told.as_deref().unwrap_or(plain);
-        if !word.is_empty() {
-            return word.to_owned();
+        let indication = indication_text(input, event, row);
+        let text = indication.as_deref().unwrap_or(plain);
+        if !text.is_empty() {
+            return text.to_owned();
         }
     }
     said
 }
 
 /// Algorithm's own indication of the event, if it is short.
-fn indicated(input: &SceneInput<'_>, event: u32, row: &EventRow) -> Option<String> {
+fn indication_text(input: &SceneInput<'_>, event: u32, row: &EventRow) -> Option<String> {
     let replayed = input.recording.replayed(event);
     let done = replayed.step.effects.list.iter().take(replayed.step.done);
-    let told = done.filter_map(|entry| match &entry.effect {
+    let indications = done.filter_map(|entry| match &entry.effect {
         Effect::Indicate { indication, .. } => Some(input.recording.algorithm().indication(&**indication)),
         _ => None,
     });
-    let (_, _, sentence) = told.filter(|(_, mark, _)| Some(*mark) == row.mark).last()?;
-    if sentence.len() <= SHORT {
+    let (_, _, sentence) = indications.filter(|(_, mark, _)| Some(*mark) == row.mark).last()?;
+    if sentence.len() <= MAX_LABEL_BYTES {
         return Some(sentence);
     }
     // Who commits is not said to decide.
@@ -317,7 +324,7 @@ fn indicated(input: &SceneInput<'_>, event: u32, row: &EventRow) -> Option<Strin
 }
 
 /// Request of a client: “write 5”. Only a name of one letter stands before its value, as in “write x=1”.
-fn request(input: &SceneInput<'_>, event: u32) -> String {
+fn request_text(input: &SceneInput<'_>, event: u32) -> String {
     let whole = sentence::request(input, event);
     let Some((words, value)) = whole.rsplit_once('=') else { return whole };
     let offers = input.recording.algorithm().offers();
@@ -327,7 +334,7 @@ fn request(input: &SceneInput<'_>, event: u32) -> String {
 }
 
 /// Meaning of the messages that a process sends in one event.
-fn said(input: &SceneInput<'_>, sent: &[&MessageRow]) -> String {
+fn describe_sends(input: &SceneInput<'_>, sent: &[&MessageRow]) -> String {
     let Some(first) = sent.first() else { return String::new() };
     let Some(kind) = input.recording.algorithm().kinds().get(usize::from(first.kind)) else { return String::new() };
     if input.recording.plan().program.is_some() {

@@ -3,10 +3,10 @@
 //! Every family must differ from every other in every fate without colour. So a tail is drawn in every fate, and an
 //! answer whose head is never seen keeps its verdict disc.
 
-use super::mark::{NOT_YET, UNKNOWN};
+use super::mark::{FUTURE_OPACITY, UNKNOWN_OPACITY};
 use super::token::{diamond, token};
 use crate::scene::draw::display_list::{Anchor, Dash, DisplayList, Fill, Glyph, Stroke, Text};
-use crate::scene::draw::glyph::{GlyphKind, LOST_AT};
+use crate::scene::draw::glyph::{GlyphKind, PROGRESS_AT_LOSS};
 use crate::scene::draw::path::{Path, Point, Rect, pt, zigzag};
 use crate::scene::draw::text::{Font, FontWeight};
 use crate::scene::draw::theme::{Hue, Tone};
@@ -128,7 +128,7 @@ impl<'a> ArrowSpec<'a> {
             family,
             verdict: None,
             fate: ArrowState::Delivered,
-            progress: LOST_AT,
+            progress: PROGRESS_AT_LOSS,
             original: None,
             label: "",
             emphasis: ArrowEmphasis::None,
@@ -148,8 +148,8 @@ impl<'a> ArrowSpec<'a> {
 
     /// Point of the head. It is never behind the start, however close the two marks are.
     fn tip(&self) -> Point {
-        let room = self.from.distance(self.to) - self.from_reach - self.scale;
-        let gap = (self.to_reach + 0.6 * self.scale).min(room.max(0.0));
+        let space = self.from.distance(self.to) - self.from_reach - self.scale;
+        let gap = (self.to_reach + 0.6 * self.scale).min(space.max(0.0));
         self.to - self.direction() * gap
     }
 
@@ -162,8 +162,8 @@ impl<'a> ArrowSpec<'a> {
                 // The bar keeps 7 px off the middle of the seam, measured across the seam.
                 let across = (direction.x * along.unit().y - direction.y * along.unit().x).abs().max(0.2);
                 let middle = self.from.distance(self.to) * seam.clamp(0.0, 1.0);
-                let least = self.from_reach + 8.0 * self.scale;
-                self.from + direction * (middle - 7.0 * self.scale / across).max(least)
+                let min_length = self.from_reach + 8.0 * self.scale;
+                self.from + direction * (middle - 7.0 * self.scale / across).max(min_length)
             }
             ArrowState::Held { .. } => self.from + direction * (self.from_reach + 23.0 * self.scale),
             ArrowState::ReceiverDown => self.to,
@@ -233,10 +233,10 @@ pub fn arrow(list: &mut DisplayList, spec: &ArrowSpec) {
         // An emphasised message is opaque even beyond the playhead.
         _ if matches!(spec.emphasis, ArrowEmphasis::Path | ArrowEmphasis::Offending) => 1.0,
         ArrowPresence::Full => 1.0,
-        ArrowPresence::Future => NOT_YET,
-        ArrowPresence::Faded => UNKNOWN,
+        ArrowPresence::Future => FUTURE_OPACITY,
+        ArrowPresence::Faded => UNKNOWN_OPACITY,
     };
-    emphasis(list, spec);
+    draw_emphasis(list, spec);
     list.faded(opacity, |list| {
         draw(list, spec);
         if !spec.label.is_empty() {
@@ -253,7 +253,7 @@ pub fn arrow(list: &mut DisplayList, spec: &ArrowSpec) {
 }
 
 /// A broad edge under the arrow, so that the arrow itself keeps its own colour.
-fn emphasis(list: &mut DisplayList, spec: &ArrowSpec) {
+fn draw_emphasis(list: &mut DisplayList, spec: &ArrowSpec) {
     let Some(tone) = spec.emphasis.tone().filter(|_| spec.emphasis != ArrowEmphasis::Offending) else { return };
     let (from, to) = spec.segment();
     // Fainter beyond the playhead, so that the past stands out.
@@ -266,38 +266,38 @@ fn draw(list: &mut DisplayList, spec: &ArrowSpec) {
     let red = Tone::Hue(Hue::Red);
     match spec.fate {
         ArrowState::Delivered | ArrowState::Ignored => {
-            body(list, spec, start, shaft_end(spec, tip), Dash::None);
-            head(list, spec, tip, direction);
-            signs(list, spec);
+            draw_shaft(list, spec, start, shaft_end(spec, tip), Dash::None);
+            draw_head(list, spec, tip, direction);
+            draw_signs(list, spec);
         }
         ArrowState::InFlight => {
             if let Some(original) = spec.original {
-                original_arrival(list, spec, original);
-                spring(list, spec, original);
+                draw_original_arrival(list, spec, original);
+                draw_delay_zigzag(list, spec, original);
             }
             // A token that has hardly left, or is about to land, leaves no room for a line on that side.
             if start.distance(tip) > 1.0 {
-                body(list, spec, start, end, Dash::None);
-                body(list, spec, end, shaft_end(spec, tip), Dash::Flight);
-                head(list, spec, tip, direction);
+                draw_shaft(list, spec, start, end, Dash::None);
+                draw_shaft(list, spec, end, shaft_end(spec, tip), Dash::Flight);
+                draw_head(list, spec, tip, direction);
             }
             // The token has the shape of the tail; close to the sender it is the tail.
-            if room(spec) > spec.from_reach + 10.0 * s {
-                tail(list, spec);
+            if free_length(spec) > spec.from_reach + 10.0 * s {
+                draw_tail(list, spec);
             }
             token(list, end, direction, spec.family, spec.verdict, s);
         }
         ArrowState::Lost | ArrowState::ReceiverDown => {
             let stop = if spec.fate == ArrowState::Lost { end } else { end - direction * (3.0 * s) };
-            body(list, spec, start, stop, Dash::None);
-            signs(list, spec);
+            draw_shaft(list, spec, start, stop, Dash::None);
+            draw_signs(list, spec);
             list.glyph(Glyph::new(GlyphKind::Lost, end, red).size(16.0 * s));
         }
         ArrowState::Cut { along, .. } => {
-            body(list, spec, start, end, Dash::None);
+            draw_shaft(list, spec, start, end, Dash::None);
             let half = along.unit() * (5.0 * s);
             list.line(end - half, end + half, Stroke::new(spec.tone(), 2.5));
-            signs(list, spec);
+            draw_signs(list, spec);
         }
         ArrowState::Duplicated { second, count } => {
             let side = direction.perp() * (2.5 * s);
@@ -325,34 +325,34 @@ fn draw(list: &mut DisplayList, spec: &ArrowSpec) {
             list.text(Text::new(format!("×{count}"), at, font, Tone::Ink1).anchor(anchor).halo(spec.ground));
         }
         ArrowState::Held { steps } => {
-            body(list, spec, start, end, Dash::None);
+            draw_shaft(list, spec, start, end, Dash::None);
             token(list, end, direction, spec.family, spec.verdict, s);
-            held(list, spec, end, steps);
+            draw_held_sign(list, spec, end, steps);
         }
         ArrowState::Delayed { original } => {
-            original_arrival(list, spec, original);
+            draw_original_arrival(list, spec, original);
             draw(list, &ArrowSpec { fate: ArrowState::Delivered, ..*spec });
-            spring(list, spec, original);
+            draw_delay_zigzag(list, spec, original);
         }
         ArrowState::Overtook { crossing } => {
-            body(list, spec, start, shaft_end(spec, tip), Dash::None);
-            head(list, spec, tip, direction);
-            signs(list, spec);
+            draw_shaft(list, spec, start, shaft_end(spec, tip), Dash::None);
+            draw_head(list, spec, tip, direction);
+            draw_signs(list, spec);
             list.circle(crossing, 8.0 * s, Some(Fill::Solid(spec.ground)), None);
             list.glyph(Glyph::new(GlyphKind::Swap, crossing, Tone::Hue(Hue::Slate)).size(14.0 * s));
         }
         ArrowState::Forged => {
-            forged_body(list, spec, start, shaft_end(spec, tip));
-            head(list, spec, tip, direction);
-            signs(list, spec);
-            let middle = badge(spec);
+            draw_forged_shaft(list, spec, start, shaft_end(spec, tip));
+            draw_head(list, spec, tip, direction);
+            draw_signs(list, spec);
+            let middle = bolt_centre(spec);
             let edge = Stroke::new(red, 1.5);
             list.circle(middle, 8.5 * s, Some(Fill::Solid(spec.ground)), Some(edge));
             list.glyph(Glyph::new(GlyphKind::Bolt, middle, red).size(12.0 * s));
         }
         ArrowState::Buffered { delivered } => {
-            body(list, spec, start, end, Dash::None);
-            signs(list, spec);
+            draw_shaft(list, spec, start, end, Dash::None);
+            draw_signs(list, spec);
             let tray = end + direction * (6.0 * s);
             list.glyph(Glyph::new(GlyphKind::Tray, tray, spec.tone()).size(16.0 * s));
             if delivered {
@@ -368,7 +368,7 @@ fn shaft_end(spec: &ArrowSpec, tip: Point) -> Point {
     tip - spec.direction() * head.min(spec.start().distance(tip))
 }
 
-fn body(list: &mut DisplayList, spec: &ArrowSpec, from: Point, to: Point, dash: Dash) {
+fn draw_shaft(list: &mut DisplayList, spec: &ArrowSpec, from: Point, to: Point, dash: Dash) {
     if (to - from).length() < 0.5 {
         return;
     }
@@ -381,7 +381,7 @@ fn body(list: &mut DisplayList, spec: &ArrowSpec, from: Point, to: Point, dash: 
     }
 }
 
-fn forged_body(list: &mut DisplayList, spec: &ArrowSpec, from: Point, to: Point) {
+fn draw_forged_shaft(list: &mut DisplayList, spec: &ArrowSpec, from: Point, to: Point) {
     let mut points = zigzag(from, to, 2.4 * spec.scale, 5.0 * spec.scale);
     points[0] = from;
     if let Some(last) = points.last_mut() {
@@ -393,7 +393,7 @@ fn forged_body(list: &mut DisplayList, spec: &ArrowSpec, from: Point, to: Point)
 }
 
 /// Place of a forged message's bolt.
-fn badge(spec: &ArrowSpec) -> Point {
+fn bolt_centre(spec: &ArrowSpec) -> Point {
     spec.start().lerp(spec.tip(), 0.58)
 }
 
@@ -407,10 +407,10 @@ fn strands(spec: &ArrowSpec, stroke: Stroke) -> Vec<(Point, Stroke)> {
     vec![(side, thin), (side * -1.0, thin)]
 }
 
-fn head(list: &mut DisplayList, spec: &ArrowSpec, tip: Point, direction: Point) {
+fn draw_head(list: &mut DisplayList, spec: &ArrowSpec, tip: Point, direction: Point) {
     let (s, tone) = (spec.sign_scale(), spec.tone());
     match spec.family {
-        ArrowFamily::Control => chevron(list, tip, direction, s, Stroke::new(tone, 1.5)),
+        ArrowFamily::Control => draw_chevron(list, tip, direction, s, Stroke::new(tone, 1.5)),
         ArrowFamily::Answer => {
             let edge = Stroke::new(tone, 1.5).round();
             list.path(triangle(tip, direction, s), Some(Fill::Solid(spec.ground)), Some(edge));
@@ -424,19 +424,19 @@ fn triangle(tip: Point, direction: Point, s: f32) -> Path {
     Path::polygon(&[tip, back + side, back - side])
 }
 
-fn chevron(list: &mut DisplayList, tip: Point, direction: Point, s: f32, stroke: Stroke) {
+fn draw_chevron(list: &mut DisplayList, tip: Point, direction: Point, s: f32, stroke: Stroke) {
     let (back, side) = (tip - direction * (6.0 * s), direction.perp() * (3.4 * s));
     list.polyline(vec![back + side, tip, back - side], stroke);
 }
 
 /// Length of the line from the sender that is free of other marks.
-fn room(spec: &ArrowSpec) -> f32 {
+fn free_length(spec: &ArrowSpec) -> f32 {
     let (s, from) = (spec.scale, spec.from);
     match spec.fate {
         ArrowState::InFlight | ArrowState::Held { .. } => from.distance(spec.end()) - 10.0 * s,
         ArrowState::Lost | ArrowState::ReceiverDown => from.distance(spec.end()) - 5.0 * s,
         ArrowState::Overtook { crossing } => from.distance(crossing) - 7.0 * s,
-        ArrowState::Forged => from.distance(badge(spec)) - 8.5 * s,
+        ArrowState::Forged => from.distance(bolt_centre(spec)) - 8.5 * s,
         // A slanted line meets the bar at an angle, so the bar reaches back a little.
         ArrowState::Cut { .. } => from.distance(spec.end()) - 4.0 * s,
         ArrowState::Buffered { .. } => from.distance(spec.end()),
@@ -447,24 +447,24 @@ fn room(spec: &ArrowSpec) -> f32 {
 }
 
 /// Distance of a sign from the sender: a part of the way, 15 px at least, but clear of what follows on the line.
-fn sign_place(spec: &ArrowSpec, part: f32, half: f32) -> f32 {
-    let (s, room) = (spec.scale, room(spec));
+fn sign_distance(spec: &ArrowSpec, fraction: f32, half: f32) -> f32 {
+    let (s, room) = (spec.scale, free_length(spec));
     let middle = 0.5 * (room + spec.from_reach + s);
-    (part * spec.from.distance(spec.to)).max(15.0 * s).min((room - (half + 1.5) * s).max(middle))
+    (fraction * spec.from.distance(spec.to)).max(15.0 * s).min((room - (half + 1.5) * s).max(middle))
 }
 
 /// The tail, and the verdict of an answer whose token does not carry it.
-pub(in crate::scene) fn signs(list: &mut DisplayList, spec: &ArrowSpec) {
-    tail(list, spec);
+pub(in crate::scene) fn draw_signs(list: &mut DisplayList, spec: &ArrowSpec) {
+    draw_tail(list, spec);
     if let Some(verdict) = spec.verdict {
-        let centre = spec.from + spec.direction() * sign_place(spec, 0.42, 5.25);
+        let centre = spec.from + spec.direction() * sign_distance(spec, 0.42, 5.25);
         list.glyph(Glyph::new(verdict.glyph(), centre, spec.tone()).size(16.0 * spec.scale).on(spec.ground));
     }
 }
 
-fn tail(list: &mut DisplayList, spec: &ArrowSpec) {
+fn draw_tail(list: &mut DisplayList, spec: &ArrowSpec) {
     let fill = Fill::Solid(spec.tone());
-    let at = spec.from + spec.direction() * sign_place(spec, 0.3, 4.0);
+    let at = spec.from + spec.direction() * sign_distance(spec, 0.3, 4.0);
     match spec.family {
         ArrowFamily::Payload => {
             // As large as the diamond looks, which is 8 from point to point.
@@ -478,7 +478,7 @@ fn tail(list: &mut DisplayList, spec: &ArrowSpec) {
 
 /// Loops on one side of a held token; on the other the bars of a pause and how many steps it has been held. The sides
 /// are those where the line is not.
-fn held(list: &mut DisplayList, spec: &ArrowSpec, at: Point, steps: u32) {
+fn draw_held_sign(list: &mut DisplayList, spec: &ArrowSpec, at: Point, steps: u32) {
     let s = spec.scale;
     let flat = spec.direction().x.abs() > 0.7;
     let (a, b) = if flat { (pt(-9.0, -13.0), pt(9.0, -13.0)) } else { (pt(-13.0, 9.0), pt(-13.0, -9.0)) };
@@ -492,7 +492,7 @@ fn held(list: &mut DisplayList, spec: &ArrowSpec, at: Point, steps: u32) {
 }
 
 /// Draws where a delayed message would have arrived.
-fn original_arrival(list: &mut DisplayList, spec: &ArrowSpec, original: Point) {
+fn draw_original_arrival(list: &mut DisplayList, spec: &ArrowSpec, original: Point) {
     let s = spec.scale;
     let direction = (original - spec.from).unit();
     let tip = original - direction * (spec.to_reach.min(4.0) + 0.6 * s);
@@ -503,7 +503,7 @@ fn original_arrival(list: &mut DisplayList, spec: &ArrowSpec, original: Point) {
 }
 
 /// Draws a zigzag from the original arrival to the delayed one.
-fn spring(list: &mut DisplayList, spec: &ArrowSpec, original: Point) {
+fn draw_delay_zigzag(list: &mut DisplayList, spec: &ArrowSpec, original: Point) {
     let s = spec.scale;
     let back = spec.direction() * (10.0 * s);
     let (from, to) = (original - back, spec.to - back);

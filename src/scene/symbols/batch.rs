@@ -35,7 +35,7 @@ impl MarkBatch {
 
     /// `ground`: what is under a hatch.
     pub fn area(&mut self, opacity: f32, rect: Rect, ground: Option<Fill>, fill: Fill) {
-        self.of(opacity, Style::Box(ground, fill)).3.push(rect);
+        self.bucket(opacity, Style::Box(ground, fill)).3.push(rect);
     }
 
     /// A message of a crowd: a disc, or a square for what carries a load.
@@ -52,7 +52,7 @@ impl MarkBatch {
     /// Tab of a dot, which tells its causal relation to the chosen event where there is no room for more: on the side
     /// of earlier or of later times. `side` is that direction, as long as half the tab is high: it must stick out of
     /// its lane.
-    pub fn tab(&mut self, at: Point, side: Point, radius: f32, tone: Tone) {
+    pub fn causal_tab(&mut self, at: Point, side: Point, radius: f32, tone: Tone) {
         let (middle, half) = (at + side.unit() * (radius + 1.6), side.perp());
         self.line(1.0, middle - half, middle + half, Stroke::new(tone, 1.4));
     }
@@ -64,20 +64,20 @@ impl MarkBatch {
     }
 
     fn add(&mut self, opacity: f32, style: Style, item: DrawItem) {
-        self.of(opacity, style).2.push(item);
+        self.bucket(opacity, style).2.push(item);
     }
 
-    fn of(&mut self, opacity: f32, style: Style) -> &mut (f32, Style, Vec<DrawItem>, Vec<Rect>) {
+    fn bucket(&mut self, opacity: f32, style: Style) -> &mut (f32, Style, Vec<DrawItem>, Vec<Rect>) {
         let found = self.styles.iter().position(|(o, s, ..)| *o == opacity && *s == style);
-        let place = found.unwrap_or(self.styles.len());
+        let index = found.unwrap_or(self.styles.len());
         if found.is_none() {
             self.styles.push((opacity, style, Vec::new(), Vec::new()));
         }
-        &mut self.styles[place]
+        &mut self.styles[index]
     }
 
     /// Lines first, so that dots lie on them.
-    pub fn write(self, list: &mut DisplayList) {
+    pub fn draw(self, list: &mut DisplayList) {
         let (lines, dots): (Vec<_>, Vec<_>) =
             self.styles.into_iter().partition(|(_, style, ..)| matches!(style, Style::Line(_)));
         for (opacity, style, items, rects) in lines.into_iter().chain(dots) {

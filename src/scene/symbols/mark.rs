@@ -3,7 +3,7 @@
 //! The diagram and the arena draw states in the same way, so they are drawn here.
 
 use crate::scene::draw::display_list::{DisplayList, Fill, Glyph, Stroke};
-use crate::scene::draw::glyph::{BOX, GlyphKind};
+use crate::scene::draw::glyph::{GLYPH_SIZE, GlyphKind};
 use crate::scene::draw::path::{Point, zigzag};
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::sim::EventKind;
@@ -29,12 +29,12 @@ pub enum MarkState {
 }
 
 /// Opacity of events that have not happened yet.
-pub const NOT_YET: f32 = 0.44;
+pub const FUTURE_OPACITY: f32 = 0.44;
 /// Opacity of events that the lens does not know.
-pub const UNKNOWN: f32 = 0.3;
+pub const UNKNOWN_OPACITY: f32 = 0.3;
 
 /// Opacity of lines and dots of a crowd that are concurrent with the chosen event.
-pub const BESIDE: f32 = 0.25;
+pub const CONCURRENT_OPACITY: f32 = 0.25;
 
 /// The sign of what was done to a link, a message or the network.
 pub fn fault_icon(kind: EventKind) -> GlyphKind {
@@ -51,57 +51,57 @@ pub fn fault_icon(kind: EventKind) -> GlyphKind {
 
 /// The radius at which arrows must stop so that they do not run into the mark or the disc of its state.
 pub fn reach(glyph: &Glyph, state: MarkState, scale: f32) -> f32 {
-    let own = glyph.kind.reach() * glyph.size / BOX;
+    let own = glyph.kind.reach() * glyph.size / GLYPH_SIZE;
     match state {
-        MarkState::Hovered | MarkState::Selected => disc(glyph, scale),
-        MarkState::Focused => disc(glyph, scale) + 2.0 * scale,
+        MarkState::Hovered | MarkState::Selected => halo_radius(glyph, scale),
+        MarkState::Focused => halo_radius(glyph, scale) + 2.0 * scale,
         _ => own,
     }
 }
 
-fn disc(glyph: &Glyph, scale: f32) -> f32 {
-    (9.0 * scale).max(glyph.kind.reach() * glyph.size / BOX + 2.5 * scale)
+fn halo_radius(glyph: &Glyph, scale: f32) -> f32 {
+    (9.0 * scale).max(glyph.kind.reach() * glyph.size / GLYPH_SIZE + 2.5 * scale)
 }
 
 /// Draws the mark. `time` is the direction in which time runs (right, or down on a tall screen).
 pub fn mark(list: &mut DisplayList, glyph: Glyph, state: MarkState, scale: f32, time: Point) {
-    let radius = disc(&glyph, scale);
-    let mut on = |ground: Tone, radius: f32, edge: Stroke| {
+    let radius = halo_radius(&glyph, scale);
+    let mut draw_on_halo = |ground: Tone, radius: f32, edge: Stroke| {
         list.circle(glyph.centre, radius, Some(Fill::Solid(ground)), Some(edge));
         list.glyph(glyph.on(ground));
     };
     match state {
         MarkState::Rest => list.glyph(glyph),
-        MarkState::Hovered => on(Tone::Raised, radius, Stroke::new(Tone::Ink2, 1.0)),
-        MarkState::Focused => on(Tone::Canvas, radius + 0.5 * scale, Stroke::new(Tone::Focus, 3.0)),
-        MarkState::Selected => on(Tone::Selection, radius, Stroke::new(Tone::Ink0, 1.5)),
+        MarkState::Hovered => draw_on_halo(Tone::Raised, radius, Stroke::new(Tone::Ink2, 1.0)),
+        MarkState::Focused => draw_on_halo(Tone::Canvas, radius + 0.5 * scale, Stroke::new(Tone::Focus, 3.0)),
+        MarkState::Selected => draw_on_halo(Tone::Selection, radius, Stroke::new(Tone::Ink0, 1.5)),
         MarkState::Past | MarkState::Future => {
-            tab(list, &glyph, state, scale, time);
+            draw_causal_tab(list, &glyph, state, scale, time);
             list.glyph(glyph);
         }
         MarkState::Concurrent => list.glyph(glyph.hollow(true)),
-        MarkState::NotYet => list.faded(NOT_YET, |list| list.glyph(glyph)),
-        MarkState::Unknown => list.faded(UNKNOWN, |list| list.glyph(Glyph { tone: Tone::Ink2, ..glyph })),
+        MarkState::NotYet => list.faded(FUTURE_OPACITY, |list| list.glyph(glyph)),
+        MarkState::Unknown => list.faded(UNKNOWN_OPACITY, |list| list.glyph(Glyph { tone: Tone::Ink2, ..glyph })),
     }
 }
 
 /// The mark of something recorded beyond the playhead: pale, but its tab says its part in causality as clearly as ever.
-pub fn promised(list: &mut DisplayList, glyph: Glyph, state: MarkState, scale: f32, time: Point) {
+pub fn draw_future_mark(list: &mut DisplayList, glyph: Glyph, state: MarkState, scale: f32, time: Point) {
     let rest = match state {
         MarkState::Past | MarkState::Future => {
-            tab(list, &glyph, state, scale, time);
+            draw_causal_tab(list, &glyph, state, scale, time);
             MarkState::Rest
         }
         MarkState::Concurrent => state,
         _ => return mark(list, glyph, state, scale, time),
     };
-    list.faded(NOT_YET, |list| mark(list, glyph, rest, scale, time));
+    list.faded(FUTURE_OPACITY, |list| mark(list, glyph, rest, scale, time));
 }
 
 /// Blue on the side of earlier times, or amber on that of later ones.
-fn tab(list: &mut DisplayList, glyph: &Glyph, state: MarkState, scale: f32, time: Point) {
+fn draw_causal_tab(list: &mut DisplayList, glyph: &Glyph, state: MarkState, scale: f32, time: Point) {
     let (side, hue) = if state == MarkState::Past { (time * -1.0, Hue::Blue) } else { (time, Hue::Amber) };
-    let at = glyph.centre + side.unit() * (glyph.kind.reach() * glyph.size / BOX + 5.0 * scale);
+    let at = glyph.centre + side.unit() * (glyph.kind.reach() * glyph.size / GLYPH_SIZE + 5.0 * scale);
     let half = side.unit().perp() * (7.0 * scale);
     list.line(at - half, at + half, Stroke::new(Tone::Hue(hue), 3.0));
 }

@@ -8,7 +8,7 @@ use crate::scene::draw::theme::{Hue, Tone};
 
 /// Draws the disc of a process with the ring of its role. A superseded leader is one whose time is over: somebody leads in
 /// a later term.
-pub(in crate::scene) fn role_disc(
+pub(in crate::scene) fn draw_role_disc(
     list: &mut DisplayList,
     (at, radius): (Point, f32),
     (style, superseded): (RoleStyle, bool),
@@ -36,7 +36,7 @@ pub(in crate::scene) fn role_disc(
 }
 
 /// Draws the sign of a role above a disc, whose upper edge is at `above`. A raised hand stands `lift` higher.
-pub(in crate::scene) fn role_sign(
+pub(in crate::scene) fn draw_role_sign(
     list: &mut DisplayList,
     above: Point,
     (style, superseded): (RoleStyle, bool),

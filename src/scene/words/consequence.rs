@@ -6,15 +6,15 @@ use crate::sim::{Effect, EventKind, World, flags};
 use crate::trace::{Recording, ReplayedEvent};
 
 /// Greatest number of variables that are named as lost in a crash.
-const NAMED: usize = 2;
+const MAX_NAMED_VARIABLES: usize = 2;
 
 /// Consequence of an event; `None` for a step that decides nothing yet.
 pub fn consequence(replayed: &ReplayedEvent) -> Option<String> {
     let process = replayed.step.row.at_process()?;
-    let mut said = said(replayed, |mark| mark != IndicationKind::Note).peekable();
+    let mut said = indications(replayed, |mark| mark != IndicationKind::Note).peekable();
     said.peek()?;
     let said = said.collect::<Vec<_>>().join(", ");
-    let cause = enough(replayed, process).map_or(String::new(), |enough| format!("{enough}: "));
+    let cause = quorum_reached(replayed, process).map_or(String::new(), |enough| format!("{enough}: "));
     Some(format!("{cause}{process} {said}."))
 }
 
@@ -27,21 +27,21 @@ pub fn outcome(recording: &Recording, event: u32, until: u32) -> String {
     }
     let Some(process) = row.at_process() else { return sentence::event(recording, event) };
     if row.kind == EventKind::Crash || row.has(flags::CRASHED) {
-        return crash(recording, (event, until), process, &replayed.before);
+        return describe_crash(recording, (event, until), process, &replayed.before);
     }
     if row.kind == EventKind::Recover {
         let disk = if super::telling::has_new_disk(recording, event) { " with a new disk" } else { "" };
         return format!("{process} recovers{disk}.");
     }
-    let said = said(&replayed, |_| true).collect::<Vec<_>>().join(", ");
+    let said = indications(&replayed, |_| true).collect::<Vec<_>>().join(", ");
     if said.is_empty() { sentence::event(recording, event) } else { format!("{process} {said}.") }
 }
 
 /// Indications of the process in this event: "leads term 1".
-fn said(replayed: &ReplayedEvent, weighty: impl Fn(IndicationKind) -> bool) -> impl Iterator<Item = String> {
+fn indications(replayed: &ReplayedEvent, is_wanted: impl Fn(IndicationKind) -> bool) -> impl Iterator<Item = String> {
     let done = replayed.step.done.min(replayed.step.effects.list.len());
     replayed.step.effects.list[..done].iter().filter_map(move |entry| match &entry.effect {
-        Effect::Indicate { indication, mark } if weighty(*mark) => {
+        Effect::Indicate { indication, mark } if is_wanted(*mark) => {
             Some(replayed.after.algorithm().indication(&**indication).2)
         }
         _ => None,
@@ -49,7 +49,7 @@ fn said(replayed: &ReplayedEvent, weighty: impl Fn(IndicationKind) -> bool) -> i
 }
 
 /// Quorum that the process has reached in this event: "A has 3 of 5 votes".
-fn enough(replayed: &ReplayedEvent, process: ProcessId) -> Option<String> {
+fn quorum_reached(replayed: &ReplayedEvent, process: ProcessId) -> Option<String> {
     let rows = |world: &World| -> Vec<QuorumProgress> {
         let state = world.host(process).and_then(|host| host.state.clone());
         state.map_or(Vec::new(), |state| world.algorithm().summary(&*state, world.plan().processes).pips)
@@ -69,12 +69,12 @@ fn enough(replayed: &ReplayedEvent, process: ProcessId) -> Option<String> {
 }
 
 /// "C crashes and forgets votedFor": what it does not know any more when it is back.
-fn crash(recording: &Recording, (event, until): (u32, u32), process: ProcessId, before: &World) -> String {
+fn describe_crash(recording: &Recording, (event, until): (u32, u32), process: ProcessId, before: &World) -> String {
     let algorithm = recording.algorithm();
     let was = before.host(process).and_then(|host| host.state.as_ref()).map(|state| algorithm.variables(&**state));
-    let back = recording.rows(event + 1, recording.last().min(until));
-    let back = back.into_iter().find(|(_, row)| row.kind == EventKind::Recover && row.process == process);
-    let is = back.and_then(|(event, _)| {
+    let recovery = recording.rows(event + 1, recording.last().min(until));
+    let recovery = recovery.into_iter().find(|(_, row)| row.kind == EventKind::Recover && row.process == process);
+    let is = recovery.and_then(|(event, _)| {
         let world = recording.world_at(event);
         world.host(process)?.state.as_ref().map(|state| algorithm.variables(&**state))
     });
@@ -84,7 +84,7 @@ fn crash(recording: &Recording, (event, until): (u32, u32), process: ProcessId, 
         let now = is.iter().find(|other| (other.name, other.layer) == (variable.name, variable.layer));
         variable.layer == 0 && !is_empty(&variable.value) && now.is_some_and(|now| is_empty(&now.value))
     });
-    let names: Vec<&str> = forgotten.map(|variable| variable.name).take(NAMED).collect();
+    let names: Vec<&str> = forgotten.map(|variable| variable.name).take(MAX_NAMED_VARIABLES).collect();
     match names.is_empty() {
         true => format!("{process} crashes."),
         false => format!("{process} crashes and forgets {}.", names.join(" and ")),

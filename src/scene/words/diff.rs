@@ -3,10 +3,10 @@
 use crate::model::{ProcessId, Value, Variable};
 
 /// Greatest number of changed entries of a list that are told one by one.
-const PLACES: usize = 3;
+const MAX_CHANGED_ENTRIES: usize = 3;
 /// Greatest number of added or removed entries that are named, and greatest length of a value in characters.
-const NAMED: usize = 6;
-const LETTERS: usize = 60;
+const MAX_NAMED_ENTRIES: usize = 6;
+const MAX_VALUE_CHARS: usize = 60;
 
 /// Difference of a value from the one before.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -27,7 +27,7 @@ pub fn change(was: &Value, is: &Value) -> Option<ValueChange> {
     let names = |all: &[ProcessId], but: &[ProcessId]| -> Vec<String> {
         all.iter().filter(|one| !but.contains(one)).map(ToString::to_string).collect()
     };
-    let words = |values: &[Value]| -> Vec<String> { values.iter().map(ToString::to_string).collect() };
+    let texts = |values: &[Value]| -> Vec<String> { values.iter().map(ToString::to_string).collect() };
     Some(match (was, is) {
         (Value::Processes(was), Value::Processes(is)) => {
             ValueChange::Grown { more: names(is, was), less: names(was, is) }
@@ -36,10 +36,10 @@ pub fn change(was: &Value, is: &Value) -> Option<ValueChange> {
             let common = was.iter().zip(is).take_while(|(was, is)| was == is).count();
             let different = || was.iter().zip(is).enumerate().filter(|(_, (was, is))| was != is);
             if common == was.len() || common == is.len() {
-                ValueChange::Grown { more: words(&is[common..]), less: words(&was[common..]) }
-            } else if was.len() == is.len() && different().count() <= PLACES {
+                ValueChange::Grown { more: texts(&is[common..]), less: texts(&was[common..]) }
+            } else if was.len() == is.len() && different().count() <= MAX_CHANGED_ENTRIES {
                 ValueChange::Entries(
-                    different().map(|(place, (was, is))| (place, was.to_string(), is.to_string())).collect(),
+                    different().map(|(index, (was, is))| (index, was.to_string(), is.to_string())).collect(),
                 )
             } else {
                 replaced(&Value::List(was.clone()), &Value::List(is.clone()))
@@ -52,7 +52,7 @@ pub fn change(was: &Value, is: &Value) -> Option<ValueChange> {
 fn replaced(was: &Value, is: &Value) -> ValueChange {
     let short = |value: &Value| {
         let text = value.to_phrase();
-        match text.char_indices().nth(LETTERS) {
+        match text.char_indices().nth(MAX_VALUE_CHARS) {
             Some((end, _)) => format!("{}…", &text[..end]),
             None => text,
         }
@@ -64,24 +64,24 @@ fn replaced(was: &Value, is: &Value) -> ValueChange {
 pub fn sentence(name: &str, change: &ValueChange) -> String {
     match change {
         ValueChange::Replaced { was, is } => format!("{name}: {was} → {is}"),
-        ValueChange::Grown { .. } => format!("{name}: {}", grown(change)),
+        ValueChange::Grown { .. } => format!("{name}: {}", added_and_removed(change)),
         ValueChange::Entries(entries) => {
-            let entries = entries.iter().map(|(place, was, is)| format!("{name}[{place}]: {was} → {is}"));
+            let entries = entries.iter().map(|(index, was, is)| format!("{name}[{index}]: {was} → {is}"));
             entries.collect::<Vec<_>>().join("; ")
         }
     }
 }
 
 /// "+B, +C, −D".
-pub(in crate::scene) fn grown(change: &ValueChange) -> String {
+pub(in crate::scene) fn added_and_removed(change: &ValueChange) -> String {
     let ValueChange::Grown { more, less } = change else { return String::new() };
     let signed = more.iter().map(|one| format!("+{one}")).chain(less.iter().map(|one| format!("−{one}")));
-    let mut words = signed.take(NAMED).collect::<Vec<_>>().join(", ");
-    let rest = (more.len() + less.len()).saturating_sub(NAMED);
+    let mut text = signed.take(MAX_NAMED_ENTRIES).collect::<Vec<_>>().join(", ");
+    let rest = (more.len() + less.len()).saturating_sub(MAX_NAMED_ENTRIES);
     if rest > 0 {
-        words.push_str(&format!(" and {rest} more"));
+        text.push_str(&format!(" and {rest} more"));
     }
-    words
+    text
 }
 
 /// Differences between a process's variables before a step and after it.

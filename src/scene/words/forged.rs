@@ -15,17 +15,17 @@ pub struct ForgedText {
 }
 
 /// Message that the sender's algorithm gave its link, with its kind. The sending is replayed.
-pub fn given(recording: &Recording, row: &MessageRow) -> Option<(Rc<dyn DynValue>, u16)> {
+pub fn original_message(recording: &Recording, row: &MessageRow) -> Option<(Rc<dyn DynValue>, u16)> {
     let step = recording.replayed(row.sent).step;
     // Several may have gone the same way in this step.
-    let mut same_way =
+    let mut same_link =
         step.sent.iter().filter(|sent| sent.id.copy == 0 && (sent.id.from, sent.id.to) == (row.id.from, row.id.to));
-    let place = same_way.position(|sent| sent.id.nth == row.id.nth)?;
+    let index = same_link.position(|sent| sent.id.nth == row.id.nth)?;
     let mut sends = step.effects.list.into_iter().filter_map(|entry| match entry.effect {
         Effect::Send { to, message, kind, .. } if to == row.id.to => Some((message, kind)),
         _ => None,
     });
-    sends.nth(place)
+    sends.nth(index)
 }
 
 /// Forged text of a message at this moment, or at its end, if it differs from what its sender's algorithm wrote.
@@ -35,33 +35,34 @@ pub fn lie(input: &SceneInput<'_>, serial: u32) -> Option<ForgedText> {
     let event = input.event.min(row.ended.saturating_sub(1)).max(row.sent);
     let world = if event == input.event { input.world.clone() } else { input.recording.world_at(event) };
     let message = world.message(row.id)?;
-    let (was, kind) = given(input.recording, row)?;
+    let (was, kind) = original_message(input.recording, row)?;
     let algorithm = input.recording.algorithm();
-    let (mut was, mut is) = told(&**algorithm, (&*was, kind), (&*message.payload, message.kind));
+    let (mut was, mut is) = differing_texts(&**algorithm, (&*was, kind), (&*message.payload, message.kind));
     if message.claims != row.id.from {
         (was, is) = (format!("{was} {}", row.id.from), format!("{is} {}", message.claims));
     }
     (was != is).then(|| ForgedText { was: was.trim().to_owned(), is: is.trim().to_owned() })
 }
 
-type Said<'a> = (&'a dyn DynValue, u16);
+type PayloadAndKind<'a> = (&'a dyn DynValue, u16);
 
 /// By the names of their kinds where these differ, else by the fields that do.
-fn told(algorithm: &dyn DynAlgorithm, was: Said<'_>, is: Said<'_>) -> (String, String) {
-    let short = |said: Said<'_>| algorithm.kinds().get(usize::from(said.1)).map_or("", |kind| kind.short);
+fn differing_texts(algorithm: &dyn DynAlgorithm, was: PayloadAndKind<'_>, is: PayloadAndKind<'_>) -> (String, String) {
+    let short =
+        |message: PayloadAndKind<'_>| algorithm.kinds().get(usize::from(message.1)).map_or("", |kind| kind.short);
     if short(was) != short(is) {
         return (short(was).to_owned(), short(is).to_owned());
     }
-    let fields = [was, is].map(|said| algorithm.fields(said.0));
-    let of = |all: &[(&'static str, Value)], other: &[(&'static str, Value)]| {
+    let fields = [was, is].map(|message| algorithm.fields(message.0));
+    let only_in = |all: &[(&'static str, Value)], other: &[(&'static str, Value)]| {
         let differs = all.iter().filter(|field| !other.contains(field));
         differs.map(|field| field.1.to_string()).collect::<Vec<_>>().join(" ")
     };
-    (of(&fields[0], &fields[1]), of(&fields[1], &fields[0]))
+    (only_in(&fields[0], &fields[1]), only_in(&fields[1], &fields[0]))
 }
 
 /// Is it told at this message now? To say it of all in sight would take a replay for each.
-pub fn is_told(input: &SceneInput<'_>, serial: u32, row: &MessageRow) -> bool {
+pub fn is_shown(input: &SceneInput<'_>, serial: u32, row: &MessageRow) -> bool {
     let pointed = input.hover == Some(HitTarget::Message(serial)) || input.selection == Selection::Message(serial);
     row.forged && (pointed || row.sent == input.event || row.ended == input.event)
 }

@@ -6,7 +6,7 @@ use crate::sim::World;
 use crate::trace::Viewpoint;
 
 /// Opacity of a state that the process of the lens has only heard of.
-pub const HEARSAY: f32 = 0.62;
+pub const HEARSAY_OPACITY: f32 = 0.62;
 
 /// Last news that one process has of another, and its age by the clock of the first.
 pub fn last_heard_sentence(viewpoint: &Viewpoint, other: ProcessId) -> String {
@@ -31,14 +31,14 @@ pub fn age(viewpoint: &Viewpoint, other: ProcessId) -> String {
 }
 
 /// A process as a sentence, as far as it is known.
-pub fn standing(viewpoint: &Viewpoint, world: &World, process: ProcessId) -> String {
+pub fn known_status_line(viewpoint: &Viewpoint, world: &World, process: ProcessId) -> String {
     if viewpoint.never_heard_of(process) {
         return last_heard_sentence(viewpoint, process);
     }
-    let posture = format!("{process}: {}", sentence::posture(world, process));
+    let status = format!("{process}: {}", sentence::role_and_badge(world, process));
     if process == viewpoint.process {
-        posture
+        status
     } else {
-        format!("{posture}, when last heard of. {}", last_heard_sentence(viewpoint, process))
+        format!("{status}, when last heard of. {}", last_heard_sentence(viewpoint, process))
     }
 }

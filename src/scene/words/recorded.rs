@@ -6,23 +6,23 @@ use crate::sim::{EventKind, EventRow, flags};
 use crate::trace::Recording;
 
 /// Longest text beside an event in a picture, in characters.
-const SHORT: usize = 26;
+const MAX_LABEL_CHARS: usize = 26;
 
 /// Event as a sentence without its full stop; `None` if it is no event of a record.
 pub fn event(recording: &Recording, row: &EventRow) -> Option<String> {
-    let run = known(recording, row)?;
+    let run = recorded_run(recording, row)?;
     let who = run.name_of(row.process);
     if row.has(flags::JOINED) {
         let from = run.name_of(row.peer);
         return Some(format!("A message from {from} reaches {who}, which takes it in with its next event"));
     }
     let event = run.event(row.timer)?;
-    let does = exchanges(run, event);
+    let does = describe_messages(run, event);
     let name = if event.name.is_empty() { String::new() } else { format!(" ({})", event.name) };
     // A request often has the name of what its receiver does.
     let is_named = |message: &u32| run.message(*message).is_some_and(|message| message.text == event.words);
-    let is_said = event.receives.iter().chain(&event.sends).any(is_named);
-    let words = if is_said { "" } else { event.words.trim_end_matches('.') };
+    let repeats_message = event.receives.iter().chain(&event.sends).any(is_named);
+    let words = if repeats_message { "" } else { event.words.trim_end_matches('.') };
     Some(match (does.is_empty(), words.is_empty()) {
         (true, true) => format!("{} happens at {who}", run.label(row.timer)),
         (true, false) => format!("{who}{name}: {words}"),
@@ -32,7 +32,7 @@ pub fn event(recording: &Recording, row: &EventRow) -> Option<String> {
 }
 
 /// What an event receives and sends; empty if that is nothing.
-fn exchanges(run: &RecordedRun, event: &RecordedEvent) -> String {
+fn describe_messages(run: &RecordedRun, event: &RecordedEvent) -> String {
     let mut does = Vec::new();
     let received: Vec<String> = event
         .receives
@@ -40,7 +40,7 @@ fn exchanges(run: &RecordedRun, event: &RecordedEvent) -> String {
         .filter_map(|message| run.message(*message))
         .map(|message| {
             let from = message.from.map_or("somebody", |from| run.name_of(from));
-            format!("{} from {from}", called(message))
+            format!("{} from {from}", message_name(message))
         })
         .collect();
     if !received.is_empty() {
@@ -51,10 +51,10 @@ fn exchanges(run: &RecordedRun, event: &RecordedEvent) -> String {
         let to = |message: &&RecordedMessage| message.to.map_or("somebody", |to| run.name_of(to)).to_owned();
         if sent.iter().all(|message| message.text == first.text) {
             let to: Vec<String> = sent.iter().map(to).collect();
-            does.push(format!("sends {} to {}", called(first), to.join(", ")));
+            does.push(format!("sends {} to {}", message_name(first), to.join(", ")));
         } else {
             let each: Vec<String> =
-                sent.iter().map(|message| format!("{} to {}", called(message), to(message))).collect();
+                sent.iter().map(|message| format!("{} to {}", message_name(message), to(message))).collect();
             does.push(format!("sends {}", each.join(" and ")));
         }
     }
@@ -62,27 +62,27 @@ fn exchanges(run: &RecordedRun, event: &RecordedEvent) -> String {
 }
 
 /// Name and words of an event, as far as they fit beside its mark; empty if it has none.
-pub fn beside(recording: &Recording, row: &EventRow) -> Option<String> {
-    let event = known(recording, row).filter(|_| !row.has(flags::JOINED))?.event(row.timer)?;
+pub fn short_label(recording: &Recording, row: &EventRow) -> Option<String> {
+    let event = recorded_run(recording, row).filter(|_| !row.has(flags::JOINED))?.event(row.timer)?;
     let both = [&*event.name, &*event.words].into_iter().filter(|text| !text.is_empty()).collect::<Vec<_>>().join(" ");
-    let short: String = both.chars().take(SHORT).collect();
+    let short: String = both.chars().take(MAX_LABEL_CHARS).collect();
     Some(if short.len() < both.len() { format!("{}…", short.trim_end()) } else { both })
 }
 
-fn known<'a>(recording: &'a Recording, row: &EventRow) -> Option<&'a RecordedRun> {
+fn recorded_run<'a>(recording: &'a Recording, row: &EventRow) -> Option<&'a RecordedRun> {
     let happens = matches!(row.kind, EventKind::Local | EventKind::Deliver);
     recording.algorithm().recorded().filter(|_| happens)
 }
 
-fn called(message: &RecordedMessage) -> &str {
+fn message_name(message: &RecordedMessage) -> &str {
     if message.text.is_empty() { "a message" } else { &message.text }
 }
 
 /// Event that is still to come, for a list.
 pub fn upcoming(run: &RecordedRun, process: ProcessId, event: u32) -> String {
     let who = run.name_of(process);
-    let Some(known) = run.event(event) else { return who.to_owned() };
-    match (&*known.words, exchanges(run, known)) {
+    let Some(recorded) = run.event(event) else { return who.to_owned() };
+    match (&*recorded.words, describe_messages(run, recorded)) {
         ("", does) if does.is_empty() => format!("{who}: {}", run.label(event)),
         ("", does) => format!("{who} {does}"),
         (words, _) => format!("{who}: {words}"),

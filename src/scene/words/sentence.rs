@@ -20,11 +20,11 @@ pub fn event(recording: &Recording, number: u32) -> String {
         if row.has(flags::VIOLATION) {
             sentence.push_str("; here the record contradicts itself");
         }
-        return full(sentence);
+        return with_full_stop(sentence);
     }
     let who = row.process;
     let sent = recording.message(row.message);
-    let about = |row: &MessageRow| format!("{} from {} to {}", kind(recording, row), row.id.from, row.id.to);
+    let about = |row: &MessageRow| format!("{} from {} to {}", kind_name(recording, row), row.id.from, row.id.to);
     let what = match row.kind {
         EventKind::Start => "Every process starts".to_owned(),
         EventKind::Deliver => {
@@ -33,20 +33,22 @@ pub fn event(recording: &Recording, number: u32) -> String {
                 flags::BUFFERED => "receives and holds back",
                 _ => "receives and ignores",
             };
-            let message = sent.map_or(String::new(), |sent| titled(recording, sent));
-            format!("{who} {verb} {message} from {}{}", row.peer, forced(row))
+            let message = sent.map_or(String::new(), |sent| message_title(recording, sent));
+            format!("{who} {verb} {message} from {}{}", row.peer, forced_suffix(row))
         }
-        EventKind::Fire => format!("{} fires{}", timer(recording.algorithm().as_ref(), who, row.timer), forced(row)),
+        EventKind::Fire => {
+            format!("{} fires{}", timer(recording.algorithm().as_ref(), who, row.timer), forced_suffix(row))
+        }
         EventKind::LostAtCrashed => {
-            let message = sent.map_or(String::new(), |sent| kind(recording, sent).to_owned());
+            let message = sent.map_or(String::new(), |sent| kind_name(recording, sent).to_owned());
             format!("{message} from {} reaches {who}, which is crashed, and is lost", row.peer)
         }
         EventKind::Corrupted => {
-            let message = sent.map_or(String::new(), |sent| kind(recording, sent).to_owned());
+            let message = sent.map_or(String::new(), |sent| kind_name(recording, sent).to_owned());
             format!("{message} from {} reaches {who} damaged, and its checksum discards it", row.peer)
         }
         EventKind::Omitted => {
-            let message = sent.map_or(String::new(), |sent| kind(recording, sent).to_owned());
+            let message = sent.map_or(String::new(), |sent| kind_name(recording, sent).to_owned());
             format!("{who} omits to receive {message} from {}", row.peer)
         }
         EventKind::Drop
@@ -69,39 +71,39 @@ pub fn event(recording: &Recording, number: u32) -> String {
         }
         _ => recording
             .act(number)
-            .map_or(String::new(), |act| done(recording.algorithm().as_ref(), recording.plan(), act)),
+            .map_or(String::new(), |act| action_in_plan(recording.algorithm().as_ref(), recording.plan(), act)),
     };
     let mut sentence = capital(&what);
     let sent = sent_by(recording, row);
     match row.kind {
-        EventKind::Start => sentence.push_str(&sent_at_first(recording, &sent)),
+        EventKind::Start => sentence.push_str(&initial_sends_suffix(recording, &sent)),
         _ if sent.is_empty() => {}
         EventKind::Deliver => {
-            let comma = if forced(row).is_empty() { "" } else { "," };
-            sentence.push_str(&format!("{comma} and sends {}", sends(recording, &sent)));
+            let comma = if forced_suffix(row).is_empty() { "" } else { "," };
+            sentence.push_str(&format!("{comma} and sends {}", describe_sends(recording, &sent)));
         }
         // What the link delivers twice nobody sends.
         EventKind::Duplicate => {}
         // The sentence is about what is done to it.
-        _ => sentence.push_str(&format!("; {who} sends {}", sends(recording, &sent))),
+        _ => sentence.push_str(&format!("; {who} sends {}", describe_sends(recording, &sent))),
     }
     if row.has(flags::CRASHED) {
         sentence.push_str(&format!(", and {who} crashes"));
     }
     if row.has(flags::VIOLATION) {
-        sentence.push_str(&violated(recording, number));
+        sentence.push_str(&violation_suffix(recording, number));
     }
     sentence.push('.');
     sentence
 }
 
 /// Addition for an event that the script forced before its time.
-fn forced(row: &EventRow) -> &'static str {
+fn forced_suffix(row: &EventRow) -> &'static str {
     if row.has(flags::SCRIPT) { ", forced by the script" } else { "" }
 }
 
 /// Names of the properties that an event violates.
-fn violated(recording: &Recording, number: u32) -> String {
+fn violation_suffix(recording: &Recording, number: u32) -> String {
     let (infos, broken) = (recording.algorithm().properties(), recording.head().violations());
     let here = broken.iter().filter(|broken| broken.event == number);
     let names: Vec<&str> =
@@ -124,8 +126,8 @@ pub fn hit(input: &SceneInput<'_>, id: HitTarget) -> String {
         HitTarget::Event(number) => event_label(input, number),
         HitTarget::Message(serial) => message(input, serial),
         HitTarget::Process(process) => match input.viewpoint() {
-            Some(viewpoint) => knowledge::standing(viewpoint, &input.world, ProcessId(process)),
-            None => standing(&input.world, ProcessId(process)),
+            Some(viewpoint) => knowledge::known_status_line(viewpoint, &input.world, ProcessId(process)),
+            None => status_line(&input.world, ProcessId(process)),
         },
         HitTarget::Stack(from, to) => stack(input, ProcessId(from), ProcessId(to)),
         _ => String::new(),
@@ -133,11 +135,11 @@ pub fn hit(input: &SceneInput<'_>, id: HitTarget) -> String {
 }
 
 /// Messages that processes send at the start. Each process may send some.
-fn sent_at_first(recording: &Recording, sent: &[&MessageRow]) -> String {
+fn initial_sends_suffix(recording: &Recording, sent: &[&MessageRow]) -> String {
     match sent {
         [] => String::new(),
         all if all.iter().all(|message| message.kind == all[0].kind) => {
-            format!("; they send {} {}", all.len(), kind(recording, all[0]))
+            format!("; they send {} {}", all.len(), kind_name(recording, all[0]))
         }
         all => format!("; they send {} messages", all.len()),
     }
@@ -149,28 +151,28 @@ pub(in crate::scene) fn sent_by<'a>(recording: &'a Recording, row: &EventRow) ->
 }
 
 /// Greatest number of message kinds that a sentence names; with more, it counts the messages.
-const NAMED: usize = 3;
+const MAX_NAMED_KINDS: usize = 3;
 
 /// Messages that an event sent, in their order: "RequestVote to A, B", "VOTE: yes to D", "UPDATE to B, C and REPLY to E".
-fn sends(recording: &Recording, messages: &[&MessageRow]) -> String {
+fn describe_sends(recording: &Recording, messages: &[&MessageRow]) -> String {
     let kinds: Vec<&[&MessageRow]> = messages.chunk_by(|a, b| a.kind == b.kind).collect();
-    if (2..=NAMED).contains(&kinds.len()) {
-        let each: Vec<String> = kinds.iter().map(|messages| sends(recording, messages)).collect();
+    if (2..=MAX_NAMED_KINDS).contains(&kinds.len()) {
+        let each: Vec<String> = kinds.iter().map(|messages| describe_sends(recording, messages)).collect();
         return each.join(" and ");
     }
     match messages {
         [first, ..] if messages.iter().all(|message| message.kind == first.kind) => {
             let alike = messages.iter().all(|message| (message.sign, message.forged) == (first.sign, first.forged));
-            let name = if alike { titled(recording, first) } else { kind(recording, first).to_owned() };
+            let name = if alike { message_title(recording, first) } else { kind_name(recording, first).to_owned() };
             let to: Vec<ProcessId> = messages.iter().map(|message| message.id.to).collect();
-            addressed(&name, &to)
+            with_receivers(&name, &to)
         }
         many => format!("{} messages", many.len()),
     }
 }
 
 /// "VOTE: yes to D", "2 PROMISE to E".
-fn addressed(name: &str, to: &[ProcessId]) -> String {
+fn with_receivers(name: &str, to: &[ProcessId]) -> String {
     let mut all = to.to_vec();
     all.sort();
     all.dedup();
@@ -178,18 +180,18 @@ fn addressed(name: &str, to: &[ProcessId]) -> String {
     if all.len() == to.len() { format!("{name} to {receivers}") } else { format!("{} {name} to {receivers}", to.len()) }
 }
 
-fn kind<'a>(recording: &'a Recording, row: &MessageRow) -> &'a str {
+fn kind_name<'a>(recording: &'a Recording, row: &MessageRow) -> &'a str {
     recording.algorithm().kinds().get(usize::from(row.kind)).map_or("message", |kind| kind.name)
 }
 
 /// Name of a message with its verdict, and whether it is forged.
-pub fn titled(recording: &Recording, row: &MessageRow) -> String {
-    let name = with_sign(recording.algorithm().as_ref(), row.kind, row.sign);
+pub fn message_title(recording: &Recording, row: &MessageRow) -> String {
+    let name = name_with_verdict(recording.algorithm().as_ref(), row.kind, row.sign);
     if row.forged { format!("{name} (forged)") } else { name }
 }
 
 /// "DECISION: commit".
-fn with_sign(algorithm: &dyn DynAlgorithm, kind: u16, sign: Option<ReplyVerdict>) -> String {
+fn name_with_verdict(algorithm: &dyn DynAlgorithm, kind: u16, sign: Option<ReplyVerdict>) -> String {
     let name = algorithm.kinds().get(usize::from(kind)).map_or("message", |kind| kind.name);
     match sign {
         Some(sign) if !algorithm.verdict(kind, sign).is_empty() => format!("{name}: {}", algorithm.verdict(kind, sign)),
@@ -198,7 +200,7 @@ fn with_sign(algorithm: &dyn DynAlgorithm, kind: u16, sign: Option<ReplyVerdict>
 }
 
 /// With its full stop.
-pub fn full(mut text: String) -> String {
+pub fn with_full_stop(mut text: String) -> String {
     if !text.ends_with(['.', '?', '!']) {
         text.push('.');
     }
@@ -220,7 +222,7 @@ pub fn timer(algorithm: &dyn DynAlgorithm, process: ProcessId, timer: u32) -> St
 }
 
 /// Action as in [`action`], with both sides of a split network: "split the network: A, B | C, D, E".
-pub fn done(algorithm: &dyn DynAlgorithm, plan: &Plan, action: &Action) -> String {
+pub fn action_in_plan(algorithm: &dyn DynAlgorithm, plan: &Plan, action: &Action) -> String {
     match action {
         Action::Fault(Fault::Isolate { group }) => split(group, plan.processes),
         action => self::action(algorithm, action),
@@ -230,11 +232,11 @@ pub fn done(algorithm: &dyn DynAlgorithm, plan: &Plan, action: &Action) -> Strin
 /// Network split between this group and all others, in words.
 pub fn split(group: &[ProcessId], processes: u16) -> String {
     let others: Vec<ProcessId> = ProcessId::all(processes).filter(|other| !group.contains(other)).collect();
-    format!("split the network: {} | {}", side(group), side(&others))
+    format!("split the network: {} | {}", describe_group(group), describe_group(&others))
 }
 
 /// Side of a split network. A crowd is counted.
-fn side(group: &[ProcessId]) -> String {
+fn describe_group(group: &[ProcessId]) -> String {
     if group.len() > 12 { format!("{} processes", group.len()) } else { names(group) }
 }
 
@@ -285,9 +287,9 @@ fn fault(algorithm: &dyn DynAlgorithm, fault: &Fault) -> String {
         Fault::Resume { process } => format!("resume {process}"),
         Fault::Slow { process, percent: 100 } => format!("run {process} at normal speed"),
         Fault::Slow { process, percent } => format!("run {process} at {} % speed", 10_000 / percent.max(&1)),
-        Fault::StepClock { process, micros } => format!("set {process}'s clock {}", ahead(*micros)),
+        Fault::StepClock { process, micros } => format!("set {process}'s clock {}", clock_step_text(*micros)),
         Fault::SlewClock { process, ppm: 0 } => format!("{process}'s clock at the right rate"),
-        Fault::SlewClock { process, ppm } => format!("{process}'s clock runs {}", rate(*ppm)),
+        Fault::SlewClock { process, ppm } => format!("{process}'s clock runs {}", clock_rate_text(*ppm)),
         Fault::Omit { process, send: 0, receive: 0 } => format!("{process} omits nothing any more"),
         Fault::Omit { process, send, receive } => {
             let share = |what: &str, of: &u16| format!("{what} {}.{} % of its messages", of / 10, of % 10);
@@ -313,7 +315,7 @@ fn fault(algorithm: &dyn DynAlgorithm, fault: &Fault) -> String {
         Fault::Cut { from, to, both: two } => format!("cut the link {} {from} {} {to}", both(two), join(two)),
         Fault::Heal { from, to, both: two } => format!("heal the link {} {from} {} {to}", both(two), join(two)),
         Fault::Isolate { group } => {
-            format!("split the network: {} | all others", side(group))
+            format!("split the network: {} | all others", describe_group(group))
         }
         Fault::HealAll => "heal every link".to_owned(),
         Fault::Drop { message } => format!("drop {message}"),
@@ -355,12 +357,12 @@ fn forgery_name(algorithm: &dyn DynAlgorithm, forgery: u8) -> &str {
 }
 
 /// "5 ms forward".
-fn ahead(micros: i64) -> String {
+fn clock_step_text(micros: i64) -> String {
     format!("{} {}", crate::model::Time(micros.unsigned_abs()), if micros < 0 { "back" } else { "forward" })
 }
 
 /// "100 ppm too fast".
-fn rate(ppm: i32) -> String {
+fn clock_rate_text(ppm: i32) -> String {
     format!("{} parts per million {}", ppm.unsigned_abs(), if ppm < 0 { "slower" } else { "faster" })
 }
 
@@ -389,7 +391,7 @@ pub fn message(input: &SceneInput<'_>, serial: u32) -> String {
         let process = viewpoint.process;
         return format!(
             "{} from {} to {}: sent; {process} cannot know whether it arrived.",
-            titled(input.recording, row),
+            message_title(input.recording, row),
             row.id.from,
             row.id.to
         );
@@ -400,7 +402,7 @@ pub fn message(input: &SceneInput<'_>, serial: u32) -> String {
             _ => "in flight",
         }
     };
-    format!("{} from {} to {}, {fate}.", titled(input.recording, row), row.id.from, row.id.to)
+    format!("{} from {} to {}, {fate}.", message_title(input.recording, row), row.id.from, row.id.to)
 }
 
 /// The messages on their way from one process to another: how many of which kind.
@@ -472,10 +474,14 @@ pub fn changes(replayed: &ReplayedEvent, folded: bool) -> Vec<String> {
                     sentences.push(format!("{process} cancelled its {} timer.", algorithm.timer_name(*timer)));
                 }
             }
-            Effect::AdjustClock { micros } => sentences.push(format!("{process} set its clock {}.", ahead(*micros))),
-            Effect::SlewClock { ppm } => sentences.push(format!("{process} lets its clock run {}.", rate(*ppm))),
+            Effect::AdjustClock { micros } => {
+                sentences.push(format!("{process} set its clock {}.", clock_step_text(*micros)))
+            }
+            Effect::SlewClock { ppm } => {
+                sentences.push(format!("{process} lets its clock run {}.", clock_rate_text(*ppm)))
+            }
             Effect::Send { to, kind, sign, .. } => {
-                let name = with_sign(algorithm.as_ref(), *kind, *sign);
+                let name = name_with_verdict(algorithm.as_ref(), *kind, *sign);
                 match sent.last_mut().filter(|(last, _)| *last == name) {
                     Some((_, to_all)) => to_all.push(*to),
                     None => sent.push((name, vec![*to])),
@@ -483,7 +489,7 @@ pub fn changes(replayed: &ReplayedEvent, folded: bool) -> Vec<String> {
             }
         }
     }
-    sentences.extend(sent.into_iter().map(|(name, to)| format!("{process} sent {}.", addressed(&name, &to))));
+    sentences.extend(sent.into_iter().map(|(name, to)| format!("{process} sent {}.", with_receivers(&name, &to))));
     for sent in &step.sent {
         match sent {
             SentMessage { fate: DeliveryStatus::Omitted, .. } => {
@@ -493,30 +499,30 @@ pub fn changes(replayed: &ReplayedEvent, folded: bool) -> Vec<String> {
                 sentences.push(format!(
                     "What it sent to {} is forged: {}.",
                     sent.id.to,
-                    with_sign(algorithm.as_ref(), sent.kind, sent.sign)
+                    name_with_verdict(algorithm.as_ref(), sent.kind, sent.sign)
                 ));
             }
             _ => {}
         }
     }
     // A timer that was cancelled twice is told once.
-    let mut told = crate::model::Set::new();
-    sentences.retain(|sentence| told.insert(sentence.clone()));
+    let mut seen = crate::model::Set::new();
+    sentences.retain(|sentence| seen.insert(sentence.clone()));
     if step.row.has(flags::CRASHED) {
         sentences.push(format!("{process} crashed in the middle of this step; the rest of it never happened."));
     }
     if step.row.kind == EventKind::Crash || step.row.has(flags::CRASHED) {
-        sentences.extend(lost(replayed, process));
+        sentences.extend(crash_losses(replayed, process));
     }
     for broken in &after.violations()[before.violations().len().min(after.violations().len())..] {
         let name = algorithm.properties().get(usize::from(broken.property)).map_or("a property", |info| info.name);
-        sentences.push(full(format!("Violated: {name}. {}", broken.violation.sentence)));
+        sentences.push(with_full_stop(format!("Violated: {name}. {}", broken.violation.sentence)));
     }
     sentences
 }
 
 /// Losses of a process in a crash: its volatile variables, and what it had written and not synced.
-fn lost(replayed: &ReplayedEvent, process: ProcessId) -> Vec<String> {
+fn crash_losses(replayed: &ReplayedEvent, process: ProcessId) -> Vec<String> {
     let ReplayedEvent { before, after, step } = replayed;
     let (Some(was), Some(is)) = (before.host(process), after.host(process)) else { return Vec::new() };
     let algorithm = after.algorithm();
@@ -539,18 +545,18 @@ fn lost(replayed: &ReplayedEvent, process: ProcessId) -> Vec<String> {
 }
 
 /// The state of a process in one line, for announcements: "D: leader, T2".
-pub fn standing(world: &World, process: ProcessId) -> String {
+pub fn status_line(world: &World, process: ProcessId) -> String {
     format!("{process}: {}", condition(world, process))
 }
 
 /// State of a process without its name: role and badge, and whether it lies.
 pub fn condition(world: &World, process: ProcessId) -> String {
     let lies = world.host(process).is_some_and(|host| host.state.is_some() && host.is_byzantine());
-    posture(world, process) + if lies { ", Byzantine" } else { "" }
+    role_and_badge(world, process) + if lies { ", Byzantine" } else { "" }
 }
 
 /// State of a process without the facts that only an observer of the whole run knows: role and badge.
-pub fn posture(world: &World, process: ProcessId) -> String {
+pub fn role_and_badge(world: &World, process: ProcessId) -> String {
     let Some(host) = world.host(process) else { return String::new() };
     let Some(state) = &host.state else { return "crashed".to_owned() };
     let role = match world.algorithm().role(&**state).name {

@@ -24,6 +24,6 @@ pub(in crate::scene) fn badge_letter(input: &SceneInput<'_>) -> char {
 }
 
 /// Duration in a few characters.
-pub fn rough(micros: u64) -> String {
+pub fn short_duration(micros: u64) -> String {
     if micros < 10_000_000 { Time(micros).to_string() } else { format!("{} s", micros / 1_000_000) }
 }

@@ -13,47 +13,47 @@ use crate::sim::{
 use crate::trace::{Recording, ReplayedEvent};
 
 /// Greatest length of a sentence, in characters: two lines at the size of a question.
-pub const LONGEST: usize = 90;
+pub const MAX_SENTENCE_CHARS: usize = 90;
 
 /// What happened in this event, and why.
-pub fn told(recording: &Recording, event: u32) -> String {
+pub fn narrate(recording: &Recording, event: u32) -> String {
     let Some(row) = recording.row(event) else { return String::new() };
     if recorded::event(recording, row).is_some() {
-        return fitting([Some(sentence::event(recording, event))]);
+        return first_that_fits([Some(sentence::event(recording, event))]);
     }
     let replayed = recording.replayed(event);
-    let general = || general(recording, (event, row), &replayed);
+    let general = || generic_sentence(recording, (event, row), &replayed);
     let plain = || Some(consequence::outcome(recording, event, event));
-    let told = match violated(recording, event) {
-        Some(violated) => fitting([Some(violated), plain()]),
+    let text = match violation_sentence(recording, event) {
+        Some(violated) => first_that_fits([Some(violated), plain()]),
         None => {
             // An algorithm's words for a recovery speak of what its disk has kept.
-            let own = own(recording, row, &replayed).filter(|_| !has_new_disk(recording, event));
-            fitting([own, general(), plain(), Some(sentence::event(recording, event))])
+            let own = algorithm_sentence(recording, row, &replayed).filter(|_| !has_new_disk(recording, event));
+            first_that_fits([own, general(), plain(), Some(sentence::event(recording, event))])
         }
     };
-    if row.has(flags::USER) && row.kind.is_injected_fault() { by_you(&told, row) } else { told }
+    if row.has(flags::USER) && row.kind.is_injected_fault() { in_second_person(&text, row) } else { text }
 }
 
 /// The first of these that is short enough, else the beginning of the last one, up to a comma or a word.
-fn fitting<const N: usize>(forms: [Option<String>; N]) -> String {
+fn first_that_fits<const N: usize>(forms: [Option<String>; N]) -> String {
     let forms: Vec<String> = forms.into_iter().flatten().filter(|form| !form.is_empty()).collect();
-    if let Some(short) = forms.iter().find(|form| form.chars().count() <= LONGEST) {
+    if let Some(short) = forms.iter().find(|form| form.chars().count() <= MAX_SENTENCE_CHARS) {
         return short.clone();
     }
     let whole = forms.last().cloned().unwrap_or_default();
-    let beginning: String = whole.chars().take(LONGEST - 2).collect();
+    let beginning: String = whole.chars().take(MAX_SENTENCE_CHARS - 2).collect();
     let end = beginning.rfind([',', ';', ':']).or_else(|| beginning.rfind(' ')).unwrap_or(beginning.len());
     format!("{}.", beginning[..end].trim_end_matches([',', ';', ':', '.', ' ']))
 }
 
 /// Words of the algorithm itself for a step of one of its processes.
-fn own(recording: &Recording, row: &EventRow, replayed: &ReplayedEvent) -> Option<String> {
-    in_step(recording, row, replayed, |step| recording.algorithm().tell(step)).flatten()
+fn algorithm_sentence(recording: &Recording, row: &EventRow, replayed: &ReplayedEvent) -> Option<String> {
+    with_process_step(recording, row, replayed, |step| recording.algorithm().tell(step)).flatten()
 }
 
 /// Looks at the step that a process took in this event; `None` where none did.
-pub fn in_step<T>(
+pub fn with_process_step<T>(
     recording: &Recording,
     row: &EventRow,
     replayed: &ReplayedEvent,
@@ -62,7 +62,7 @@ pub fn in_step<T>(
     let process = row.at_process().unwrap_or(ProcessId(0));
     let state = |world: &'_ World| world.host(process).and_then(|host| host.state.clone());
     let (was, is) = (state(&replayed.before), state(&replayed.after)?);
-    let message = arrived(&replayed.before, row.message);
+    let message = payload_in_flight(&replayed.before, row.message);
     let cause = match row.kind {
         EventKind::Start => ProcessStepCause::Start,
         EventKind::Recover => ProcessStepCause::Recovery,
@@ -88,7 +88,7 @@ pub fn in_step<T>(
 }
 
 /// Content of a message that was on its way in this world.
-fn arrived(before: &World, serial: u32) -> Option<std::rc::Rc<dyn crate::sim::DynValue>> {
+fn payload_in_flight(before: &World, serial: u32) -> Option<std::rc::Rc<dyn crate::sim::DynValue>> {
     before.pending().iter().find_map(|pending| match &pending.what {
         PendingEvent::Message(message) if message.serial == serial => Some(message.payload.clone()),
         _ => None,
@@ -96,21 +96,21 @@ fn arrived(before: &World, serial: u32) -> Option<std::rc::Rc<dyn crate::sim::Dy
 }
 
 /// Sentence for the first violation in this event.
-fn violated(recording: &Recording, event: u32) -> Option<String> {
+fn violation_sentence(recording: &Recording, event: u32) -> Option<String> {
     let broken = recording.head().violations().iter().find(|broken| broken.event == event)?;
     let what = sentence::capital(broken.violation.sentence.trim_end_matches('.'));
-    Some(fitting([Some(format!("{what}: that must never happen.")), Some(format!("{what}."))]))
+    Some(first_that_fits([Some(format!("{what}: that must never happen.")), Some(format!("{what}."))]))
 }
 
 /// Words for what can happen in every run.
-fn general(recording: &Recording, (event, row): (u32, &EventRow), replayed: &ReplayedEvent) -> Option<String> {
+fn generic_sentence(recording: &Recording, (event, row): (u32, &EventRow), replayed: &ReplayedEvent) -> Option<String> {
     let process = row.process;
     let message = recording.message(row.message);
     let ends = message.map(|message| (message.id.from, message.id.to));
     let about_message = |fate: &str| ends.map(|(from, to)| format!("{from}’s message to {to} {fate}"));
     let reason = replayed.step.effects.ignored.map(|ignored| ignored.reason);
     Some(match row.kind {
-        _ if row.has(flags::CRASHED) => crashed_within(recording, row),
+        _ if row.has(flags::CRASHED) => mid_step_crash_sentence(recording, row),
         EventKind::Crash => {
             let keeps = replayed.before.host(process).is_some_and(has_stored);
             match keeps {
@@ -152,8 +152,8 @@ fn general(recording: &Recording, (event, row): (u32, &EventRow), replayed: &Rep
         EventKind::Delay => about_message("is slow: it comes later.")?,
         EventKind::Duplicate => about_message("is doubled: a copy of it is on its way too.")?,
         EventKind::Corrupt => about_message("is damaged on its way.")?,
-        EventKind::Byzantine => return byzantine(recording, event),
-        EventKind::Cut | EventKind::Heal => return network(recording, event),
+        EventKind::Byzantine => return byzantine_sentence(recording, event),
+        EventKind::Cut | EventKind::Heal => return network_sentence(recording, event),
         EventKind::Deliver => {
             let (from, to) = ends?;
             match (message?.fate, reason) {
@@ -183,7 +183,7 @@ fn has_stored(host: &Host) -> bool {
     host.stable.is_some()
 }
 
-fn crashed_within(recording: &Recording, row: &EventRow) -> String {
+fn mid_step_crash_sentence(recording: &Recording, row: &EventRow) -> String {
     let process = row.process;
     let sent: Vec<ProcessId> = sentence::sent_by(recording, row).iter().map(|message| message.id.to).collect();
     match sent.is_empty() {
@@ -196,7 +196,7 @@ fn crashed_within(recording: &Recording, row: &EventRow) -> String {
 }
 
 /// What becomes of links.
-fn network(recording: &Recording, event: u32) -> Option<String> {
+fn network_sentence(recording: &Recording, event: u32) -> Option<String> {
     let Action::Fault(fault) = recording.act(event)? else { return None };
     let others = |group: &[ProcessId]| -> Vec<ProcessId> {
         ProcessId::all(recording.plan().processes).filter(|process| !group.contains(process)).collect()
@@ -230,24 +230,24 @@ fn network(recording: &Recording, event: u32) -> Option<String> {
 }
 
 /// Who lies from now on, or no longer does.
-fn byzantine(recording: &Recording, event: u32) -> Option<String> {
+fn byzantine_sentence(recording: &Recording, event: u32) -> Option<String> {
     let Action::Fault(Fault::Byzantine { processes, to, strategy, .. }) = recording.act(event)? else { return None };
     let (who, whom) = (sentence::names(processes), sentence::names(to));
-    let may = if to.is_empty() { "all others".to_owned() } else { whom };
+    let targets = if to.is_empty() { "all others".to_owned() } else { whom };
     Some(match strategy {
         ByzantineStrategy::Honest => format!("From now on {who} keeps to the rules again."),
-        ByzantineStrategy::Silent => format!("From now on {who} may keep silent towards {may}."),
-        _ => format!("From now on {who} may lie to {may}."),
+        ByzantineStrategy::Silent => format!("From now on {who} may keep silent towards {targets}."),
+        _ => format!("From now on {who} may lie to {targets}."),
     })
 }
 
 /// The sentence of something that the reader did: “You crash B: only what is on its disk is left.”
-fn by_you(told: &str, row: &EventRow) -> String {
+fn in_second_person(text: &str, row: &EventRow) -> String {
     let process = row.process;
     let verbs = [("crashes", "crash"), ("is paused", "pause")];
     let yours = verbs.iter().find_map(|(does, you_do)| {
-        let rest = told.strip_prefix(&format!("{process} {does}"))?;
+        let rest = text.strip_prefix(&format!("{process} {does}"))?;
         Some(format!("You {you_do} {process}{rest}"))
     });
-    yours.unwrap_or_else(|| told.to_owned())
+    yours.unwrap_or_else(|| text.to_owned())
 }

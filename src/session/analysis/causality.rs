@@ -187,7 +187,7 @@ impl Shown {
         let (HitTarget::Event(event), at) = (hit, self.focused_event()) else { return label };
         let causal = self.causal(Some(hit)).filter(|_| event != at);
         let row = self.recording().row(at);
-        let standing = causal.and_then(|causal| causal.cone.as_ref()?.standing(at, row?));
+        let standing = causal.and_then(|causal| causal.cone.as_ref()?.mark_state(at, row?));
         label.push_str(&match standing {
             Some(MarkState::Past) => format!(" In the future of step {at}."),
             Some(MarkState::Future) => format!(" In the past of step {at}."),
@@ -403,7 +403,7 @@ impl Shown {
             let [part, whole] = [&needed, &history.frontier_at(violated.event)].map(|cut| history.vector(cut).total());
             let name =
                 recording.algorithm().properties().get(usize::from(violated.property)).map_or("", |info| info.name);
-            let (said, step) = (sentence::full(violated.violation.sentence.clone()), violated.event);
+            let (said, step) = (sentence::with_full_stop(violated.violation.sentence.clone()), violated.event);
             let takes = match whole {
                 1 => format!("It takes the only event up to step {step}."),
                 _ => format!(

@@ -10,7 +10,7 @@ use crate::scene::draw::text::FontTable;
 use crate::scene::input::geometry::{DiagramGeometry, Viewport, follow};
 use crate::scene::input::scene_input::{AbandonedFuture, SceneInput, Selection};
 use crate::scene::input::time_scale::{TimeAxis, TimeScale};
-use crate::scene::words::sentence::{self, full};
+use crate::scene::words::sentence::{self, with_full_stop};
 use crate::session::DiagramExtent;
 use crate::session::message::SessionMessage;
 use crate::session::session::Session;
@@ -213,14 +213,14 @@ impl Shown {
         }
         one.tied = Some((base, cached.same[0].clone()));
         two.tied = Some((base, cached.same[1].clone()));
-        let start = one.time_scale().own(base as f32);
+        let start = one.time_scale().position_of_event(base as f32);
         let end = one.time_scale().end().max(two.time_scale().end());
         let room = (width - (88.0 + FOLD) * scale).max(1.0);
         let least = room / (end - start + 3.0);
         let per_step = self.pixels(least, self.narrowest() * scale);
         let fold = FOLD * scale / per_step;
         let places = room / per_step + fold;
-        let here = one.time_scale().own(one.moment.ceil()) - start;
+        let here = one.time_scale().position_of_event(one.moment.ceil()) - start;
         let first = self.diagram.scroll.unwrap_or_else(|| start - fold + follow(here, end - start, places - fold));
         let view = Viewport { first, per_step, vertical: false };
         let chosen = match hover {
@@ -262,7 +262,7 @@ impl Shown {
         let (base, moments) = (comparison.base, [self.playback.event, self.linked_event()]);
         let first = |side: ComparedSide| sentence::event(recordings[side], base + 1);
         let divergence = if comparison.is_different() {
-            let [one, two] = [0, 1].map(|side| format!("in {}: {}", RUNS[side], full(first(side))));
+            let [one, two] = [0, 1].map(|side| format!("in {}: {}", RUNS[side], with_full_stop(first(side))));
             format!("Up to step {base} they are one run. Then {one} Then {two}")
         } else {
             "Nothing differs yet: they are one run as far as they are recorded.".to_owned()
@@ -322,7 +322,7 @@ impl Shown {
         let recordings = [self.recording(), &self.run.branches.get(other).recording];
         let alike = comparison.local_history_match(process, [self.playback.event, linked]);
         let event = |side: ComparedSide, event: u32| {
-            full(format!("{}, step {event}: {}", RUNS[side], sentence::event(recordings[side], event)))
+            with_full_stop(format!("{}, step {event}: {}", RUNS[side], sentence::event(recordings[side], event)))
         };
         let sentence = match alike.differs {
             [None, None] => {
@@ -544,7 +544,7 @@ fn explanation(comparison: &RunComparison, recordings: [&crate::trace::Recording
     for side in [0, 1] {
         let first = sentence::event(recordings[side], base + 1);
         if !first.is_empty() {
-            sentences.push(format!("In {}, step {}: {}", RUNS[side], base + 1, full(first)));
+            sentences.push(format!("In {}, step {}: {}", RUNS[side], base + 1, with_full_stop(first)));
         }
     }
     let Some((side, target)) = decision else {
@@ -552,7 +552,8 @@ fn explanation(comparison: &RunComparison, recordings: [&crate::trace::Recording
         return sentences;
     };
     let (own, other) = (RUNS[side], RUNS[1 - side]);
-    let event = |event: u32| format!("in {own}, step {event}: {}", full(sentence::event(recordings[side], event)));
+    let event =
+        |event: u32| format!("in {own}, step {event}: {}", with_full_stop(sentence::event(recordings[side], event)));
     if let Some(why) = comparison.explain(recordings, side, target) {
         let mut told = base + 1;
         let way =
@@ -569,7 +570,7 @@ fn explanation(comparison: &RunComparison, recordings: [&crate::trace::Recording
         Some(there) => {
             format!(
                 "In {other} it comes out differently, at step {there}: {}",
-                full(sentence::event(recordings[1 - side], there))
+                with_full_stop(sentence::event(recordings[1 - side], there))
             )
         }
         None => format!("In {other} this does not happen, as far as it is recorded."),

@@ -35,7 +35,8 @@ impl Shown {
     /// Number of this process's events that stand at or before this place on the time axis.
     pub fn events_before(&self, time_scale: &TimeScale<'_>, process: ProcessId, place: f32) -> u32 {
         let history = self.recording().causal_order();
-        history.events_of(process).partition_point(|event| time_scale.place(*event as f32, process) <= place) as u32
+        history.events_of(process).partition_point(|event| time_scale.position_on_lane(*event as f32, process) <= place)
+            as u32
     }
 
     /// Cut, as the diagram shows it.

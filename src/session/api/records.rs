@@ -4,7 +4,7 @@ use serde::Serialize;
 
 use crate::causality::TimestampScan;
 use crate::model::{Map, ProcessId};
-use crate::scene::arena::{DETAILED, arena};
+use crate::scene::arena::{MAX_DETAILED_PROCESSES, arena};
 use crate::scene::draw::display_list::{DisplayList, HitShape};
 use crate::scene::draw::hit::reachable;
 use crate::scene::draw::path::Rect;
@@ -229,7 +229,7 @@ pub fn usual_size(shown: &Shown, view: &str, theme: Theme) -> Option<(f32, f32)>
     let height = match view {
         "space-time" if down => 900.0,
         "space-time" => (110.0 + 60.0 * (lanes - 1.0)).clamp(290.0, 900.0),
-        "arena" if processes <= DETAILED => 290.0,
+        "arena" if processes <= MAX_DETAILED_PROCESSES => 290.0,
         "arena" => 560.0,
         _ => return None,
     };

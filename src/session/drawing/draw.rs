@@ -337,7 +337,7 @@ impl DrawingPanel {
     /// Draws the run that is shown, up to the playhead: its last events, if there are many.
     fn draw_run(&mut self, shown: &Shown) -> Response {
         let to = shown.playback.event.max(1);
-        let from = to.saturating_sub(crate::scene::drawing::MOST - 1).max(1);
+        let from = to.saturating_sub(crate::scene::drawing::MAX_EVENTS - 1).max(1);
         match record_of(shown.recording(), &shown.run.title, from, to) {
             Ok(run) => {
                 self.replace(crate::recorded::write_text(&run));

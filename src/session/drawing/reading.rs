@@ -131,7 +131,7 @@ fn summary(form: RecordedForm, opened: &OpenedDocument) -> Vec<String> {
     );
     lines.extend(opened.warnings.iter().map(|warning| {
         let text = warning.to_string();
-        crate::scene::words::sentence::full(crate::scene::words::sentence::capital(&text))
+        crate::scene::words::sentence::with_full_stop(crate::scene::words::sentence::capital(&text))
     }));
     lines
 }

@@ -73,7 +73,7 @@ impl Session {
         }
         let name = format!(
             "{} at {}",
-            sentence::done(self.recording().algorithm().as_ref(), self.recording().plan(), action),
+            sentence::action_in_plan(self.recording().algorithm().as_ref(), self.recording().plan(), action),
             self.playback.event
         );
         let (length, earlier) = (self.recording().len(), (!in_the_past).then(|| self.recording().clone()));

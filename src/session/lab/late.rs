@@ -106,7 +106,7 @@ impl LateQuestion {
                 format!("It was never likely: at most {} of 100 runs end like this.", curve.percent(most))
             }
             Lateness::From(event) => {
-                return (Some(event), format!("After step {event}: {}", telling::told(recording, event)));
+                return (Some(event), format!("After step {event}: {}", telling::narrate(recording, event)));
             }
         };
         (None, sentence)

@@ -182,7 +182,7 @@ impl Shown {
     pub(in crate::session) fn new_draft(&self) -> QuestionDraft {
         let stop = self.playback.event;
         let answers = vec![AnswerDraft::default(), AnswerDraft::default()];
-        let situation = if stop == 0 { self.run.title.clone() } else { telling::told(self.recording(), stop) };
+        let situation = if stop == 0 { self.run.title.clone() } else { telling::narrate(self.recording(), stop) };
         let (ask, consequence, right) = Default::default();
         QuestionDraft { stop, situation, ask, answers, consequence, right }
     }

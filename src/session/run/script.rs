@@ -117,7 +117,7 @@ impl Shown {
             cue: index as u32,
             sentence: format!(
                 "{} {}",
-                sentence::done(algorithm, recording.plan(), &entry.act),
+                sentence::action_in_plan(algorithm, recording.plan(), &entry.act),
                 script::when(algorithm, entry.when)
             ),
             trouble,
@@ -175,7 +175,7 @@ impl Shown {
         let world = self.world();
         let algorithm = world.algorithm().as_ref();
         let count = world.plan().processes;
-        let named = |action: Action| (sentence::done(algorithm, world.plan(), &action), action);
+        let named = |action: Action| (sentence::action_in_plan(algorithm, world.plan(), &action), action);
         let each = |fault: fn(ProcessId) -> Fault| -> Vec<(String, Action)> {
             ProcessId::all(count).map(|process| named(Action::Fault(fault(process)))).collect()
         };

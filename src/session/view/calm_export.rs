@@ -79,7 +79,8 @@ impl Shown {
         let event = moment as u32;
         let mut watched = Options::default();
         self.watch_options(&mut watched);
-        let mut options = Options { screen: screen(figure), now: watched.now, lag, ..Options::default() };
+        let mut options =
+            Options { screen: screen(figure), now_panel: watched.now_panel, scroll_lag: lag, ..Options::default() };
         options.lit.insert(event);
         let mut head = Shown::calm_head(figure, &(self.calm_title(), self.calm_step(event)));
         if figure.words {
@@ -94,7 +95,7 @@ impl Shown {
     }
 
     fn calm_step(&self, event: u32) -> String {
-        if event == 0 { self.run.title.clone() } else { telling::told(self.recording(), event) }
+        if event == 0 { self.run.title.clone() } else { telling::narrate(self.recording(), event) }
     }
 
     fn calm_head(figure: &ExportOptions, (line, sentence): &(String, String)) -> DisplayList {
@@ -166,8 +167,8 @@ impl Session {
         let (moment, room) = (shown.playback.event as f32, (figure.height as f32 - top).max(LOWEST));
         let layout = Layout::of(&shown.scene_input(moment, None, 1.0), &options, width, room);
         // The answers stand beyond now, as on the page, where they fit; else under the run.
-        let left = if layout.is_down() { 0.0 } else { (layout.playhead() + 1.6 * size).max(width - 26.0 * size) };
-        let beyond = if layout.is_down() { layout.playhead() + 2.0 * size } else { 0.0 };
+        let left = if layout.is_vertical() { 0.0 } else { (layout.playhead() + 1.6 * size).max(width - 26.0 * size) };
+        let beyond = if layout.is_vertical() { layout.playhead() + 2.0 * size } else { 0.0 };
         let boxes = page_frame::answers(&answers, width - left, size);
         let fits = width - left >= 12.0 * size && boxes.height <= room - beyond;
         let foot = page_frame::answers(if fits { &[] } else { &answers }, width, size);

@@ -2,7 +2,7 @@
 
 use crate::model::ProcessId;
 use crate::scene::charts::charts;
-use crate::scene::charts::samples::{ChartSample, ChartSamples, FLYING, count};
+use crate::scene::charts::samples::{ChartSample, ChartSamples, FAMILY_FILLS, chart_count};
 use crate::scene::charts::space::ChartSpace;
 use crate::scene::diagram::explained;
 use crate::scene::diagram::space_time::space_time;
@@ -46,7 +46,7 @@ impl Shown {
     pub fn diagram(&self, input: &SceneInput<'_>, view: Viewport, width: f32, height: f32) -> DisplayList {
         let size = self.diagram_size(input, view, (width, height));
         let mut list = space_time(input, view, size.0, size.1);
-        explained::light(&mut list, input, view, &self.explained_events());
+        explained::highlight(&mut list, input, view, &self.explained_events());
         if let Some(share) = self.charts_share(input, view, (width, height)) {
             let geometry = DiagramGeometry::of(input, view, size.0, size.1);
             let mut charted = self.caches.charted.borrow_mut();
@@ -69,14 +69,14 @@ impl Shown {
     pub fn charts_drawn(&self) -> (usize, usize) {
         let input = self.scene_input(self.playback.event as f32, None, self.shown().map_or(1.0, |shown| shown.scale));
         let share = self.shown().and_then(|shown| self.charts_share(&input, shown.view, shown.size));
-        (share.map_or(0, |share| share.rows), count(&input))
+        (share.map_or(0, |share| share.rows), chart_count(&input))
     }
 
     /// Values of the charts at the playhead.
     pub fn chart_rows(&self) -> Vec<ChartRow> {
         let world = self.world();
         let sample = ChartSample::of(self.recording(), &world, self.playback.event, self.lens.viewpoint());
-        let mut rows: Vec<ChartRow> = FLYING
+        let mut rows: Vec<ChartRow> = FAMILY_FILLS
             .iter()
             .zip(sample.flying)
             .map(|((family, ..), count)| ChartRow {

@@ -121,7 +121,7 @@ impl Shown {
                     name: info.name.to_owned(),
                     promise: info.promise.to_owned(),
                     state,
-                    sentence: sentence::full(sentence),
+                    sentence: sentence::with_full_stop(sentence),
                     event,
                 }
             })
@@ -131,8 +131,8 @@ impl Shown {
     /// The state of a process in one line, as far as it is shown.
     pub(in crate::session) fn process_sentence(&self, world: &World, process: ProcessId) -> String {
         match self.lens.viewpoint() {
-            Some(viewpoint) => knowledge::standing(viewpoint, world, process),
-            None => sentence::standing(world, process),
+            Some(viewpoint) => knowledge::known_status_line(viewpoint, world, process),
+            None => sentence::status_line(world, process),
         }
     }
 
@@ -302,8 +302,8 @@ impl Shown {
         let last = recording.world_at(row.ended.saturating_sub(1).max(row.sent));
         let now = self.world();
         let flying = now.message(row.id).or_else(|| last.message(row.id));
-        let given =
-            (row.forged && self.lens.viewpoint().is_none() || flying.is_none()).then(|| forged::given(recording, row));
+        let given = (row.forged && self.lens.viewpoint().is_none() || flying.is_none())
+            .then(|| forged::original_message(recording, row));
         let given = given.flatten().map(|(message, _)| algorithm.fields(&*message));
         let said = flying.map(|message| algorithm.fields(&*message.payload));
         let was = |field: &(&'static str, Value)| {

@@ -1,7 +1,7 @@
 //! Legend of the visible marks, in the words of this algorithm. Marks that cannot be seen are left out.
 
 use crate::model::{IndicationKind, LogCell, MessageFamily, ProcessId, ReplyVerdict, RoleStyle, Set};
-use crate::scene::arena::{DETAILED, erased};
+use crate::scene::arena::{MAX_DETAILED_PROCESSES, erased};
 use crate::scene::input::geometry::{DetailLevel, DiagramGeometry};
 use crate::scene::input::scene_input::{SceneInput, family_of};
 use crate::scene::overview::legend::{LegendEntry, LegendMark};
@@ -71,8 +71,8 @@ impl Shown {
             );
         };
         let geometry = DiagramGeometry::of(input, shown.view, shown.size.0, shown.size.1);
-        let (from, to) = input.time_scale().visible(&geometry);
-        let level = geometry.level(input.time_scale().apart(from, to));
+        let (from, to) = input.time_scale().visible_events(&geometry);
+        let level = geometry.level(input.time_scale().steps_between(from, to));
         (from, to, if geometry.is_crowded() { level.min(DetailLevel::Ticks) } else { level })
     }
 
@@ -246,7 +246,7 @@ fn add_state_marks(marks: &mut Set<LegendMark>, input: &SceneInput<'_>) {
         messages_in_flight(world).map(|message| if message.held { LegendMark::Held } else { LegendMark::InFlight }),
     );
     marks.extend(world.cuts().next().is_some().then_some(LegendMark::Partition));
-    for process in ProcessId::all(input.count()) {
+    for process in ProcessId::all(input.process_count()) {
         marks.extend(input.is_superseded(world, process).then_some(LegendMark::Superseded));
         let Some(host) = world.host(process) else { continue };
         marks.extend((host.status() == ProcessStatus::Crashed).then_some(LegendMark::Down));
@@ -254,9 +254,9 @@ fn add_state_marks(marks: &mut Set<LegendMark>, input: &SceneInput<'_>) {
         marks.extend((host.percent != 100).then_some(LegendMark::Slow));
         marks.extend(Host::is_byzantine(host).then_some(LegendMark::Byzantine));
         let blank = input.viewpoint().is_some_and(|viewpoint| viewpoint.never_heard_of(process));
-        if let Some(state) = host.state.as_ref().filter(|_| !blank && input.count() <= DETAILED) {
+        if let Some(state) = host.state.as_ref().filter(|_| !blank && input.process_count() <= MAX_DETAILED_PROCESSES) {
             marks.extend((!host.timers.is_empty()).then_some(LegendMark::TimerLeft));
-            let summary = world.algorithm().summary(&**state, input.count());
+            let summary = world.algorithm().summary(&**state, input.process_count());
             marks.extend((!summary.pips.is_empty() && input.viewpoint().is_none()).then_some(LegendMark::Votes));
             let standing = |(cell, number): (&LogCell, u32)| match cell.settled {
                 _ if number < summary.applied => LegendMark::Applied,

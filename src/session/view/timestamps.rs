@@ -57,7 +57,7 @@ impl Shown {
 
     /// The stamps that the algorithm is about.
     pub(in crate::session) fn opening_stamp(&self) -> TimestampKind {
-        TimestampKind::opening(&**self.recording().algorithm())
+        TimestampKind::default_for(&**self.recording().algorithm())
     }
 
     /// The stamps that another run shows when it takes the place of this one: its own, or those that the person has chosen.

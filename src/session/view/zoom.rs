@@ -106,7 +106,7 @@ impl Shown {
         let usual = self.narrowest() * input.scale;
         let mut per_step = self.pixels(least, usual);
         let geometry = DiagramGeometry::of(input, Viewport { first: 0.0, per_step: 1.0, vertical }, width, height);
-        let (before, length) = geometry.edges();
+        let (before, length) = geometry.plot_inset_and_length();
         if self.diagram.zoom == Zoom::Usual && per_step == usual {
             // As many whole steps as there is room for, so that the picture cuts no mark at either edge.
             per_step = length / (length / usual).floor().max(1.0);
@@ -116,7 +116,7 @@ impl Shown {
             Some(first) => first,
             None => {
                 // While a token flies the ground stays where it will be.
-                let first = follow(input.time_scale().own(input.moment.ceil()), end, places);
+                let first = follow(input.time_scale().position_of_event(input.moment.ceil()), end, places);
                 let fits = end + 2.0 <= places || per_step < usual || per_step >= 1.5 * usual;
                 if fits { first } else { first + before / per_step - 0.5 }
             }
@@ -151,7 +151,8 @@ impl Shown {
         let input = self.scene_input(self.playback.event as f32, None, scale);
         let mut shown = self.geometry(&input, width, height);
         if let Some((from, to)) = stretch {
-            let (from, to) = (input.time_scale().own(from as f32), input.time_scale().own(to as f32));
+            let (from, to) =
+                (input.time_scale().position_of_event(from as f32), input.time_scale().position_of_event(to as f32));
             let room = ((if shown.view.vertical { height } else { width }) - 100.0 * scale).max(1.0);
             let per_step = (room / (to - from + 2.0)).clamp(f32::MIN_POSITIVE, WIDEST);
             drop(input);
@@ -183,7 +184,7 @@ impl Shown {
             self.diagram.zoom = Zoom::At(pixels.clamp(shown.least.min(LARGEST), LARGEST));
             return;
         }
-        let head = self.time_scale().own(self.playback.event as f32);
+        let head = self.time_scale().position_of_event(self.playback.event as f32);
         let first = shown.view.first;
         let at = if (first..=first + shown.places).contains(&head) { head } else { first + shown.places / 2.0 };
         self.zoom_at(pixels / shown.view.per_step, at);
@@ -233,7 +234,7 @@ impl Shown {
         let time_scale = self.time_scale();
         let lanes = if time_scale.axis.is_shared() { 1 } else { self.recording().plan().processes };
         let time_scale = &time_scale;
-        let edges = |place| ProcessId::all(lanes).map(move |process| time_scale.edge(process, place));
+        let edges = |place| ProcessId::all(lanes).map(move |process| time_scale.first_event_at(process, place));
         let (from, to) = (edges(view.first).min().unwrap_or(0), edges(view.first + places).max().unwrap_or(last));
         (from.min(last), to.min(last))
     }
@@ -241,7 +242,7 @@ impl Shown {
     /// Brings an event to the middle.
     pub(in crate::session) fn centre(&mut self, event: u32) {
         let Some(shown) = self.diagram.shown.get() else { return };
-        let place = self.time_scale().own(event as f32);
+        let place = self.time_scale().position_of_event(event as f32);
         self.scroll_to(place - shown.places / 2.0, shown);
     }
 
@@ -400,10 +401,10 @@ mod tests {
                 .view
                 .per_step
         };
-        assert!(per_step(&session, SIZE) < crate::scene::draw::display_list::TARGET);
+        assert!(per_step(&session, SIZE) < crate::scene::draw::display_list::MIN_HIT_SIZE);
         session.view.looks.touched = true;
         for size in [SIZE, (390.0, 472.0)] {
-            assert!(per_step(&session, size) >= crate::scene::draw::display_list::TARGET);
+            assert!(per_step(&session, size) >= crate::scene::draw::display_list::MIN_HIT_SIZE);
         }
     }
 
@@ -488,11 +489,11 @@ mod tests {
                 let input = session.scene_input(event as f32, None, scale);
                 let cut = |view: Viewport| {
                     let geometry = DiagramGeometry::of(&input, view, width, height);
-                    let (before, length) = geometry.edges();
+                    let (before, length) = geometry.plot_inset_and_length();
                     let edges = [geometry.along(view.first) - before, geometry.along(view.first) - before + length];
                     let radius = 8.0 * geometry.glyph_scale() - 0.01;
                     let is_cut = |event: u32| {
-                        let at = geometry.along(input.time_scale().own(event as f32));
+                        let at = geometry.along(input.time_scale().position_of_event(event as f32));
                         edges.iter().any(|edge| (at - edge).abs() < radius)
                     };
                     (0..=session.recording().last()).filter(|event| is_cut(*event)).count()

@@ -70,10 +70,10 @@ impl Ending {
         let turned = self.reached.iter().find(|(name, reached, _)| status(name).is_some_and(|was| was != *reached));
         if let Some((name, reached, why)) = turned {
             let name = sentence::capital(name);
-            let full = format!("“{name}” does not come true. {}", sentence::full(sentence::capital(why)));
+            let full = format!("“{name}” does not come true. {}", sentence::with_full_stop(sentence::capital(why)));
             return Some(match reached {
                 true => format!("“{name}” comes true now, and did not before."),
-                false if why.is_empty() || full.chars().count() > telling::LONGEST => {
+                false if why.is_empty() || full.chars().count() > telling::MAX_SENTENCE_CHARS => {
                     format!("“{name}” does not come true.")
                 }
                 false => full,
@@ -115,9 +115,9 @@ impl Shown {
     /// What was done, and how the run ended before.
     pub(in crate::session) fn changed_line(&self) -> Option<String> {
         let (branch, shared) = self.original()?;
-        let told = telling::told(self.recording(), shared + 1);
+        let told = telling::narrate(self.recording(), shared + 1);
         let done = told.split([':', ',']).next().unwrap_or_default().trim_end_matches('.');
-        let before = self.end_of(branch).map(|end| format!(" Without that: {}", sentence::full(end)));
+        let before = self.end_of(branch).map(|end| format!(" Without that: {}", sentence::with_full_stop(end)));
         Some(format!("{done}.{}", before.unwrap_or_default()))
     }
 
@@ -153,7 +153,7 @@ impl Shown {
         let Some(differs) = differs else { return Some("In the end nothing changed.".to_owned()) };
         let gap = (is.leaders != was.leaders).then(|| without_leader(self.recording(), shared, &was, &is)).flatten();
         let whole = gap.map(|gap| format!("{differs} For {gap} there was no leader."));
-        Some(whole.filter(|whole| whole.chars().count() <= telling::LONGEST).unwrap_or(differs))
+        Some(whole.filter(|whole| whole.chars().count() <= telling::MAX_SENTENCE_CHARS).unwrap_or(differs))
     }
 
     /// The first process that is up and holds something else than in another branch, once both runs have come to their ends.
@@ -170,7 +170,7 @@ impl Shown {
             };
             let (was, is) = (values(&was)?, values(&is)?);
             let whole = Some(format!("{process} in the end: {is}. As it was: {was}."));
-            let whole = whole.filter(|whole| whole.chars().count() <= telling::LONGEST);
+            let whole = whole.filter(|whole| whole.chars().count() <= telling::MAX_SENTENCE_CHARS);
             (was != is)
                 .then(|| whole.unwrap_or_else(|| format!("In the end {process} holds something else than before.")))
         })
@@ -198,5 +198,5 @@ fn without_leader(recording: &Recording, shared: u32, was: &Ending, is: &Ending)
     let elected = rows().find(is_elected)?;
     // Nobody compares tenths of a millisecond.
     let millis = elected.at.since(crashed?.at).div_ceil(MILLISECOND);
-    Some(short::rough(millis * MILLISECOND))
+    Some(short::short_duration(millis * MILLISECOND))
 }

@@ -3,7 +3,7 @@
 use crate::explore;
 use crate::question::AnswerTarget;
 use crate::scene::draw::display_list::HitTarget;
-use crate::scene::simple::{Cut, CutKind, Now, Options, Screen};
+use crate::scene::simple::{Cut, CutKind, NowPanelOptions, Options, Screen};
 use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::session::{AnswerView, DrawnCut, Phase, QuestionView};
@@ -54,15 +54,17 @@ impl Shown {
     pub fn watch_options(&self, options: &mut Options) {
         let heading = explore::idea(self.run.entry.card.id).map_or(String::new(), |idea| idea.heading.to_owned());
         let preview = self.selection.preview.clone().filter(|_| self.touched().is_some());
-        options.now = Some(Now { heading, preview, ..Now::default() });
+        options.now_panel = Some(NowPanelOptions { heading, preview, ..NowPanelOptions::default() });
         options.lit.insert(self.playback.event);
         if self.is_violated_at(self.playback.event) {
             // How it came about.
-            options.kept.extend(self.story_marks());
+            options.kept_in_view.extend(self.story_marks());
         }
         // A change stays in view until it is known what came of it.
         let changed = self.run.branches.get(self.run.branch).parent.map(|(_, shared)| shared + 1);
-        options.kept.extend(changed.filter(|changed| (changed + 1..=self.story_end()).contains(&self.playback.event)));
+        options
+            .kept_in_view
+            .extend(changed.filter(|changed| (changed + 1..=self.story_end()).contains(&self.playback.event)));
     }
 
     /// Does somebody look at another step than that of the question or of its answer?

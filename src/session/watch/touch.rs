@@ -307,7 +307,7 @@ impl Shown {
         let group = group.filter(|choice| choice.refused.is_none()).collect::<Vec<_>>();
         (!group.is_empty()).then(|| TouchView {
             name: format!("{} to {}", message.from, message.to),
-            about: sentence::titled(self.recording(), row),
+            about: sentence::message_title(self.recording(), row),
             groups: vec![group],
         })
     }

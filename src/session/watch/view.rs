@@ -76,10 +76,10 @@ impl Shown {
             Some(story) if event == 0 => story.question.to_owned(),
             Some(story) if event == story.ends_at => story.end.to_owned(),
             None if event > 0 && event == self.story_end() && !self.is_violated_at(event) => {
-                self.outcome_of_change().unwrap_or_else(|| telling::told(self.recording(), event))
+                self.outcome_of_change().unwrap_or_else(|| telling::narrate(self.recording(), event))
             }
             _ if event == 0 => self.run.title.clone(),
-            _ => telling::told(self.recording(), event),
+            _ => telling::narrate(self.recording(), event),
         }
     }
 
@@ -87,7 +87,7 @@ impl Shown {
     pub fn step_sentence(&self) -> String {
         match self.playback.event {
             0 => "Nothing has happened yet.".to_owned(),
-            event => telling::told(self.recording(), event),
+            event => telling::narrate(self.recording(), event),
         }
     }
 
@@ -101,7 +101,7 @@ impl Shown {
             let parts = [process.to_string(), role.name.to_owned(), held.state_or_cells_text(), held.count_text()];
             let timers = world.host(process).into_iter().flat_map(|host| host.timers.iter());
             let due = timers.map(|timer| timer.due).min();
-            let waits = due.map(|due| format!("next timer in {}", short::rough(due.since(world.now()))));
+            let waits = due.map(|due| format!("next timer in {}", short::short_duration(due.since(world.now()))));
             parts.into_iter().chain(waits).filter(|part| !part.is_empty()).collect::<Vec<_>>().join(", ") + "."
         };
         ProcessId::all(world.plan().processes).filter(is_known).take(MOST_READ_OUT).map(line).collect()
@@ -124,7 +124,7 @@ impl Shown {
 
     fn mark_words(&self, event: u32, row: &EventRow) -> String {
         let input = SceneInput::at(self.recording(), event, &FontTable);
-        let words = simple::event_words(&input, event);
+        let words = simple::event_text(&input, event);
         match row.at_process() {
             Some(process) if row.kind != EventKind::Request && !words.is_empty() => format!("{process} {words}"),
             _ => words,

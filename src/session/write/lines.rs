@@ -31,7 +31,7 @@ impl Shown {
     pub fn passages(&self, event: u32) -> Vec<LineTrace> {
         let (recording, replayed) = (self.recording(), self.recording().replayed(event));
         let (Some(row), Some(program)) = (recording.row(event), self.program()) else { return Vec::new() };
-        let passages = telling::in_step(recording, row, &replayed, |step| {
+        let passages = telling::with_process_step(recording, row, &replayed, |step| {
             program_run::trace_lines(&program, recording.plan(), step)
         });
         let passages = passages.unwrap_or_default();

@@ -162,7 +162,7 @@ impl Shown {
         let broken = world.violations().iter().find(|broken| broken.event == self.playback.event)?;
         let name = world.algorithm().properties().get(usize::from(broken.property))?.name;
         let told = self.who_is_alike(program, broken.property).unwrap_or_else(|| broken.violation.sentence.clone());
-        Some(sentence::full(match broken.property {
+        Some(sentence::with_full_stop(match broken.property {
             0 => format!("A line cannot be carried out: {told}"),
             _ => format!("“{}” is violated: {told}", sentence::capital(name)),
         }))
@@ -276,7 +276,7 @@ impl Session {
         let mistakes = draft.map_or(&[][..], |draft| &draft.mistakes);
         let mistake = mistakes.first().map(|mistake| MistakeView {
             line: mistake.place.line,
-            sentence: sentence::full(sentence::capital(&mistake.problem.to_string())),
+            sentence: sentence::with_full_stop(sentence::capital(&mistake.problem.to_string())),
             correction: mistake.correction().map(str::to_owned),
         });
         Some(WriteView {

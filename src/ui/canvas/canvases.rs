@@ -14,9 +14,9 @@ use crate::paint::colours::Colours;
 use crate::scene::arena::split;
 use crate::scene::arena::{self, arena};
 use crate::scene::diagram::turn;
-use crate::scene::draw::hit::{HitTarget, TARGET, TOUCH_TARGET};
+use crate::scene::draw::hit::{HitTarget, MIN_HIT_SIZE, MIN_TOUCH_HIT_SIZE};
 use crate::scene::draw::path::{Point, pt};
-use crate::scene::draw::text::ROOM;
+use crate::scene::draw::text::PRESENTING_SCALE;
 use crate::scene::draw::theme::{Theme, Tone};
 use crate::scene::input::arrangement::ArenaOffset;
 use crate::scene::input::geometry::DiagramGeometry;
@@ -90,7 +90,7 @@ impl Canvases {
     pub fn tick(&mut self, whole: &Session, elapsed: f64) -> (u32, bool) {
         let (session, elapsed) = (whole.visible(), elapsed as f32);
         let events = self.motion.advance(session, whole.pace(), elapsed);
-        self.turning = self.turning.map(|lasted| lasted + elapsed).filter(|lasted| *lasted < turn::LASTS);
+        self.turning = self.turning.map(|lasted| lasted + elapsed).filter(|lasted| *lasted < turn::DURATION_MS);
         self.paint(session);
         (events, session.playback.playing || self.motion.is_animating() || self.turning.is_some())
     }
@@ -101,14 +101,17 @@ impl Canvases {
         if self.reduces_motion {
             self.turning = None;
         } else if before == Some((!vertical, size)) {
-            self.turning = Some(self.turning.map_or(0.0, |elapsed| turn::LASTS - elapsed));
+            self.turning = Some(self.turning.map_or(0.0, |elapsed| turn::DURATION_MS - elapsed));
         }
     }
 
     /// Paints everything as it is now.
     pub fn paint(&mut self, session: &Shown) {
         let ratio = browser::pixel_ratio();
-        let room_scale = session.view.presenting.map(|_| (self.diagram.size().0 / ROOM_WIDTH).clamp(ROOM, 1.5 * ROOM));
+        let room_scale = session
+            .view
+            .presenting
+            .map(|_| (self.diagram.size().0 / ROOM_WIDTH).clamp(PRESENTING_SCALE, 1.5 * PRESENTING_SCALE));
         let (moment, scale) = (self.motion.moment(session), room_scale.unwrap_or(self.scale));
         let input = session.scene_input(moment, self.hover, scale);
         let (width, height) = self.diagram.size();
@@ -132,7 +135,7 @@ impl Canvases {
                 let other = session.diagram(&input, before, width, height);
                 let size = session.diagram_size(&input, before, (width, height));
                 let from = DiagramGeometry::of(&input, before, size.0, size.1);
-                let part = elapsed / turn::LASTS;
+                let part = elapsed / turn::DURATION_MS;
                 list = match view.vertical {
                     true => turn::turning((&other, &from), (&list, &geometry), part),
                     false => turn::turning((&list, &geometry), (&other, &from), 1.0 - part),
@@ -170,7 +173,7 @@ impl Canvases {
 
     /// Mark at this point, with its sentence.
     pub fn hit(&self, pane: CanvasId, x: f32, y: f32, touch: bool) -> Option<(HitTarget, String)> {
-        let target = if touch { TOUCH_TARGET } else { TARGET };
+        let target = if touch { MIN_TOUCH_HIT_SIZE } else { MIN_HIT_SIZE };
         let hit = self.surface(pane).list.hit_at(pt(x, y), target)?;
         Some((hit.id, hit.label.clone()))
     }

@@ -7,7 +7,7 @@ use yew::{Callback, NodeRef};
 
 use crate::paint::canvas::CanvasPainter;
 use crate::paint::colours::Colours;
-use crate::scene::draw::display_list::{DisplayList, HitTarget, TARGET, TOUCH_TARGET};
+use crate::scene::draw::display_list::{DisplayList, HitTarget, MIN_HIT_SIZE, MIN_TOUCH_HIT_SIZE};
 use crate::scene::draw::path::{Point, pt};
 use crate::scene::draw::theme::Tone;
 use crate::ui::browser::browser;
@@ -72,7 +72,7 @@ impl ScrolledCanvas {
 
     /// Mark under the pointer. A finger reaches farther.
     pub fn hit(&self, event: &PointerEvent) -> Option<HitTarget> {
-        let reach = if event.pointer_type() == "touch" { TOUCH_TARGET } else { TARGET };
+        let reach = if event.pointer_type() == "touch" { MIN_TOUCH_HIT_SIZE } else { MIN_HIT_SIZE };
         self.list.hit_at(self.point(event), reach).map(|hit| hit.id)
     }
 }

@@ -48,7 +48,7 @@ pub fn button_places(layout: &Layout, ways: &mut Vec<Way>, question: &QuestionVi
     // A cut that is drawn has a button of its own.
     let own_cut = usize::from(question.cut.is_some());
     let mut buttons = layout.buttons(lane, question.answers.len() + own_cut);
-    if layout.is_down() && question.phase == Phase::Told {
+    if layout.is_vertical() && question.phase == Phase::Told {
         // Under them there must be room for the act.
         buttons.iter_mut().for_each(|button| button.y -= RAISED);
     }
@@ -79,7 +79,7 @@ pub fn button_places(layout: &Layout, ways: &mut Vec<Way>, question: &QuestionVi
     if has_turn {
         let lane = question.turns.unwrap_or(lane);
         let mut button = beside;
-        if layout.is_down() {
+        if layout.is_vertical() {
             // What became of the answers is written between.
             button.y += 12.0;
             button.h = 48.0;

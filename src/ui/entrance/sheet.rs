@@ -6,7 +6,7 @@ use web_sys::HtmlCanvasElement;
 
 use super::picture::{self, Places};
 use crate::paint::colours::Colours;
-use crate::scene::draw::hit::{Hit, HitShape, HitTarget, TARGET, TOUCH_TARGET};
+use crate::scene::draw::hit::{Hit, HitShape, HitTarget, MIN_HIT_SIZE, MIN_TOUCH_HIT_SIZE};
 use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::theme::{Theme, Tone};
 use crate::scene::input::scene_input::Selection;
@@ -103,7 +103,7 @@ impl Sheet {
             // What is to be looked at, the question or the sentence says.
             input.selection = Selection::Nothing;
         }
-        let mut options = Options { lag, ..whole.calm_options(screen) };
+        let mut options = Options { scroll_lag: lag, ..whole.calm_options(screen) };
         if let Some(tools) = watched {
             (tools.watched_picture)(session, &mut options);
         }
@@ -204,7 +204,7 @@ impl Sheet {
             let is_within = |part: f32, start: f32, end: f32| part > start.min(end) && part < start.max(end);
             let (across, start, end) =
                 if browser::matches(NARROW) { (point.x, from.x, to.x) } else { (point.y, from.y, to.y) };
-            (self.along(x, y) - self.playhead).abs() < TARGET && is_within(across, start, end)
+            (self.along(x, y) - self.playhead).abs() < MIN_HIT_SIZE && is_within(across, start, end)
         };
         self.gaps().into_iter().find(near).map(|(_, _, (from, to))| HitTarget::Link(from, to))
     }
@@ -236,7 +236,7 @@ impl Sheet {
 
     /// Mark at this point, with its sentence.
     pub fn hit(&self, x: f32, y: f32, touch: bool) -> Option<(HitTarget, String)> {
-        let target = if touch { TOUCH_TARGET } else { TARGET };
+        let target = if touch { MIN_TOUCH_HIT_SIZE } else { MIN_HIT_SIZE };
         let hit = self.surface.list.hit_at(pt(x, y), target)?;
         Some((hit.id, hit.label.clone()))
     }

@@ -30,7 +30,7 @@ pub fn picture(session: &Shown, options: &mut Options) {
         Screen::Laptop if browser::matches(SMALL) => 0.0,
         Screen::Laptop | Screen::Card => ACTS,
     };
-    options.now.iter_mut().for_each(|now| now.acts = acts);
+    options.now_panel.iter_mut().for_each(|now| now.buttons_width = acts);
 }
 
 /// Places of the ways on.
@@ -39,7 +39,7 @@ pub fn places(session: &Shown, layout: &Layout, (width, height): (f32, f32)) -> 
     if ways.is_empty() {
         return Vec::new();
     }
-    if layout.is_down() {
+    if layout.is_vertical() {
         let share = (width - 32.0 + 8.0) / ways.len() as f32;
         let place = |n: usize| Rect::new(16.0 + n as f32 * share, height - ACTS_ON_A_PHONE + 8.0, share - 8.0, 60.0);
         return (0..ways.len()).map(|n| (way_id(n), place(n))).collect();

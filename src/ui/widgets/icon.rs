@@ -7,7 +7,7 @@ use yew::prelude::*;
 use crate::model::Map;
 use crate::paint::{path_data, svg_number};
 use crate::scene::draw::display_list::{DisplayList, DrawItem, Fill, Glyph, ItemGroup, Stroke};
-use crate::scene::draw::glyph::{BOX, GlyphInk, GlyphKind};
+use crate::scene::draw::glyph::{GLYPH_SIZE, GlyphInk, GlyphKind};
 use crate::scene::draw::path::Path;
 use crate::scene::draw::theme::{Hue, Tone};
 
@@ -144,7 +144,7 @@ fn shape(path: &Path, fill: Option<Fill>, stroke: Option<&Stroke>) -> Html {
 }
 
 fn placed(glyph: &Glyph) -> Html {
-    let scale = svg_number(glyph.size / BOX);
+    let scale = svg_number(glyph.size / GLYPH_SIZE);
     let (x, y, turn) = (svg_number(glyph.centre.x), svg_number(glyph.centre.y), svg_number(glyph.turn * 360.0));
     let flip = if glyph.flip { "-" } else { "" };
     html! {

@@ -126,12 +126,12 @@ fn search(view: &WriteView, keeps_order: bool, act: &Callback<SessionMessage>) -
 pub fn picture(session: &Shown, options: &mut Options) {
     watch::picture(session, options);
     if session.recording().plan().program.is_some() {
-        if let Some(now) = options.now.as_mut().filter(|_| options.screen == Screen::Laptop) {
+        if let Some(now) = options.now_panel.as_mut().filter(|_| options.screen == Screen::Laptop) {
             // The button stands over its lane, and the values have all the room on it.
-            now.acts = 0.0;
+            now.buttons_width = 0.0;
         }
         // Beside a program the paper is short: it shrinks to hold the story.
-        options.kept.extend(session.story_marks());
+        options.kept_in_view.extend(session.story_marks());
         let events = session.numbered_events();
         options.lit.extend(events.iter().copied());
         options.choices = events.iter().map(|event| HitTarget::Event(*event)).zip(1..).collect();
@@ -141,7 +141,7 @@ pub fn picture(session: &Shown, options: &mut Options) {
 /// Places of the buttons in the picture.
 pub fn places(session: &Shown, layout: &Layout, size: (f32, f32)) -> Vec<(String, Rect)> {
     let mut places = watch::places(session, layout, size);
-    if session.recording().plan().program.is_some() && !layout.is_down() {
+    if session.recording().plan().program.is_some() && !layout.is_vertical() {
         for (_, place) in &mut places {
             let lane = place.y + place.h / 2.0;
             *place = Rect::new(place.right() - WIDTH, lane - HEIGHT - ABOVE, WIDTH, HEIGHT);
