@@ -9,7 +9,7 @@ use crate::check::{
 };
 use crate::document::Document;
 use crate::scene::words::sentence;
-use crate::session::{MAY_WAIT, not_promised};
+use crate::session::{MAY_WAIT, reasons_not_promised};
 use crate::sim::{Action, PropertyInfo, PropertyKind, PropertyStatus, World};
 use crate::trace::Recording;
 use serde::Serialize;
@@ -319,7 +319,7 @@ fn report(
             round: counterexample.and_then(|counterexample| counterexample.schedule.round),
             not_promised: counterexample
                 .filter(|_| goal == SearchGoal::Violation)
-                .map_or(Vec::new(), |counterexample| not_promised(world, counterexample, property)),
+                .map_or(Vec::new(), |counterexample| reasons_not_promised(world, counterexample, property)),
             waits: staged_check.wait_reason(place).filter(|_| counterexample.is_none()).map(str::to_owned),
             searched: match answer {
                 PropertyResult::Nothing(searched) | PropertyResult::Unknown(Some(searched)) => {

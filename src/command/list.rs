@@ -3,7 +3,7 @@
 use std::io::Write;
 
 use crate::catalog::{self, CatalogEntry};
-use crate::session::twin;
+use crate::session::equivalent_program;
 use crate::sim::{Plan, PropertyKind, RequestArgument, RequestKind};
 use serde::Serialize;
 
@@ -129,7 +129,7 @@ fn listed(entry: &CatalogEntry) -> Listed {
         requests: algorithm.offers().iter().map(request).collect(),
         messages: algorithm.kinds().iter().map(|kind| kind.name.to_owned()).collect(),
         scenarios: (entry.scenarios)().iter().map(|scenario| scenario.id).collect(),
-        program: twin(card.id).map(|program| program.file),
+        program: equivalent_program(card.id).map(|program| program.file),
     }
 }
 

@@ -10,7 +10,7 @@ use crate::scene::input::arrangement::ArenaArrangement;
 use crate::scene::input::time_scale::TimeAxis;
 use crate::scene::input::timestamps::TimestampKind;
 use crate::scene::words::sentence;
-use crate::session::{Density, ExportColours, ExportOptions, ExportViews, SIDES, Session, outside};
+use crate::session::{Density, EXPORT_SIZE_RANGE, ExportColours, ExportOptions, ExportViews, Session, outside};
 
 use super::arguments::{RenderArguments, TimeDirection};
 use super::error::CommandError;
@@ -145,13 +145,13 @@ fn framed(
     if views == ExportViews::Both {
         height /= DIAGRAM;
     }
-    let side = |side: f32| (side.ceil() as u32).clamp(*SIDES.start(), *SIDES.end());
+    let side = |side: f32| (side.ceil() as u32).clamp(*EXPORT_SIZE_RANGE.start(), *EXPORT_SIZE_RANGE.end());
     figure.width = options.width.unwrap_or(side(width));
     // The legend names what the diagram shows, so the diagram is laid out first.
     let area = |height: f32| (figure.width as f32, if views == ExportViews::Both { height * DIAGRAM } else { height });
     session.lay_out(options.from.map(|from| (from, event)), area(height), scale);
-    figure.height = options.height.unwrap_or(side(height + session.figure_words(&figure)));
-    let room = figure.height as f32 - session.figure_words(&figure);
+    figure.height = options.height.unwrap_or(side(height + session.figure_frame_height(&figure)));
+    let room = figure.height as f32 - session.figure_frame_height(&figure);
     session.lay_out(options.from.map(|from| (from, event)), area(room.max(1.0)), scale);
     Ok((session, figure))
 }

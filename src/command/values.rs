@@ -12,7 +12,7 @@ use crate::recorded::{CountingRule, LogicalClock};
 use crate::scene::draw::theme::Theme;
 use crate::scene::drawing::Blanks;
 use crate::scene::input::arrangement::ArenaLayout;
-use crate::session::{ExportColours, ExportViews, SIDES};
+use crate::session::{EXPORT_SIZE_RANGE, ExportColours, ExportViews};
 use crate::sim::read_time;
 use crate::sweep::MAX_SEEDS;
 use clap::builder::{PossibleValue, PossibleValuesParser, StringValueParser, TypedValueParser};
@@ -127,7 +127,7 @@ pub fn colours() -> [(&'static str, ExportColours); 4] {
 
 /// Width or height of a picture.
 pub fn side(given: &str) -> Result<u32, ValueError> {
-    let side = given.parse().ok().filter(|side| SIDES.contains(side));
+    let side = given.parse().ok().filter(|side| EXPORT_SIZE_RANGE.contains(side));
     side.ok_or_else(|| bad(given, "a number of pixels from 200 to 4000"))
 }
 

@@ -110,22 +110,22 @@ pub struct GroupView {
 }
 
 /// Digits behind the point: microseconds of milliseconds, hundredths.
-pub(in crate::session) const MICROS: u32 = 3;
-pub(in crate::session) const HUNDREDTHS: u32 = 2;
+pub(in crate::session) const MS_DECIMALS: u32 = 3;
+pub(in crate::session) const TWO_DECIMALS: u32 = 2;
 
-pub(in crate::session) fn number(
+pub(in crate::session) fn number_field(
     name: &str,
     meaning: &'static str,
     field_id: FieldId,
     value: i64,
     digits: u32,
 ) -> FieldView {
-    let control = FieldControl::Number { value: written(value, digits), fraction: digits > 0 };
+    let control = FieldControl::Number { value: format_decimal(value, digits), fraction: digits > 0 };
     FieldView { name: name.to_owned(), meaning, knob: field_id, control }
 }
 
 /// A choice among names; its value is the place in the list.
-pub(in crate::session) fn choice(
+pub(in crate::session) fn choice_field(
     name: &str,
     meaning: &'static str,
     field_id: FieldId,
@@ -141,17 +141,17 @@ pub(in crate::session) fn choice(
     }
 }
 
-pub(in crate::session) fn words(names: &[&str]) -> Vec<String> {
+pub(in crate::session) fn to_strings(names: &[&str]) -> Vec<String> {
     names.iter().map(ToString::to_string).collect()
 }
 
 /// The names of the processes, in their order.
-pub(in crate::session) fn names(processes: u16) -> Vec<String> {
+pub(in crate::session) fn process_names(processes: u16) -> Vec<String> {
     ProcessId::all(processes).map(|process| process.to_string()).collect()
 }
 
 /// Decimal text of `value`, which counts the smallest unit: `digits` digits behind the point, without trailing zeros.
-fn written(value: i64, digits: u32) -> String {
+fn format_decimal(value: i64, digits: u32) -> String {
     let one = 10u64.pow(digits);
     let (whole, rest) = (value.unsigned_abs() / one, value.unsigned_abs() % one);
     let sign = if value < 0 { "-" } else { "" };
@@ -163,7 +163,7 @@ fn written(value: i64, digits: u32) -> String {
 }
 
 /// The number that was typed, in the smallest unit.
-pub(in crate::session) fn read(text: &str, digits: u32) -> Option<i64> {
+pub(in crate::session) fn parse_decimal(text: &str, digits: u32) -> Option<i64> {
     let text = text.trim();
     let (sign, text) = text.strip_prefix('-').map_or((1, text), |rest| (-1, rest));
     let (whole, rest) = text.split_once('.').unwrap_or((text, ""));
@@ -185,13 +185,13 @@ mod tests {
         for (value, text) in
             [(0, "0"), (10_000, "10"), (50, "0.05"), (-1_500, "-1.5"), (1, "0.001"), (3_600_000_000, "3600000")]
         {
-            assert_eq!(written(value, MICROS), text);
-            assert_eq!(read(text, MICROS), Some(value));
+            assert_eq!(format_decimal(value, MS_DECIMALS), text);
+            assert_eq!(parse_decimal(text, MS_DECIMALS), Some(value));
         }
-        assert_eq!(read(" 7 ", 0), Some(7));
-        assert_eq!(read(".5", HUNDREDTHS), Some(50));
+        assert_eq!(parse_decimal(" 7 ", 0), Some(7));
+        assert_eq!(parse_decimal(".5", TWO_DECIMALS), Some(50));
         for nonsense in ["", "-", ".", "x", "1.2345", "1.5.5", "1e3", "9999999999999", "--1", "+1"] {
-            assert_eq!(read(nonsense, MICROS), None, "{nonsense}");
+            assert_eq!(parse_decimal(nonsense, MS_DECIMALS), None, "{nonsense}");
         }
     }
 }

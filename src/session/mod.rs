@@ -36,14 +36,15 @@ pub use analysis::causality::{
 };
 pub use analysis::check::{
     CheckJob, CheckMessage, CheckPanel, CheckProgress, CheckTask, CoverageReply, MAY_WAIT, PropertyReply, RunningCheck,
-    budget_words, not_promised,
+    budget_words, reasons_not_promised,
 };
 pub use analysis::compare::{
     CompareMessage, CompareView, ComparisonSetup, ComparisonState, DifferenceView, KnowledgeView,
 };
 pub use analysis::explanation::{ExplanationView, RuleView};
 pub use analysis::history::{
-    HistoryMessage, HistoryPanel, JudgedHistory, JudgementStatus, LONGEST, OrderView, consistencies, models, too_long,
+    HistoryMessage, HistoryPanel, JudgedHistory, JudgementStatus, MAX_HISTORY_BYTES, OrderView, consistencies, models,
+    too_long,
 };
 pub use analysis::sweep::{MOST_SEEDS, SweepJob, SweepMessage, SweepPanel, SweepSorting};
 pub use challenge::opening::{ChallengeMessage, Challenges};
@@ -63,20 +64,22 @@ pub use interfere::next_up::{NextUpKind, NextUpRow};
 pub use interfere::quick_action::QuickAction;
 pub use interfere::selection::{SelectionMessage, SelectionState};
 pub use interfere::split::{Split, SplitMessage, SplitView};
-pub use lab::{LabMessage, Labs, LateMessage, LateView};
-pub use lecture::desk::{LectureDesk, LectureMessage, LectureName};
+pub use lab::{LabMessage, Labs, TooLateMessage, TooLateView};
+pub use lecture::desk::{LectureId, LectureLibrary, LectureMessage};
 pub use lecture::edit::LectureField;
 pub use lecture::give::SlideView;
 pub use lecture::view::{LectureRow, LectureView, SpeakerView};
 pub use lecture::votes::VotesView;
 pub use lesson::acts::ActGroup;
-pub use lesson::handed::{ClassView, HandedView};
+pub use lesson::handed::{ClassView, SubmissionView};
 pub use lesson::learning::{Learning, LessonMessage};
-pub use lesson::view::{BeatView, BlankView, CutRow, EndView, ExerciseView, LessonRow};
+pub use lesson::view::{BeatView, BlankView, CutRow, ExerciseView, LessonEndView, LessonRow};
 pub use message::SessionMessage;
 pub use questions::asked::{Phase, QuestionMessage, QuestionState};
-pub use questions::coming::ComingView;
-pub use questions::draft::{AnswerDraft, AnswerDraftView, Claim, ClaimView, DraftView, MOST_DRAFTED, QuestionDraft};
+pub use questions::coming::LoadingView;
+pub use questions::draft::{
+    AnswerDraft, AnswerDraftView, Claim, ClaimView, DraftView, MAX_DRAFT_ANSWERS, QuestionDraft,
+};
 pub use questions::drawn_cut::DrawnCut;
 pub use questions::exercise::{DraftField, ExerciseMessage};
 pub use questions::view::{AnswerKind, AnswerView, QuestionView};
@@ -93,7 +96,7 @@ pub use view::arena::ArenaMessage;
 pub use view::charts::ChartRow;
 pub use view::code::{CodeLineView, SourceView};
 pub use view::event_filter::{EventFilter, EventFilterMessage, EventListView, ShownEvents};
-pub use view::export::{ExportColours, ExportField, ExportOptions, ExportViews, SIDES};
+pub use view::export::{EXPORT_SIZE_RANGE, ExportColours, ExportField, ExportOptions, ExportViews};
 pub use view::inspector::{InspectorView, LinkView, PropertyView, QuickActionView, StatusTone, VariableView};
 pub use view::lanes::LaneMessage;
 pub use view::lens::{Lens, LensMessage};
@@ -101,17 +104,17 @@ pub use view::options::{OptionGroupView, OptionView, ViewMessage, ViewOptions};
 pub use view::panel::{Panel, PanelMessage};
 pub use view::presentation::{PresentMessage, Presentation, PresentationCaption};
 pub use view::term::TermView;
-pub use view::zoom::{DiagramExtent, DiagramMessage, DiagramState, LARGEST, Zoom};
+pub use view::zoom::{DiagramExtent, DiagramMessage, DiagramState, MAX_STEP_PX, Zoom};
 
 pub use api::records as outside;
 pub use watch::changed::OriginalView;
-pub use watch::summary::{Seen, SummaryView};
+pub use watch::summary::{SummaryView, ViewingHistory};
 pub use watch::touch::{RequestValue, TouchChoice, TouchView};
-pub use watch::view::{MarkView, WatchView, WayView};
+pub use watch::view::{MilestoneView, SuggestionView, WatchView};
 pub use write::act::{WriteMessage, WritingPanel};
-pub use write::change::{MissingSetting, with_twin};
-pub use write::colours::{CodePiece, ColouredWords};
+pub use write::change::{MissingSetting, with_equivalent_program};
+pub use write::colours::{ColouredWords, HighlightKind};
 pub use write::difference::LineShift;
-pub use write::examples::{EXAMPLE_PROGRAMS, ExampleProgram, OTHER_TWINS, twin};
-pub use write::kept::{KeptProgram, KeptPrograms};
+pub use write::examples::{EXAMPLE_PROGRAMS, ExampleProgram, OTHER_EQUIVALENTS, equivalent_program};
+pub use write::kept::{SavedProgram, SavedPrograms};
 pub use write::view::{BugSearch, LineTone, LineView, MistakeView, WriteHeading, WriteView};

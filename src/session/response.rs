@@ -21,23 +21,23 @@ pub(super) struct Response {
 /// Change of the session that a tool asks for, because it changes only itself.
 pub(super) enum SessionChange {
     /// Shows a panel over the run, which rests meanwhile.
-    Panel(Panel),
+    ShowPanel(Panel),
     /// Goes to this event.
-    Go(u32),
+    Seek(u32),
     /// Selects the event at the playhead, and shows what could have caused it.
-    Explain,
+    ShowCauses,
     Select(Selection),
     /// Opens a run that was made.
-    Run(Box<Shown>),
+    OpenRun(Box<Shown>),
     /// Opens the text of a file or a drawing.
-    Document(String),
+    OpenDocument(String),
     /// Shows these timestamps at the events of the recorded run that was opened.
     Timestamps(TimestampKind),
     Density(Density),
 }
 
 impl Response {
-    pub fn of(changes: impl Into<Vec<SessionChange>>) -> Response {
+    pub fn with_changes(changes: impl Into<Vec<SessionChange>>) -> Response {
         Response { changes: changes.into(), notice: None }
     }
 
@@ -54,12 +54,12 @@ impl Response {
 
 impl Session {
     /// Gives a message to a tool, and does what it wants to be done.
-    pub(super) fn ask_tool(&mut self, tool: impl FnOnce(&mut Workspace) -> Response) {
+    pub(super) fn update_tool(&mut self, tool: impl FnOnce(&mut Workspace) -> Response) {
         let response = tool(&mut self.workspace);
-        self.respond(response);
+        self.apply_response(response);
     }
 
-    pub(super) fn respond(&mut self, Response { changes, notice }: Response) {
+    pub(super) fn apply_response(&mut self, Response { changes, notice }: Response) {
         changes.into_iter().for_each(|change| self.apply_change(change));
         if notice.is_some() {
             self.feedback.notice = notice;
@@ -68,19 +68,19 @@ impl Session {
 
     fn apply_change(&mut self, change: SessionChange) {
         match change {
-            SessionChange::Panel(panel) => {
+            SessionChange::ShowPanel(panel) => {
                 self.view.panel = panel;
                 self.playback.playing &= panel == Panel::None;
             }
-            SessionChange::Go(event) => self.update_playback(PlaybackMessage::Seek(event)),
-            SessionChange::Explain => {
+            SessionChange::Seek(event) => self.update_playback(PlaybackMessage::Seek(event)),
+            SessionChange::ShowCauses => {
                 self.selection.selection = Selection::Event(self.playback.event);
                 self.view.looks.cone = true;
             }
             SessionChange::Select(selection) => self.selection.selection = selection,
-            SessionChange::Run(run) => self.open_run(*run),
-            SessionChange::Document(text) => {
-                self.open(&text);
+            SessionChange::OpenRun(run) => self.open_run(*run),
+            SessionChange::OpenDocument(text) => {
+                self.open_text(&text);
                 self.record_ahead();
                 self.view.panel = Panel::None;
             }

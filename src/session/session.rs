@@ -14,7 +14,7 @@ use crate::session::drawing::draw::DrawingPanel;
 use crate::session::drawing::reading::ReadingPanel;
 use crate::session::explore::page::{Explore, ExploreMessage};
 use crate::session::lab::Labs;
-use crate::session::lecture::desk::LectureDesk;
+use crate::session::lecture::desk::LectureLibrary;
 use crate::session::lesson::learning::{Learning, LessonMessage};
 use crate::session::message::SessionMessage;
 use crate::session::questions::asked::QuestionMessage;
@@ -31,7 +31,7 @@ use crate::trace::BranchTree;
 
 /// Events a second while playing.
 pub const SPEEDS: [f32; 9] = [0.25, 0.5, 1.0, 2.0, 4.0, 10.0, 50.0, 250.0, 1000.0];
-pub(super) const USUAL_SPEED: usize = 2;
+pub(super) const DEFAULT_SPEED_INDEX: usize = 2;
 /// Number of events that are recorded ahead after an act, so that the diagram shows its consequences.
 pub(super) const RECORDED_AHEAD: u32 = 24;
 
@@ -107,13 +107,13 @@ pub struct Workspace {
     /// Lessons, and what was done in them.
     pub learning: Learning,
     /// Lectures, and the one that is being given.
-    pub lectures: LectureDesk,
+    pub lectures: LectureLibrary,
     pub challenges: Challenges,
     pub labs: Labs,
     /// The question that is to be asked as soon as its file has arrived.
     pub awaited: Option<QuestionRef>,
     /// Algorithms whose questions could not be had.
-    pub(super) missing: Set<String>,
+    pub(super) failed_questions: Set<String>,
 }
 
 impl Workspace {
@@ -130,11 +130,11 @@ impl Workspace {
             writing: WritingPanel::default(),
             shares_undone: false,
             learning: Learning::default(),
-            lectures: LectureDesk::default(),
+            lectures: LectureLibrary::default(),
             challenges: Challenges::default(),
             labs: Labs::default(),
             awaited: None,
-            missing: Set::new(),
+            failed_questions: Set::new(),
         }
     }
 }
@@ -175,29 +175,29 @@ impl Session {
     pub fn update(&mut self, message: impl Into<SessionMessage>) {
         let message = message.into();
         let (selection, spoken) = (self.selection.selection, self.feedback.spoken.clone());
-        self.update_whole(message);
+        self.apply_and_refresh(message);
         if self.selection.selection != selection && self.feedback.spoken == spoken {
             self.feedback.spoken = self.visible().selection_sentence();
         }
     }
 
-    fn update_whole(&mut self, message: SessionMessage) {
+    fn apply_and_refresh(&mut self, message: SessionMessage) {
         let (before, lens) = ((self.playback.event, self.run.branch), self.lens.process);
         let moved = !matches!(message, SessionMessage::Playback(PlaybackMessage::Tick(_)));
         let is_act = matches!(message, SessionMessage::Act(_) | SessionMessage::Script(_) | SessionMessage::Branch(_));
-        if self.is_behind_curtain(&message) {
+        if self.is_ignored_while_blank(&message) {
             return;
         }
         let message = self.as_answer(message);
-        match (lens, self.limit()) {
+        match (lens, self.reveal_limit()) {
             (None, _) if self.apply_to_past(&message) => return,
             (None, None) => self.apply(message.clone()),
-            (None, Some(limit)) => self.apply_within(limit, message.clone()),
+            (None, Some(limit)) => self.apply_within_limit(limit, message.clone()),
             (Some(process), _) => self.apply_through_lens(process, message.clone()),
         }
-        self.follow_question(&message);
-        tools::follow(self, &message);
-        self.note_seen();
+        self.refresh_question(&message);
+        tools::after_message(self, &message);
+        self.record_seen();
         let Some(process) = self.lens.process else {
             self.lens_view = None;
             self.refresh_past();
@@ -263,13 +263,13 @@ impl Session {
                 self.playback.jumps += 1;
             }
             self.diagram.scroll = None;
-            if !self.playback.playing || self.view.speed <= USUAL_SPEED + 1 {
-                self.speak();
+            if !self.playback.playing || self.view.speed <= DEFAULT_SPEED_INDEX + 1 {
+                self.announce_playhead();
             }
         }
     }
 
-    fn speak(&mut self) {
+    fn announce_playhead(&mut self) {
         self.feedback.spoken = self.playhead_sentence();
     }
 
@@ -285,20 +285,20 @@ impl Session {
     pub(super) fn open_run(&mut self, next: Shown) {
         self.run.left = self.fragment();
         // Nobody waits any longer for what was to be opened before.
-        (self.workspace.awaited, self.workspace.learning.awaited, self.run.opening) = (None, None, None);
-        self.workspace.challenges.awaited = None;
+        (self.workspace.awaited, self.workspace.learning.pending_beat, self.run.opening) = (None, None, None);
+        self.workspace.challenges.pending_link = None;
         self.undo = UndoStack::default();
-        self.replace(next);
+        self.replace_run(next);
         self.run.opened += 1;
     }
 
     /// Shows another run in the way in which the person likes to look at runs. Returns what was shown before.
-    pub(super) fn replace(&mut self, mut next: Shown) -> Shown {
+    pub(super) fn replace_run(&mut self, mut next: Shown) -> Shown {
         if self.run.entry.card.id != next.run.entry.card.id {
             // What was asked of one algorithm means nothing to another.
             self.workspace.checks = std::mem::take(&mut self.workspace.checks).with_defaults();
         }
-        let (looks, panel) = (self.view.looks.clone().over(&next.view.looks), next.view.panel);
+        let (looks, panel) = (self.view.looks.clone().carried_over_to(&next.view.looks), next.view.panel);
         next.view = View { looks, panel, ..self.view.clone() };
         // The steps of a film are those of a run.
         (next.view.picture.from, next.view.picture.to) = (None, None);
@@ -308,7 +308,7 @@ impl Session {
         (self.lens_view, self.past) = (None, None);
         let before = std::mem::replace(&mut self.workspace.shown, next);
         name_processes(self.recording().plan().process_names());
-        self.speak();
+        self.announce_playhead();
         before
     }
 }

@@ -23,7 +23,7 @@ use crate::session::interfere::selection::SelectionState;
 use crate::session::questions::asked::{QuestionState, shipped_questions};
 use crate::session::run::playback::Playback;
 use crate::session::run::run::Run;
-use crate::session::session::{RECORDED_AHEAD, SPEEDS, USUAL_SPEED};
+use crate::session::session::{DEFAULT_SPEED_INDEX, RECORDED_AHEAD, SPEEDS};
 use crate::session::view::charts::ChartCache;
 use crate::session::view::export::ExportOptions;
 use crate::session::view::lens::Lens;
@@ -32,7 +32,7 @@ use crate::session::view::presentation::Presentation;
 use crate::session::view::timestamps::DiagramCache;
 use crate::session::view::zoom::DiagramState;
 use crate::session::write::lines::LineCache;
-use crate::session::{Panel, Seen};
+use crate::session::{Panel, ViewingHistory};
 use crate::sim::{BuiltinScenario, Plan, World};
 use crate::trace::{BranchTree, KnownRun, Recording};
 
@@ -70,7 +70,7 @@ pub struct View {
     /// The run is shown to a room.
     pub presenting: Option<Presentation>,
     /// An answer is a vote: it is held up, and tells nothing yet.
-    pub votes: bool,
+    pub is_voting: bool,
     /// Part of the page that is shown.
     pub density: Density,
     /// Whether the future after the playhead is hidden in every run.
@@ -80,25 +80,25 @@ pub struct View {
     /// Meanings of the words on the page, as far as they have arrived.
     pub glossary: Glossary,
     /// Runs and questions that were seen to their end.
-    pub seen: Seen,
+    pub seen: ViewingHistory,
 }
 
 impl Default for View {
     fn default() -> View {
         View {
             looks: ViewOptions::default(),
-            speed: USUAL_SPEED,
+            speed: DEFAULT_SPEED_INDEX,
             panel: Panel::default(),
             picture: ExportOptions::default(),
             exports_tools: false,
             keymap: Keymap::default(),
             presenting: None,
-            votes: false,
+            is_voting: false,
             density: Density::default(),
             hides_future: false,
             questions: shipped_questions(),
             glossary: Glossary::shipped(),
-            seen: Seen::default(),
+            seen: ViewingHistory::default(),
         }
     }
 }
@@ -107,7 +107,7 @@ impl Default for View {
 #[derive(Default)]
 pub(super) struct Caches {
     /// Samples for the charts.
-    pub charted: RefCell<ChartCache>,
+    pub charts: RefCell<ChartCache>,
     /// Causal marks with the cone, with the event and the length of the recording that they were computed for.
     pub cone: Cache<(u32, u32), CausalOverlay>,
     /// Causal marks without the cone, for the event that is looked at.
@@ -115,9 +115,9 @@ pub(super) struct Caches {
     /// The events that show why a property is violated.
     pub evidence: EvidenceCache,
     /// Events of the program's line that is looked at: in which branch, of which length, up to which event.
-    pub of_line: LineCache,
+    pub line_events: LineCache,
     /// Clock stamps and folded stretches of the pictures.
-    pub marks: DiagramCache,
+    pub diagram: DiagramCache,
     /// The last global states that were asked for: at which event of which branch, and how long it was.
     pub global_states: StatesCache,
     /// Comparison of two branches.
@@ -155,7 +155,7 @@ impl Shown {
             caches: Caches::default(),
         };
         shown.playback.event = event.min(shown.recording().last());
-        shown.view.looks.stamp = shown.opening_stamp();
+        shown.view.looks.stamp = shown.default_stamp_kind();
         shown
     }
 
@@ -175,8 +175,8 @@ impl Shown {
 
     /// The same run as it was after this event, without anything that came later.
     pub(super) fn up_to(&self, event: u32) -> Shown {
-        let mut shown = self.of_shorter(self.recording().past(event), event);
-        shown.questions.is_past = true;
+        let mut shown = self.with_recording(self.recording().past(event), event);
+        shown.questions.is_past_only = true;
         shown.selection.selection = self.selection.selection;
         shown.causality.pinned = self.causality.pinned.filter(|pinned| *pinned <= event);
         shown.causality.explained = self.causality.explained;
@@ -186,11 +186,11 @@ impl Shown {
     /// The same run as far as a process can know it.
     pub(super) fn known_to(&self, process: ProcessId, known: &KnownRun) -> Shown {
         let last = known.recording.last();
-        let mut shown = self.of_shorter(known.recording.clone(), last);
+        let mut shown = self.with_recording(known.recording.clone(), last);
         shown.run.title = format!("what {process} can know");
         shown.view.looks.tracks = false;
-        if let Some(asked) = &mut shown.questions.asked {
-            asked.seen_at(|event| known.known_event_number(event), last);
+        if let Some(asked) = &mut shown.questions.active {
+            asked.renumber_events(|event| known.known_event_number(event), last);
         }
         // A process has no clock but its own.
         if shown.view.looks.axis == TimeAxis::Real {
@@ -212,7 +212,7 @@ impl Shown {
 
     /// A recording that is made from this one, looked at in the same way. What names events or messages is left out: they
     /// have other numbers there, or do not exist.
-    fn of_shorter(&self, recording: Recording, event: u32) -> Shown {
+    fn with_recording(&self, recording: Recording, event: u32) -> Shown {
         let mut run = Run::new(self.run.entry, BranchTree::new(recording), 0);
         run.title.clone_from(&self.run.title);
         run.opened = self.run.opened;
@@ -270,7 +270,7 @@ impl Shown {
         input.stamps = self.stamps();
         *input.time_scale_mut() = self.time_scale();
         input.arrangement = self.view.looks.arrangement.clone();
-        input.causal = self.causal(hover);
+        input.causal = self.causal_overlay_for(hover);
         input.ghost = self.abandoned_future();
         input.eyes = self.lens.eyes.clone();
         input
@@ -279,7 +279,7 @@ impl Shown {
     /// Sentence about a mark in the picture of the playhead.
     pub fn sentence_of(&self, hit: HitTarget) -> String {
         match hit {
-            HitTarget::Other(event) => self.sentence_beside(event),
+            HitTarget::Other(event) => self.other_run_sentence(event),
             hit => sentence::hit(&self.scene_input(self.playback.event as f32, None, 1.0), hit),
         }
     }
@@ -291,13 +291,13 @@ impl Shown {
         if let Some(process) = self.recording().row(self.playback.event).and_then(|row| row.at_process()) {
             spoken.push_str(&sentence::with_full_stop(format!(" {}", self.process_sentence(&self.world(), process))));
         }
-        spoken.extend(self.spoken_beside());
+        spoken.extend(self.other_run_announcement());
         spoken
     }
 
     /// Clears the caches of the shown branch after it has changed.
     pub(super) fn clear_caches(&mut self) {
-        (self.caches.charted, self.caches.marks, self.caches.global_states) = Default::default();
+        (self.caches.charts, self.caches.diagram, self.caches.global_states) = Default::default();
         self.caches.comparison.take();
         self.caches.evidence.clear();
     }

@@ -16,13 +16,13 @@ use crate::{catalog, document, explore};
 struct Tools {
     apply: fn(&mut Session, SessionMessage),
     /// After any message: lessons and challenges judge what was done.
-    follow: fn(&mut Session, &SessionMessage),
+    after_message: fn(&mut Session, &SessionMessage),
 }
 
-const ALL: Tools = Tools { apply: apply_tool, follow: follow_tool };
+const ALL_TOOLS: Tools = Tools { apply: dispatch_to_tool, after_message: refresh_tools };
 
 thread_local! {
-    static TOOLS: Cell<Option<Tools>> = const { Cell::new(if cfg!(feature = "parts") { None } else { Some(ALL) }) };
+    static TOOLS: Cell<Option<Tools>> = const { Cell::new(if cfg!(feature = "parts") { None } else { Some(ALL_TOOLS) }) };
 }
 
 /// Lets sessions do everything, with all algorithms. What calls this function brings all of it into its part of the program.
@@ -30,7 +30,7 @@ pub fn load_tools() {
     catalog::load_all();
     document::enable_shorthand();
     explore::load_stories();
-    TOOLS.set(Some(ALL));
+    TOOLS.set(Some(ALL_TOOLS));
 }
 
 /// Whether this algorithm can be shown already.
@@ -47,21 +47,21 @@ pub(super) fn apply(session: &mut Session, message: SessionMessage) {
 }
 
 /// After a message: nothing is judged before the tools are here, for what is judged comes with them.
-pub(super) fn follow(session: &mut Session, message: &SessionMessage) {
+pub(super) fn after_message(session: &mut Session, message: &SessionMessage) {
     if let Some(tools) = TOOLS.get() {
-        (tools.follow)(session, message);
+        (tools.after_message)(session, message);
     }
 }
 
-fn follow_tool(session: &mut Session, message: &SessionMessage) {
-    session.tell_change(message);
-    session.follow_lesson(message);
-    session.follow_challenge(message);
-    session.follow_late();
+fn refresh_tools(session: &mut Session, message: &SessionMessage) {
+    session.notify_change_outcome(message);
+    session.regrade_lesson(message);
+    session.rejudge_challenge(message);
+    session.refresh_too_late();
     session.forget_moves_after_search();
 }
 
-fn apply_tool(session: &mut Session, message: SessionMessage) {
+fn dispatch_to_tool(session: &mut Session, message: SessionMessage) {
     match message {
         SessionMessage::Split(message) => session.update_split(message),
         SessionMessage::Field(field, text) => session.set_field(field, &text),
@@ -81,17 +81,25 @@ fn apply_tool(session: &mut Session, message: SessionMessage) {
         SessionMessage::Present(message) => session.update_presentation(message),
         SessionMessage::Keymap(message) => {
             let response = session.view.keymap.update(message);
-            session.respond(response);
+            session.apply_response(response);
         }
         SessionMessage::Explore(message) => session.update_explore(message),
         SessionMessage::Check(message) => {
-            session.ask_tool(|tools| tools.checks.update(message, &tools.shown));
-            session.follow_search();
+            session.update_tool(|workspace| workspace.checks.update(message, &workspace.shown));
+            session.open_found_bug();
         }
-        SessionMessage::Sweep(message) => session.ask_tool(|tools| tools.sweeps.update(message, &tools.shown)),
-        SessionMessage::History(message) => session.ask_tool(|tools| tools.histories.update(message, &tools.shown)),
-        SessionMessage::Events(message) => session.ask_tool(|tools| tools.events.update(message, &tools.shown)),
-        SessionMessage::Draw(message) => session.ask_tool(|tools| tools.drawing.update(message, &tools.shown)),
+        SessionMessage::Sweep(message) => {
+            session.update_tool(|workspace| workspace.sweeps.update(message, &workspace.shown))
+        }
+        SessionMessage::History(message) => {
+            session.update_tool(|workspace| workspace.histories.update(message, &workspace.shown))
+        }
+        SessionMessage::Events(message) => {
+            session.update_tool(|workspace| workspace.events.update(message, &workspace.shown))
+        }
+        SessionMessage::Draw(message) => {
+            session.update_tool(|workspace| workspace.drawing.update(message, &workspace.shown))
+        }
         SessionMessage::Read(message) => session.update_reading(message),
         SessionMessage::Write(message) => session.update_writing(message),
         SessionMessage::Playback(_)

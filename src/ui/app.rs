@@ -110,8 +110,8 @@ pub fn is_first_visit() -> bool {
 fn stored_work() -> [SessionMessage; 3] {
     [
         LessonMessage::Recall(browser::lessons()).into(),
-        WriteMessage::Recall(browser::programs()).into(),
-        LectureMessage::Recall(browser::lectures()).into(),
+        WriteMessage::RestoreSaved(browser::programs()).into(),
+        LectureMessage::RestoreSaved(browser::lectures()).into(),
     ]
 }
 
@@ -135,14 +135,14 @@ impl Component for App {
         if tools::loaded().is_some() {
             stored_work().into_iter().for_each(|message| session.update(message));
         }
-        session.view.votes = browser::query("vote").as_deref() == Some("1");
+        session.view.is_voting = browser::query("vote").as_deref() == Some("1");
         let run = browser::addressed_run();
         let is_question = address::question(&run).is_some();
         if is_question || browser::opens_simple(!run.is_empty() && address::needs_view(&run)) {
             session.update(QuestionMessage::SetDensity(Density::Simple));
         }
         if !run.is_empty() {
-            session.run.is_stand_in = true;
+            session.run.is_placeholder = true;
             session.update(address::opened(run));
         } else if entrance::is_simple(&session) {
             session.update(entrance::first_question());
@@ -210,7 +210,7 @@ impl Component for App {
 
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
         self.rendered_at = browser::now();
-        let drawn = (self.is_simple(), self.session.borrow().is_coming());
+        let drawn = (self.is_simple(), self.session.borrow().shows_loading());
         if self.attached_for.replace(drawn) != Some(drawn) {
             self.attach_canvases(ctx);
         }
@@ -342,7 +342,7 @@ impl Component for App {
         let act = ctx.link().callback(move |message| AppMessage::Do(shared.borrow().to_whole_run(message)));
         let link = ctx.link();
         let presenting = session.view.presenting.is_some();
-        let is_coming = whole.is_coming();
+        let is_coming = whole.shows_loading();
         let simple = self.is_simple() && !is_coming;
         let tools = tools::loaded();
         let program = tools.filter(|_| simple).and_then(|tools| (tools.program)(self, &act));
@@ -463,7 +463,7 @@ impl App {
         if !run.is_empty() {
             self.address.is_navigating = true;
             // A phone takes the code of the next question in the same tab.
-            self.session.borrow_mut().view.votes = browser::query("vote").as_deref() == Some("1");
+            self.session.borrow_mut().view.is_voting = browser::query("vote").as_deref() == Some("1");
             self.perform(ctx, address::opened(run));
         }
     }
@@ -474,7 +474,7 @@ impl App {
         if let Some(presenting) = presenting.filter(|_| !browser::is_full_screen()) {
             if presenting.is_covered() {
                 self.perform(ctx, PanelMessage::Close.into());
-            } else if !presenting.notes {
+            } else if !presenting.shows_notes {
                 // To open the window of the notes ends it too.
                 self.perform(ctx, PresentMessage::Toggle.into());
             }

@@ -34,7 +34,7 @@ pub fn above(app: &App, act: &Callback<SessionMessage>) -> Html {
 /// Pictures and tools, in the order in which the keyboard comes to them; or what stands there until their run is here.
 pub fn page(app: &App, ctx: &Context<App>, act: &Callback<SessionMessage>) -> Html {
     let whole = app.session.borrow();
-    if let Some(view) = whole.coming() {
+    if let Some(view) = whole.loading_view() {
         return coming::coming(&whole, &view, app.embed.is_none(), act);
     }
     let (session, link) = (whole.visible(), ctx.link());

@@ -32,7 +32,7 @@ fn finish(session: &mut Session) {
 fn the_page_opens_what_was_found_as_a_fork_and_replays_it_with_the_rule_restored() {
     let entry = catalog::find("ricart-agrawala").unwrap();
     let mut session = Session::shipped(entry, entry.scenario("no-tiebreak").unwrap());
-    let safe = session.checkable().iter().position(|(name, ..)| *name == "mutual exclusion").unwrap();
+    let safe = session.checkable_properties().iter().position(|(name, ..)| *name == "mutual exclusion").unwrap();
     session.update(CheckMessage::Property(Some(safe as u8)));
     searched(&mut session);
     let check = session.workspace.checks.last.as_ref().unwrap();
@@ -54,7 +54,7 @@ fn the_page_opens_what_was_found_as_a_fork_and_replays_it_with_the_rule_restored
 fn forks_made_while_a_search_runs_stay_beside_what_it_finds() {
     let entry = catalog::find("ricart-agrawala").unwrap();
     let mut session = Session::shipped(entry, entry.scenario("no-tiebreak").unwrap());
-    let safe = session.checkable().iter().position(|(name, ..)| *name == "mutual exclusion").unwrap();
+    let safe = session.checkable_properties().iter().position(|(name, ..)| *name == "mutual exclusion").unwrap();
     session.update(CheckMessage::Property(Some(safe as u8)));
     session.update(CheckMessage::Start);
     session.update(PlaybackMessage::Seek(1));

@@ -50,7 +50,7 @@ fn the_list_is_the_catalogue() {
             "requests",
             "scenarios",
         ];
-        expected.extend(orrery::session::twin(entry.card.id).map(|_| "program"));
+        expected.extend(orrery::session::equivalent_program(entry.card.id).map(|_| "program"));
         expected.sort();
         assert_eq!(names, expected);
         assert_eq!(listed["id"], entry.card.id);

@@ -76,7 +76,7 @@ fn all(session: &Session, width: f32, height: f32, scale: f32, what: &str) {
         look.selection = selection;
         check(what, &arena(&look, width, height));
         for vertical in [false, true] {
-            let view = session.framed_as(vertical, &look, width, height).view;
+            let view = session.oriented_extent(vertical, &look, width, height).view;
             check(what, &session.diagram(&look, view, width, height));
         }
     }
@@ -85,7 +85,7 @@ fn all(session: &Session, width: f32, height: f32, scale: f32, what: &str) {
     let tracks = session.strip_tracks();
     let mut list = strip(&look, &tracks, width, height);
     let span = span(tracks.iter().copied());
-    minimap(&mut list, &look, session.window(), span, margin_after(tracks.len(), width));
+    minimap(&mut list, &look, session.visible_event_range(), span, margin_after(tracks.len(), width));
     check(what, &list);
     check(what, &page_frame::head(&session.run.title, &session.run.title, width, scale));
     check(what, &page_frame::foot(&session.legend(), width, scale));

@@ -96,7 +96,7 @@ fn cuts_on_the_picture() {
     golden("cut_inconsistent_dark.svg", &session, Theme::Dark, WIDE);
     let cut = session.causality().cut.expect("a cut");
     assert!(!cut.consistent && cut.channels.is_empty(), "{cut:?}");
-    let causal = session.causal(None).expect("there is a cut");
+    let causal = session.causal_overlay_for(None).expect("there is a cut");
     let (recording, drawn) = (session.recording(), causal.cut.as_ref().expect("there is a cut"));
     let serials: Vec<u32> = (0..recording.messages())
         .filter(|serial| drawn.tears(&recording.causal_order(), recording.message(*serial).expect("recorded")))

@@ -257,7 +257,7 @@ fn shift_l_goes_through_all_layouts_and_back() {
         seen.push(session.view.looks.arrangement.layout);
         let message = session.key("L", true).expect("a meaning");
         session.update(message);
-        let view = session.looks().into_iter().find(|view| view.name == "Network layout").expect("a choice");
+        let view = session.option_groups().into_iter().find(|view| view.name == "Network layout").expect("a choice");
         let chosen: Vec<_> = view.options.iter().filter(|option| option.chosen).collect();
         assert_eq!(chosen.len(), 1);
         assert_eq!(chosen[0].name, session.view.looks.arrangement.layout.name());

@@ -137,7 +137,7 @@ fn diagrams(session: &Session, place: &str, found: &mut Found) {
     for (width, height, scale) in DIAGRAMS {
         let place = format!("{place}, diagram {width} x {height}");
         let look = session.scene_input(session.playback.event as f32, None, scale);
-        let view = session.framed_as(false, &look, width, height).view;
+        let view = session.oriented_extent(false, &look, width, height).view;
         let list = session.diagram(&look, view, width, height);
         written(&list, &place, found);
         crossed_out(&list, &place, found);

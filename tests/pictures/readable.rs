@@ -41,7 +41,7 @@ fn opened(algorithm: &str, scenario: &str, index: u16) -> Session {
 fn read(session: &Session, (screen, width, height, acts): Size, place: &str, found: &mut Found) -> DisplayList {
     let mut options = session.calm_options(screen);
     if session.is_watched() {
-        session.watch_options(&mut options);
+        session.add_watch_options(&mut options);
         options.now_panel.iter_mut().for_each(|now| now.buttons_width = acts);
     }
     let event = session.playback.event;
@@ -70,7 +70,7 @@ fn every_question_and_every_answer_keeps_in_view_what_it_names() {
             for state in ["asked", "answered"] {
                 let place = format!("{} {} {index} {state}", entry.card.id, question.scenario);
                 let view = session.question_view().expect("it is asked");
-                assert!(!session.is_beside(&view), "{place}: the sentence would be that of a step");
+                assert!(!session.is_away_from(&view), "{place}: the sentence would be that of a step");
                 let noted = view.notes.iter().filter(|(_, note)| !note.is_empty()).map(|(event, _)| event);
                 let named = noted.chain(&view.lit).filter(|event| (1..=session.playback.event).contains(event));
                 let named: Vec<HitTarget> = named.map(|event| HitTarget::Event(*event)).collect();
@@ -100,7 +100,7 @@ fn every_word_of_every_run_can_be_read() {
             let mut session = opened(entry.card.id, scenario.id, 0);
             session.update(QuestionMessage::Leave);
             assert!(session.is_watched());
-            let mut events = session.story_marks();
+            let mut events = session.story_milestones();
             if number == 0 || crate::support::plays_all() {
                 events = (0..=events[events.len() - 1]).collect();
             }

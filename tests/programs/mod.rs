@@ -14,7 +14,7 @@ use std::rc::Rc;
 
 use orrery::program::{Program, parse_program};
 use orrery::program_run::{algorithm, default_plan, validate};
-use orrery::session::{EXAMPLE_PROGRAMS, ExampleProgram, OTHER_TWINS};
+use orrery::session::{EXAMPLE_PROGRAMS, ExampleProgram, OTHER_EQUIVALENTS};
 use orrery::sim::{Plan, PropertyStatus, Step, World};
 
 use crate::support::Run;
@@ -22,7 +22,7 @@ use crate::support::Run;
 /// Programs that come with Orrery, by the names of their files.
 fn examples() -> impl Iterator<Item = (&'static str, &'static str)> {
     let name = |program: &ExampleProgram| program.file.rsplit('/').next().unwrap_or_default().trim_end_matches(".orr");
-    EXAMPLE_PROGRAMS.iter().chain(OTHER_TWINS).map(move |program| (name(program), program.text))
+    EXAMPLE_PROGRAMS.iter().chain(OTHER_EQUIVALENTS).map(move |program| (name(program), program.text))
 }
 
 fn example(name: &str) -> &'static str {

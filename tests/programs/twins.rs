@@ -7,7 +7,9 @@ use orrery::document::Document;
 use orrery::faults::Fault;
 use orrery::model::ProcessId;
 use orrery::program::{Program, parse_program};
-use orrery::session::{EXAMPLE_PROGRAMS, ExampleProgram, OTHER_TWINS, twin, with_twin};
+use orrery::session::{
+    EXAMPLE_PROGRAMS, ExampleProgram, OTHER_EQUIVALENTS, equivalent_program, with_equivalent_program,
+};
 use orrery::sim::{Action, BuiltinScenario, PendingEvent, Plan, World};
 use orrery::trace::{Decision, Recording};
 
@@ -32,13 +34,13 @@ const OTHER_LOOKS: [&str; 1] = ["two-phase-commit"];
 
 /// Programs with the algorithms whose twins they are.
 fn twins() -> impl Iterator<Item = (&'static str, &'static ExampleProgram)> {
-    EXAMPLE_PROGRAMS.iter().chain(OTHER_TWINS).filter_map(|program| Some((program.twin?, program)))
+    EXAMPLE_PROGRAMS.iter().chain(OTHER_EQUIVALENTS).filter_map(|program| Some((program.equivalent_to?, program)))
 }
 
 /// The same scenario in the algorithm and in its twin, with this seed, as far as it is shown.
 fn both(algorithm: &str, shipped: &BuiltinScenario, program: &Program, seed: u64) -> Result<[Recording; 2], String> {
     let entry = catalog::find(algorithm).unwrap();
-    let (document, missing) = with_twin(Document::of_shipped(algorithm, shipped), entry, program);
+    let (document, missing) = with_equivalent_program(Document::of_shipped(algorithm, shipped), entry, program);
     if let Some(missing) = missing.first() {
         return Err(missing.to_string());
     }
@@ -123,7 +125,8 @@ fn decisions_mean_the_same_in_a_twin() {
     for (algorithm, example) in twins().filter(|(algorithm, _)| *algorithm != "two-phase-commit") {
         let (entry, program) = (catalog::find(algorithm).unwrap(), parse_program(example.text).unwrap());
         let plan = Plan { script: Vec::new(), ..(entry.scenarios)()[0].plan.clone() };
-        let (document, missing) = with_twin(Document::of_plan(algorithm, "", plan.clone()), entry, &program);
+        let (document, missing) =
+            with_equivalent_program(Document::of_plan(algorithm, "", plan.clone()), entry, &program);
         assert_eq!(missing, [], "{algorithm}");
         let twin = document.entry().unwrap();
         for seed in 0..12 {
@@ -142,11 +145,11 @@ fn decisions_mean_the_same_in_a_twin() {
 #[test]
 fn a_twin_is_short_and_found_by_its_algorithm() {
     for (algorithm, program) in twins() {
-        assert!(program.lines() <= LINES, "{algorithm}: {} lines", program.lines());
-        assert_eq!(twin(algorithm), Some(program));
+        assert!(program.line_count() <= LINES, "{algorithm}: {} lines", program.line_count());
+        assert_eq!(equivalent_program(algorithm), Some(program));
         let (loaded, card) = (parse_program(program.text).unwrap(), catalog::find(algorithm).unwrap().card);
         let processes = if loaded.process_count == 0 { 3 } else { loaded.process_count };
         assert_eq!(processes, card.processes.default, "{algorithm}");
     }
-    assert_eq!(twin("raft"), None);
+    assert_eq!(equivalent_program("raft"), None);
 }

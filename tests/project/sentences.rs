@@ -45,7 +45,7 @@ fn listen(session: &Session, said: &mut Said) {
     sentence::changes(&replayed, false).into_iter().for_each(&mut tell);
     session.property_views().into_iter().for_each(|lamp| tell(lamp.sentence));
     session.unmet_assumptions().into_iter().for_each(&mut tell);
-    session.why().into_iter().for_each(|why| tell(why.sentence));
+    session.violation_causes().into_iter().for_each(|why| tell(why.sentence));
     tell(session.causality().sentence);
     if let Some(view) = session.comparison() {
         view.knowledge().iter().for_each(|row| tell(row.sentence.clone()));

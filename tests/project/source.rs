@@ -59,14 +59,16 @@ fn source_and_pseudocode_take_each_other_s_place() {
     session.update(ViewMessage::ToggleSource);
     session.update(ViewMessage::ToggleSource);
     assert!(!session.view.looks.code, "the same again closes it");
-    let views = session.looks();
+    let views = session.option_groups();
     let code = views.iter().find(|view| view.name == "Code").expect("a choice");
     assert_eq!(code.options.iter().filter(|option| option.chosen).count(), 1);
     // What is not chosen leads to it, whatever is shown.
     for place in [1, 2, 0, 2, 1, 0] {
-        let option = session.looks().iter().find(|view| view.name == "Code").expect("a choice").options[place].clone();
+        let option =
+            session.option_groups().iter().find(|view| view.name == "Code").expect("a choice").options[place].clone();
         session.update(option.message);
-        let now = session.looks().iter().find(|view| view.name == "Code").expect("a choice").options[place].chosen;
+        let now =
+            session.option_groups().iter().find(|view| view.name == "Code").expect("a choice").options[place].chosen;
         assert!(now, "{}", option.name);
     }
 }

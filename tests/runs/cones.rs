@@ -55,20 +55,24 @@ fn a_cone_is_asked_for_and_worked_out_once() {
     let entry = catalog::find("raft").expect("in the catalogue");
     let mut session = Session::shipped(entry, entry.scenario("two-crowns").expect("shipped"));
     session.update(PlaybackMessage::Seek(20));
-    assert!(session.causal(None).is_none(), "nothing is pointed at");
-    assert!(session.causal(Some(HitTarget::Event(12))).is_some_and(|causal| causal.cone.is_some()));
+    assert!(session.causal_overlay_for(None).is_none(), "nothing is pointed at");
+    assert!(session.causal_overlay_for(Some(HitTarget::Event(12))).is_some_and(|causal| causal.cone.is_some()));
     session.update(CausalityMessage::Cone);
     assert!(!session.feedback.spoken.is_empty());
-    let focus =
-        |session: &Session, hover| session.causal(hover).and_then(|causal| causal.cone.as_ref().map(CausalCone::event));
+    let focus = |session: &Session, hover| {
+        session.causal_overlay_for(hover).and_then(|causal| causal.cone.as_ref().map(CausalCone::event))
+    };
     assert_eq!(focus(&session, None), Some(20), "the event at the playhead has the focus");
     assert_eq!(focus(&session, Some(HitTarget::Event(12))), Some(12));
-    let (first, again) = (session.causal(Some(HitTarget::Event(12))), session.causal(Some(HitTarget::Event(12))));
+    let (first, again) = (
+        session.causal_overlay_for(Some(HitTarget::Event(12))),
+        session.causal_overlay_for(Some(HitTarget::Event(12))),
+    );
     assert!(Rc::ptr_eq(&first.expect("asked for"), &again.expect("asked for")), "it was worked out twice");
     session.update(PlaybackMessage::Step(1));
     assert_eq!(focus(&session, None), Some(21));
     session.update(CausalityMessage::Cone);
-    assert!(session.causal(None).is_none());
+    assert!(session.causal_overlay_for(None).is_none());
 }
 
 #[test]
@@ -76,7 +80,7 @@ fn a_mark_under_the_pointer_says_how_it_stands_to_what_is_looked_at() {
     let entry = catalog::find("raft").expect("in the catalogue");
     let mut session = Session::shipped(entry, entry.scenario("two-crowns").expect("shipped"));
     session.update(PlaybackMessage::Seek(22));
-    let told = |session: &Session, event| session.told_of(HitTarget::Event(event), "A mark.".to_owned());
+    let told = |session: &Session, event| session.tooltip_of(HitTarget::Event(event), "A mark.".to_owned());
     let mut words = [0; 3];
     for event in (1..=session.recording().last()).filter(|event| *event != 22) {
         let history = session.recording().causal_order();

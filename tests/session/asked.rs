@@ -208,13 +208,13 @@ fn questions_that_have_not_arrived_are_awaited() {
     assert_eq!(view(&session).phase, Phase::Open);
     // Without the file that is said, and the run can be seen all the same.
     session.update(QuestionMessage::Open(next("paxos", "two-proposers", 0)));
-    assert_eq!(session.coming(), None, "the run that was chosen before stays until then");
+    assert_eq!(session.loading_view(), None, "the run that was chosen before stays until then");
     session.update(QuestionMessage::Loaded("paxos".to_owned(), None));
-    assert!(session.coming().is_some_and(|coming| coming.has_failed && coming.has_run));
+    assert!(session.loading_view().is_some_and(|coming| coming.has_failed && coming.has_run));
     assert!(!session.wanted_questions().contains(&"paxos".to_owned()), "it is not asked for over and over");
-    session.update(QuestionMessage::TryAgain);
+    session.update(QuestionMessage::RetryLoading);
     assert_eq!(session.wanted_questions(), ["paxos"]);
     session.update(QuestionMessage::Loaded("paxos".to_owned(), None));
-    session.update(QuestionMessage::DoWithout);
-    assert_eq!((session.run.entry.card.id, session.question_view(), session.coming()), ("paxos", None, None));
+    session.update(QuestionMessage::SkipLoading);
+    assert_eq!((session.run.entry.card.id, session.question_view(), session.loading_view()), ("paxos", None, None));
 }

@@ -95,7 +95,7 @@ fn asking_about_causality_changes_nothing_of_the_run() {
         CausalityMessage::Pin,
     ] {
         session.update(SessionMessage::Causality(inquiry));
-        let _ = (session.causality(), session.states(), session.why());
+        let _ = (session.causality(), session.states(), session.violation_causes());
     }
     assert_eq!((session.recording().head().digest(), session.playback.event), (digest, event));
     // At every event of every scenario there is something to say.
@@ -126,7 +126,7 @@ fn a_violation_is_explained_from_its_causes_on() {
             let id = shipped.id;
             let mut session = Session::shipped(entry, shipped);
             session.update(PlaybackMessage::Newest);
-            for why in session.why() {
+            for why in session.violation_causes() {
                 let last = why.events.last().expect("at least the violation itself").0;
                 let world = session.recording().head().clone();
                 assert!(world.violations().iter().any(|breach| breach.event == last), "{id}: {why:?}");

@@ -62,7 +62,7 @@ fn is_offered(session: &mut Session, act: &Decision) -> bool {
     let is_listed = view(session).groups.iter().flat_map(|group| &group.acts).any(|(_, action)| *action == act.action);
     let (Action::Request { process, .. } | Action::Fire { process, .. }) = act.action else { return is_listed };
     session.update(SelectionMessage::Select(Selection::Process(process)));
-    let touched = session.challenge_touched().expect("choices");
+    let touched = session.challenge_touch_view().expect("choices");
     let message = SessionMessage::from(ActMessage::Action(act.action.clone()));
     let is_at_process = touched.groups.iter().flatten().any(|choice| choice.message == message);
     session.update(SelectionMessage::Select(Selection::Nothing));
@@ -124,14 +124,14 @@ fn every_challenge_is_solved_by_what_the_page_offers() {
         let mut expect = |is_so: bool, what: String| faults.extend((!is_so).then(|| format!("{id}: {what}")));
         let mut session = opened(place);
         let first = view(&session);
-        let is_fresh = (first.phase, first.done, first.told.as_ref()) == (Phase::Open, 0, None);
+        let is_fresh = (first.phase, first.acts_done, first.explanation.as_ref()) == (Phase::Open, 0, None);
         expect(is_fresh && first.situation.as_ref() == Some(&challenge.task.situation), format!("{first:?}"));
         do_all(&mut session, &near_misses[id]);
         expect(view(&session).phase == Phase::Open, "the near miss does it".to_owned());
         let is_solved = is_solved_on_the_way(challenge, &near_misses[id]);
         expect(session.challenge_list()[place].is_solved == is_solved, "the near miss counts".to_owned());
 
-        let again = ChallengeMessage::Again;
+        let again = ChallengeMessage::Restart;
         session.update(if challenge.impossible.is_some() { ChallengeMessage::WithoutRule } else { again });
         for act in &challenge.solution {
             expect(is_offered(&mut session, act), format!("{act:?} is not offered"));
@@ -139,16 +139,19 @@ fn every_challenge_is_solved_by_what_the_page_offers() {
         }
         play(&mut session);
         let done = view(&session);
-        expect(done.phase == Phase::Told && done.told.as_ref() == Some(&challenge.task.told), format!("{done:?}"));
+        expect(
+            done.phase == Phase::Told && done.explanation.as_ref() == Some(&challenge.task.told),
+            format!("{done:?}"),
+        );
         expect(session.challenge_list()[place].is_solved, "it does not count".to_owned());
 
         // A friend sees the same, and has solved nothing by that.
         let link = session.challenge_link().expect("a link").to_owned();
         expect(link.len() < 600, format!("the link has {} characters", link.len()));
         let mut friend = Session::landing();
-        friend.update(ChallengeMessage::Receive(link));
+        friend.update(ChallengeMessage::OpenLink(link));
         let shown = view(&friend);
-        expect(shown.is_shown && shown.phase == Phase::Running, format!("a friend sees {shown:?}"));
+        expect(shown.is_replayed && shown.phase == Phase::Running, format!("a friend sees {shown:?}"));
         friend.update(PlaybackMessage::TogglePlay);
         play(&mut friend);
         expect(view(&friend).phase == Phase::Told, "a friend does not see the outcome".to_owned());
@@ -176,35 +179,35 @@ fn what_is_impossible_is_said_after_three_different_attempts() {
     let place = place_of("second-token");
     let mut session = opened(place);
     for (count, process) in ["A", "A", "B", "D"].into_iter().enumerate() {
-        assert!(!view(&session).is_refuted, "after {count} attempts");
+        assert!(!view(&session).is_known_impossible, "after {count} attempts");
         act(&mut session, ActionKind::Pause, process);
-        session.update(ChallengeMessage::Again);
+        session.update(ChallengeMessage::Restart);
     }
-    let told = view(&session).told.expect("a reason");
+    let told = view(&session).explanation.expect("a reason");
     assert!(told.starts_with("It can’t be done. There is one token"), "{told}");
     assert!(session.challenge_list()[place].is_solved);
     // The same goal without the rule is open again.
     session.update(ChallengeMessage::WithoutRule);
     let view = view(&session);
-    assert_eq!((view.is_refuted, view.told, view.phase), (false, None, Phase::Open));
+    assert_eq!((view.is_known_impossible, view.explanation, view.phase), (false, None, Phase::Open));
 }
 
 #[test]
 fn who_gives_up_is_right_or_sees_how_it_is_done() {
     let mut session = opened(place_of("answer-first"));
     session.update(ChallengeMessage::GiveUp);
-    assert!(view(&session).is_refuted && session.challenge_list()[place_of("answer-first")].is_solved);
+    assert!(view(&session).is_known_impossible && session.challenge_list()[place_of("answer-first")].is_solved);
 
     let place = place_of("same-term") - 2;
     let mut session = opened(place);
     assert_eq!(challenges()[place].id, "gridlock");
     session.update(ChallengeMessage::GiveUp);
-    assert!(session.playback.playing && view(&session).is_shown);
+    assert!(session.playback.playing && view(&session).is_replayed);
     play(&mut session);
-    assert_eq!((view(&session).phase, view(&session).done), (Phase::Told, 4));
+    assert_eq!((view(&session).phase, view(&session).acts_done), (Phase::Told, 4));
     assert!(!session.challenge_list()[place].is_solved, "to look is not to solve");
-    session.update(ChallengeMessage::Again);
-    assert_eq!((view(&session).phase, view(&session).done), (Phase::Open, 0));
+    session.update(ChallengeMessage::Restart);
+    assert_eq!((view(&session).phase, view(&session).acts_done), (Phase::Open, 0));
 }
 
 #[test]
@@ -215,7 +218,7 @@ fn an_act_beside_the_challenge_does_not_count_and_can_be_undone() {
     let remark = view(&session).remark.expect("a reason");
     assert!(remark.ends_with("Undo it."), "{remark}");
     session.update(BranchMessage::Undo);
-    assert_eq!((view(&session).remark, view(&session).done), (None, 0));
+    assert_eq!((view(&session).remark, view(&session).acts_done), (None, 0));
     session.update(ChallengeMessage::Hint);
     assert!(view(&session).hint.is_some());
     act(&mut session, ActionKind::Isolate, "A");
@@ -230,8 +233,8 @@ fn a_challenge_is_found_by_its_goal() {
     let mut session = Session::landing();
     session.update(ExploreMessage::Search("split the vote three times".to_owned()));
     assert_eq!(session.found_groups().iter().filter(|group| group.title == "Challenges").count(), 1);
-    let thing = session.chosen("split the vote three times").expect("an answer");
-    session.opening_of(thing).into_iter().for_each(|message| session.update(message));
+    let thing = session.chosen_result("split the vote three times").expect("an answer");
+    session.messages_to_open(thing).into_iter().for_each(|message| session.update(message));
     assert_eq!(view(&session).number, place_of("split-vote") + 1);
 }
 
@@ -244,7 +247,7 @@ fn a_bad_link_or_file_is_refused_in_a_sentence() {
         .expect("a link");
     let long = format!("#challenge=alone/{}", "A".repeat(100_000));
     for link in ["#challenge=", "#challenge=nothing", "#challenge=alone/!!", "#challenge=alone/AAAA", &long, &far] {
-        session.update(ChallengeMessage::Receive(link.to_owned()));
+        session.update(ChallengeMessage::OpenLink(link.to_owned()));
         let notice =
             session.feedback.notice.as_ref().unwrap_or_else(|| panic!("{}: no sentence", &link[..20.min(link.len())]));
         assert!(notice.bad && notice.text.ends_with('.'), "{}", notice.text);

@@ -16,7 +16,7 @@ fn ask(session: &mut Session, message: CheckMessage) {
 }
 
 fn choose(session: &mut Session, name: &str) {
-    let place = session.checkable().iter().position(|(known, ..)| *known == name).expect("a property");
+    let place = session.checkable_properties().iter().position(|(known, ..)| *known == name).expect("a property");
     ask(session, CheckMessage::Property(Some(place as u8)));
 }
 
@@ -38,7 +38,7 @@ fn what_was_typed_wrong_stays_and_nothing_is_searched() {
     for wrong in ["crash=1", "crashes", "crashes=-1", "CRASHES=1", "0"] {
         let mut session = open("raft", "half-majority");
         ask(&mut session, CheckMessage::Budget(wrong.to_owned()));
-        let why = session.workspace.checks.no_budget().unwrap_or_else(|| panic!("{wrong} is no budget"));
+        let why = session.workspace.checks.budget_error().unwrap_or_else(|| panic!("{wrong} is no budget"));
         ask(&mut session, CheckMessage::Start);
         assert!(session.workspace.checks.last.is_none(), "{wrong}");
         assert_eq!(session.workspace.checks.budget, wrong);
@@ -48,7 +48,7 @@ fn what_was_typed_wrong_stays_and_nothing_is_searched() {
         let mut session = open("raft", "half-majority");
         ask(&mut session, CheckMessage::States(wrong.to_owned()));
         assert!(
-            session.workspace.checks.no_states().is_some_and(|why| why.contains("1000 to 5000000 states")),
+            session.workspace.checks.states_error().is_some_and(|why| why.contains("1000 to 5000000 states")),
             "{wrong}"
         );
         ask(&mut session, CheckMessage::Start);

@@ -169,7 +169,7 @@ fn a_run_that_arrives_asks_its_questions_and_keeps_them() {
     let view = session.visible().question_view().expect("asked");
     assert_eq!((view.phase, view.is_right), (Phase::Told, Some(true)));
     // Whoever gets the link later begins at the first question, too.
-    assert_eq!(session.given_document().view.event, 4);
+    assert_eq!(session.document_to_share().view.event, 4);
     session.update(QuestionMessage::Next);
     play(&mut session);
     assert_eq!(asked(&session), (Phase::Open, 6, false));
@@ -245,7 +245,7 @@ fn somebody_writes_a_question_and_the_run_marks_it_at_once() {
     assert_eq!(asked(&session), (Phase::Open, 4, false), "it is asked at once, so that it can be tried");
 
     // Others get all of it, and nothing of it is markup.
-    for text in [session.given_fragment(), session.file().expect("written").1] {
+    for text in [session.fragment_to_share(), session.file().expect("written").1] {
         let mut other = Session::landing();
         other.update(RunMessage::Open(text));
         assert_eq!(asked(&other), (Phase::Open, 4, false));

@@ -24,8 +24,8 @@ fn enter(session: &mut Session) {
         .map(|answer| answer.thing)
         .collect();
     assert_eq!(chosen.len(), 1, "one answer is chosen");
-    assert_eq!(session.chosen(&typed), Some(chosen[0]));
-    for message in session.opening_of(chosen[0]) {
+    assert_eq!(session.chosen_result(&typed), Some(chosen[0]));
+    for message in session.messages_to_open(chosen[0]) {
         session.update(message);
     }
 }
@@ -48,7 +48,7 @@ fn whoever_types_faster_than_the_list_follows_gets_what_was_typed() {
     let mut session = Session::landing();
     search(&mut session, "new");
     session.update(ExploreMessage::Choose(1));
-    let Some(SearchTarget::Command(number)) = session.chosen("jump to the newest") else { panic!("no command") };
+    let Some(SearchTarget::Command(number)) = session.chosen_result("jump to the newest") else { panic!("no command") };
     assert_eq!(commands()[usize::from(number)].name, "Jump to the newest event");
 }
 
@@ -101,7 +101,7 @@ fn every_run_opens_with_the_question_of_its_card() {
             let Some(scenario) = card.scenario else { continue };
             let mut opened = Session::landing();
             opened.update(QuestionMessage::SetDensity(Density::Simple));
-            for message in opened.opening_of(SearchTarget::Scenario(card.algorithm, scenario)) {
+            for message in opened.messages_to_open(SearchTarget::Scenario(card.algorithm, scenario)) {
                 opened.update(message);
             }
             let question = opened.question_view().map(|question| question.ask);
@@ -224,7 +224,7 @@ fn the_next_question_is_always_a_new_one_of_the_same_algorithm() {
         let mut session = Session::landing();
         session.update(QuestionMessage::SetDensity(Density::Simple));
         session
-            .opening_of(SearchTarget::Scenario(algorithm, scenario))
+            .messages_to_open(SearchTarget::Scenario(algorithm, scenario))
             .into_iter()
             .for_each(|message| session.update(message));
         let mut seen = Vec::new();
@@ -246,7 +246,7 @@ fn among_all_tools_a_change_says_what_comes_of_it() {
     let mut session = Session::landing();
     session.update(QuestionMessage::SetDensity(Density::Tools));
     session
-        .opening_of(SearchTarget::Scenario("raft", "cold-start"))
+        .messages_to_open(SearchTarget::Scenario("raft", "cold-start"))
         .into_iter()
         .for_each(|message| session.update(message));
     session.update(orrery::session::PlaybackMessage::Seek(1));

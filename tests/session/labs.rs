@@ -9,7 +9,7 @@ use orrery::links::process_random_below;
 use orrery::model::ProcessId;
 use orrery::question::QuestionRef;
 use orrery::session::{
-    ExploreMessage, LabMessage, LateMessage, LateView, Panel, PanelMessage, RunMessage, Session, SetupMessage,
+    ExploreMessage, LabMessage, Panel, PanelMessage, RunMessage, Session, SetupMessage, TooLateMessage, TooLateView,
 };
 
 const WORDS: &str = include_str!("../../src/lab/shipped/words.txt");
@@ -194,7 +194,7 @@ fn the_search_finds_each_and_a_damaged_link_is_refused() {
         session.update(ExploreMessage::Search(query.to_owned()));
         let mut found = session.found_groups().into_iter().flat_map(|group| group.answers);
         let thing = found.find(|found| found.title.starts_with("Laboratory")).expect(query).thing;
-        session.opening_of(thing).into_iter().for_each(|message| session.update(message));
+        session.messages_to_open(thing).into_iter().for_each(|message| session.update(message));
         assert_eq!(session.lab_link(), Some(link));
     }
 }
@@ -209,10 +209,10 @@ fn the_search_finds_a_move_only_from_its_laboratory() {
         _ => None,
     });
     session.update(LabMessage::Search(moves.collect()));
-    let thing = session.chosen("delay it").unwrap();
-    session.opening_of(thing).into_iter().for_each(|message| session.update(message));
+    let thing = session.chosen_result("delay it").unwrap();
+    session.messages_to_open(thing).into_iter().for_each(|message| session.update(message));
     assert_eq!(session.lab_link(), Some("#lab=certain/n0l1"));
-    assert_ne!(session.chosen("delay it"), Some(thing));
+    assert_ne!(session.chosen_result("delay it"), Some(thing));
 }
 
 #[test]
@@ -232,31 +232,32 @@ fn moves_have_names_that_stand_alone() {
     assert!(names(LabKind::Partition, "a0").contains(&"B answers at once".to_owned()));
 }
 
-fn choose(session: &mut Session, name: &str) -> LateView {
-    let (_, message) = session.late_view().unwrap().choices.into_iter().find(|(other, _)| other == name).expect(name);
+fn choose(session: &mut Session, name: &str) -> TooLateView {
+    let (_, message) =
+        session.too_late_view().unwrap().choices.into_iter().find(|(other, _)| other == name).expect(name);
     session.update(message);
-    session.late_view().unwrap()
+    session.too_late_view().unwrap()
 }
 
 #[test]
 fn too_late_is_asked_first_and_understood_by_a_flat_curve_but_not_by_a_lucky_seed() {
     let mut session = Session::landing();
     session.update(LabMessage::Open("#lab=late".to_owned()));
-    assert!(session.late_view().unwrap().shares.is_empty());
+    assert!(session.too_late_view().unwrap().violation_percents.is_empty());
     let told = choose(&mut session, "From this step on");
     assert!(told.sentence.starts_with("You said step 22. After step 13: D has the lock"), "{told:?}");
     session.update(LabMessage::Search(told.choices));
-    let thing = session.chosen("go there").unwrap();
-    session.opening_of(thing).into_iter().for_each(|message| session.update(message));
+    let thing = session.chosen_result("go there").unwrap();
+    session.messages_to_open(thing).into_iter().for_each(|message| session.update(message));
     assert_eq!((session.view.panel, session.playback.event), (Panel::None, 13));
     session.update(RunMessage::Configure(SetupMessage::Seed(1)));
-    let lucky = session.late_view().unwrap();
+    let lucky = session.too_late_view().unwrap();
     assert!(lucky.sentence.starts_with("This run goes well, but"), "{lucky:?}");
-    assert_eq!(session.workspace.labs.marks, 0);
-    assert!(choose(&mut session, "With the rule").is_understood);
-    assert_eq!(session.workspace.labs.marks, TOO_LATE_BADGE);
+    assert_eq!(session.workspace.labs.badges, 0);
+    assert!(choose(&mut session, "With the rule").is_solved);
+    assert_eq!(session.workspace.labs.badges, TOO_LATE_BADGE);
     session.update(PanelMessage::Close);
-    assert_eq!(session.late_view(), None);
+    assert_eq!(session.too_late_view(), None);
 }
 
 #[test]
@@ -264,13 +265,13 @@ fn a_run_without_chance_is_given_some_and_the_curve_belongs_to_its_run() {
     let load = |scenario: &str| RunMessage::Load { algorithm: "raft".to_owned(), scenario: Some(scenario.to_owned()) };
     let mut session = Session::landing();
     session.update(load("vote-forgotten"));
-    session.update(LateMessage::Ask);
-    assert!(choose(&mut session, "Just show me").shares.iter().all(|(_, share)| *share == 100));
+    session.update(TooLateMessage::Ask);
+    assert!(choose(&mut session, "Just show me").violation_percents.iter().all(|(_, share)| *share == 100));
     choose(&mut session, "Let delays vary");
-    assert!(choose(&mut session, "Just show me").shares[0].1 < 100);
+    assert!(choose(&mut session, "Just show me").violation_percents[0].1 < 100);
     session.update(load("cold-start"));
-    assert_eq!(session.late_view(), None);
-    session.update(LateMessage::Ask);
+    assert_eq!(session.too_late_view(), None);
+    session.update(TooLateMessage::Ask);
     assert!(session.feedback.notice.as_ref().is_some_and(|notice| notice.bad));
 }
 

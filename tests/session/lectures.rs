@@ -2,7 +2,7 @@
 
 use orrery::lesson::{Lecture, LectureItem};
 use orrery::session::{
-    LectureField, LectureMessage, LectureName, Phase, PlaybackMessage, PresentMessage, QuestionMessage, RunMessage,
+    LectureField, LectureId, LectureMessage, Phase, PlaybackMessage, PresentMessage, QuestionMessage, RunMessage,
     Session,
 };
 
@@ -22,38 +22,41 @@ fn every_shipped_lecture_is_given_from_start_to_end_with_page_down_alone() {
     assert_eq!(shipped.len(), 11);
     for row in shipped {
         let mut session = Session::landing();
-        session.update(LectureMessage::Give(row.name.clone()));
-        assert_eq!(session.slide().map(|slide| slide.sentence), Some(row.ask.clone()));
+        session.update(LectureMessage::Present(row.id.clone()));
+        assert_eq!(session.lecture_slide().map(|slide| slide.sentence), Some(row.question.clone()));
         let mut steps = vec![0];
         let mut presses = 0;
-        while session.slide().is_none_or(|slide| slide.title != "To remember") {
+        while session.lecture_slide().is_none_or(|slide| slide.title != "To remember") {
             press(&mut session, "PageDown");
             presses += 1;
-            let place = session.lecture_place().expect("it is given").0;
+            let place = session.lecture_progress().expect("it is given").0;
             assert_eq!(refused(&session), None, "{}, step {place}", row.title);
             assert!(presses < 150, "{}: it does not get past step {place}", row.title);
             if *steps.last().expect("one") != place {
                 steps.push(place);
             }
             let notes = session.speaker_view().expect("notes");
-            assert!(session.slide().is_some() || !notes.note.is_empty() && !notes.title.contains('/'), "{notes:?}");
+            assert!(
+                session.lecture_slide().is_some() || !notes.note.is_empty() && !notes.title.contains('/'),
+                "{notes:?}"
+            );
         }
         assert!(steps.iter().copied().eq(0..=row.steps), "{}: {steps:?}", row.title);
         press(&mut session, "PageDown");
-        assert!(session.slide().is_some(), "after the end nothing comes");
+        assert!(session.lecture_slide().is_some(), "after the end nothing comes");
         for _ in 0..presses {
             press(&mut session, "PageUp");
             assert_eq!(refused(&session), None, "{}, on the way back", row.title);
         }
         session.update(PresentMessage::Toggle);
-        assert_eq!((session.lecture_place(), session.slide()), (None, None));
+        assert_eq!((session.lecture_progress(), session.lecture_slide()), (None, None));
     }
 }
 
 #[test]
 fn no_answer_is_told_by_pressing_on() {
     let mut session = Session::landing();
-    session.update(LectureMessage::Give(LectureName::Shipped(9)));
+    session.update(LectureMessage::Present(LectureId::Shipped(9)));
     press(&mut session, "PageDown");
     let question = session.question_view().expect("the first step asks");
     press(&mut session, "PageDown");
@@ -61,7 +64,7 @@ fn no_answer_is_told_by_pressing_on() {
     assert_eq!(session.question_view().map(|view| (view.ask, view.phase)), Some((question.ask, Phase::Open)));
     press(&mut session, "PageDown");
     let changed = session.question_view().expect("the change keeps its question");
-    assert_eq!(session.lecture_place(), Some((2, 7)));
+    assert_eq!(session.lecture_progress(), Some((2, 7)));
     assert!(changed.turned, "what if A comes back");
 }
 
@@ -77,10 +80,10 @@ fn a_lecture_of_ones_own_is_put_together_from_what_is_shown() {
     };
     session.update(of_question("two-phase-commit", "both-voted-yes"));
     session.update(LectureMessage::Add);
-    session.update(LectureMessage::Move(1, -1));
-    session.update(LectureMessage::Write(LectureField::Title, "Monday".to_owned()));
-    session.update(LectureMessage::Write(LectureField::Note(0), "Let them vote.".to_owned()));
-    session.update(LectureMessage::Write(LectureField::Minutes(0), "many".to_owned()));
+    session.update(LectureMessage::MoveStep(1, -1));
+    session.update(LectureMessage::SetField(LectureField::Title, "Monday".to_owned()));
+    session.update(LectureMessage::SetField(LectureField::Note(0), "Let them vote.".to_owned()));
+    session.update(LectureMessage::SetField(LectureField::Minutes(0), "many".to_owned()));
     let view = session.lecture_view().expect("its steps are shown");
     assert_eq!(view.lecture.title, "Monday");
     assert_eq!(view.titles[0], "What can B do now?");
@@ -94,41 +97,41 @@ fn a_lecture_of_ones_own_is_put_together_from_what_is_shown() {
         other.update(RunMessage::Open(text));
         assert_eq!(other.lecture_view().map(|view| view.lecture), Some(view.lecture.clone()));
     }
-    let kept = session.workspace.lectures.write();
+    let kept = session.workspace.lectures.own_to_json();
     assert_eq!(Lecture::read_all(&kept), std::slice::from_ref(&view.lecture));
     session.update(LectureMessage::Delete(0));
     assert_eq!(session.lecture_view(), None);
-    session.update(LectureMessage::PutBack);
+    session.update(LectureMessage::UndoDelete);
     assert_eq!(session.lecture_list().0.len(), 1);
 }
 
 #[test]
 fn a_lesson_is_a_lecture_too() {
     let mut session = Session::landing();
-    session.update(LectureMessage::Give(LectureName::Lesson("transactions".to_owned())));
+    session.update(LectureMessage::Present(LectureId::Lesson("transactions".to_owned())));
     press(&mut session, "PageDown");
-    assert_eq!(session.lesson_place(), Some(("transactions", 0)));
+    assert_eq!(session.lesson_and_beat(), Some(("transactions", 0)));
     press(&mut session, "PageDown");
     press(&mut session, "PageDown");
-    assert_eq!(session.lesson_place(), Some(("transactions", 1)));
+    assert_eq!(session.lesson_and_beat(), Some(("transactions", 1)));
 }
 
 #[test]
 fn hands_are_counted_before_and_after_neighbours_have_talked() {
     let mut session = Session::landing();
-    session.update(LectureMessage::Give(LectureName::Shipped(9)));
+    session.update(LectureMessage::Present(LectureId::Shipped(9)));
     press(&mut session, "PageDown");
     assert_eq!(session.votes_view(), None, "nobody has asked for it");
     press(&mut session, "v");
     for (answer, hands) in [(0, 12), (1, 30), (2, 7), (1, -2), (9, 5)] {
-        session.update(LectureMessage::Count(answer, hands));
+        session.update(LectureMessage::AddVotes(answer, hands));
     }
     session.update(LectureMessage::VoteAgain);
-    session.update(LectureMessage::Count(2, 40));
+    session.update(LectureMessage::AddVotes(2, 40));
     let votes = session.votes_view().expect("votes");
     let hands: Vec<&[u16]> = votes.answers.iter().map(|(_, hands)| hands.as_slice()).collect();
     assert_eq!(hands, [[12, 0], [28, 0], [7, 40]]);
-    assert_eq!(votes.most, 47);
+    assert_eq!(votes.max_total, 47);
 }
 
 #[test]

@@ -161,13 +161,19 @@ fn everything(session: &mut Session) -> Vec<(String, String)> {
         say("legend", format!("{:?}", shown.legend()));
         say("lamps", format!("{:?}", shown.property_views()));
         say("forks", format!("{:?}", shown.forks()));
-        say("why", format!("{:?}", shown.why()));
+        say("why", format!("{:?}", shown.violation_causes()));
         say("tracks", format!("{:?}", shown.tracks()));
         say("causality", format!("{:?}", shown.causality()));
         say("code", format!("{:?}", shown.pseudocode()));
         say(
             "looks",
-            format!("{:?} {:?} {:?} {:?}", shown.looks(), shown.lenses(), shown.horizon(), shown.last_heard()),
+            format!(
+                "{:?} {:?} {:?} {:?}",
+                shown.option_groups(),
+                shown.lenses(),
+                shown.lens_sentence(),
+                shown.last_heard()
+            ),
         );
         say("clock", shown.clock_text());
         say("watched", format!("{:?}", session.watch_view()));
@@ -371,7 +377,7 @@ fn nothing_heard_is_said() {
         session.update(LensMessage::SeeAs(Some(ProcessId(2))));
         session
     };
-    assert_eq!(session.visible().horizon().as_deref(), Some("C has heard nothing yet."));
+    assert_eq!(session.visible().lens_sentence().as_deref(), Some("C has heard nothing yet."));
     let list = picture(session.visible(), "arena", Theme::Light, (900.0, 290.0)).expect("the arena");
     let blank =
         list.items.iter().filter(|item| matches!(item, DrawItem::Text(text) if text.text == "nothing heard")).count();

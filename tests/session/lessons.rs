@@ -296,9 +296,9 @@ fn every_lesson_can_be_done_from_its_beginning_to_its_end() {
             session.update(LessonMessage::Next);
         }
         assert_eq!(session.beat_view(), None, "{} is over", lesson.id);
-        assert_eq!(session.lesson_end().expect("it has ended").learns, lesson.remember);
+        assert_eq!(session.lesson_end().expect("it has ended").takeaways, lesson.remember);
         // What was done in the session is right when somebody else does it again.
-        let link = session.handed_link(&lesson.id).expect("a link");
+        let link = session.submission_link(&lesson.id).expect("a link");
         let handed = LessonWork::from_link(&link).expect("it can be read");
         assert_eq!(handed.grade(lesson, &questions), vec![Grade::Right; lesson.beats.len()], "{}", lesson.id);
         assert!(link.len() < 4_000, "{}: {} characters", lesson.id, link.len());
@@ -355,10 +355,10 @@ fn a_link_cannot_claim_what_was_not_done() {
         let mut session = Session::landing();
         session.update(LessonMessage::Receive(format!("https://example.org/{link}")));
         let view = session.class_view().expect("it is shown");
-        assert_eq!((view.waiting, view.reports[0].lesson.as_str()), (0, lesson.title.as_str()));
+        assert_eq!((view.pending_count, view.reports[0].lesson.as_str()), (0, lesson.title.as_str()));
         let marks: Vec<Grade> = view.reports[0].beats.iter().map(|beat| beat.mark).collect();
         let beats = Some(view.reports[0].beats.iter().map(|beat| (beat.ask.clone(), beat.mark)).collect());
-        assert_eq!(session.handed_view(), Some(orrery::session::HandedView { title: lesson.title.clone(), beats }));
+        assert_eq!(session.handed_view(), Some(orrery::session::SubmissionView { title: lesson.title.clone(), beats }));
         assert_eq!(marks, vec![Grade::Wrong; lesson.beats.len()], "{}", lesson.id);
     }
     // There is no field for a mark.
@@ -373,18 +373,18 @@ fn a_class_is_marked_at_once_and_a_lesson_ends_with_what_was_learnt() {
     session.update(QuestionMessage::Answer(GivenAnswer::Choice(2)));
     session.update(LessonMessage::Go(99));
     let end = session.lesson_end().expect("it has ended");
-    assert!(!end.learns.is_empty() && end.report.beats.len() > 5 && end.next.is_some());
+    assert!(!end.takeaways.is_empty() && end.report.beats.len() > 5 && end.next.is_some());
     let right = end.report.right;
-    session.update(LessonMessage::Sign(" Berta \u{7}Meier ".to_owned()));
-    let link = session.handed_link("transactions").expect("a link");
+    session.update(LessonMessage::SetLearnerName(" Berta \u{7}Meier ".to_owned()));
+    let link = session.submission_link("transactions").expect("a link");
     session.update(LessonMessage::PutAway);
     assert_eq!(session.lesson_end(), None);
     session.update(LessonMessage::Receive(format!("Re: homework\n{link}\n\n{link} and\nhttps://example.org/{link}")));
     let view = session.class_view().expect("marked");
-    assert_eq!((view.reports.len(), view.waiting), (3, 0));
+    assert_eq!((view.reports.len(), view.pending_count), (3, 0));
     assert_eq!((view.reports[2].name.as_str(), view.reports[2].right), ("Berta Meier", right));
     assert_eq!(view.reports[0].beats[0].answer, "The first commit of a participant");
-    assert_eq!(view.table.lines().count(), 4);
+    assert_eq!(view.csv.lines().count(), 4);
 }
 
 #[test]
@@ -436,7 +436,7 @@ fn raft_begins_with_the_election_and_links_keep_their_beats() {
     session.update(LessonMessage::OpenAt("raft".to_owned(), 0));
     assert_eq!(ask(&session), "Whose write will be committed?");
     session.update(LessonMessage::Previous);
-    assert_eq!(session.lesson_place(), Some(("raft", 14)));
+    assert_eq!(session.lesson_and_beat(), Some(("raft", 14)));
 }
 
 #[test]

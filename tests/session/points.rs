@@ -11,8 +11,9 @@ use orrery::scene::draw::text::{FontTable, TextMeasure};
 use orrery::scene::draw::theme::{Theme, Tone};
 use orrery::scene::input::scene_input::Selection;
 use orrery::session::{
-    ActMessage, HistoryMessage, JudgedHistory, JudgementStatus, LONGEST, Panel, PanelMessage, PlaybackMessage,
-    QuickAction, RunMessage, SelectionMessage, Session, SessionMessage, consistencies, message_for_key, models,
+    ActMessage, HistoryMessage, JudgedHistory, JudgementStatus, MAX_HISTORY_BYTES, Panel, PanelMessage,
+    PlaybackMessage, QuickAction, RunMessage, SelectionMessage, Session, SessionMessage, consistencies,
+    message_for_key, models,
 };
 
 use crate::support::golden as kept;
@@ -47,7 +48,7 @@ fn ask(session: &mut Session, name: &str) -> (JudgementStatus, String) {
 }
 
 fn judged(session: &Session) -> (JudgementStatus, String) {
-    judged_history(session).judged().expect("it has points")
+    judged_history(session).points_verdict().expect("it has points")
 }
 
 /// Every point is on its bar, and what is said of the order is what the library says.
@@ -63,7 +64,7 @@ fn sound(judged_history: &JudgedHistory) {
         check_order(&judged_history.history, judged_history.model, initial, &points.order()).expect("it is understood");
     assert_eq!(held.err(), judged_history.misfit);
     assert_eq!(
-        judged_history.judged().map(|(standing, _)| standing == JudgementStatus::Fits),
+        judged_history.points_verdict().map(|(standing, _)| standing == JudgementStatus::Fits),
         Some(judged_history.misfit.is_none())
     );
 }
@@ -152,7 +153,7 @@ fn points_are_moved_by_hand_and_put_back() {
     assert_eq!(order(&session), "write 5 of B, read → 0 of E, read → 5 of D");
     let wrong = "read → 0 of E does not fit: with these points the register holds 5 at that moment.";
     assert_eq!(judged(&session), (JudgementStatus::Fails, wrong.to_owned()));
-    assert_eq!(judged_history(&session).told().as_deref(), Some("write 5 of B: number 1 of 3."));
+    assert_eq!(judged_history(&session).describe_chosen().as_deref(), Some("write 5 of B: number 1 of 3."));
     // Nothing stands before it any more.
     tell(&mut session, HistoryMessage::Pass(false));
     let held = session.feedback.notice.as_ref().map(|notice| notice.text.as_str());
@@ -200,7 +201,7 @@ fn where_no_order_can_be_found_every_order_fails() {
     }
     // Each client for itself may have seen it so.
     assert_eq!(ask(&mut session, "sequential").0, JudgementStatus::Fits);
-    assert_eq!(judged_history(&session).judged(), None, "an order that is not in real time has no points");
+    assert_eq!(judged_history(&session).points_verdict(), None, "an order that is not in real time has no points");
     assert_eq!(judged_history(&session).orders().len(), 1);
     assert_eq!(ask(&mut session, "pram").0, JudgementStatus::Fits);
     assert_eq!(judged_history(&session).orders().len(), judged_history(&session).history.clients.len());
@@ -253,12 +254,12 @@ fn files_are_opened_judged_and_refused() {
     tell(&mut session, HistoryMessage::Show);
     assert!(session.workspace.histories.judged().is_none(), "no operation of a client is in it");
     assert_eq!(paste(&mut session, &history("register-2.log")), None);
-    assert_eq!(models().nth(judged_history(&session).asked().0), Some("cas-register"), "it is guessed");
+    assert_eq!(models().nth(judged_history(&session).chosen_indices().0), Some("cas-register"), "it is guessed");
     assert_eq!(judged_history(&session).verdict().0, JudgementStatus::Fails);
     sound(judged_history(&session));
     assert_eq!(paste(&mut session, &history("keys-1.txt")), None);
     assert_eq!(
-        (models().nth(judged_history(&session).asked().0), judged_history(&session).verdict().0),
+        (models().nth(judged_history(&session).chosen_indices().0), judged_history(&session).verdict().0),
         (Some("kv"), JudgementStatus::Fits)
     );
     // It stays open over another run, until the run is asked for.
@@ -280,15 +281,15 @@ fn files_are_opened_judged_and_refused() {
     ] {
         assert_eq!(paste(&mut session, text).as_deref(), Some(why));
     }
-    let large = paste(&mut session, &" ".repeat(LONGEST + 1)).expect("it is refused");
+    let large = paste(&mut session, &" ".repeat(MAX_HISTORY_BYTES + 1)).expect("it is refused");
     let why = "the most that the page reads. The command reads more: orrery history FILE --model MODEL.";
-    assert_eq!(large, format!("Not opened: pasted is larger than {LONGEST} bytes, {why}"));
+    assert_eq!(large, format!("Not opened: pasted is larger than {MAX_HISTORY_BYTES} bytes, {why}"));
     let counter = models().position(|name| name == "counter").expect("a model");
     tell(&mut session, HistoryMessage::Model(counter));
     let why = session.feedback.notice.as_ref().map(|notice| notice.text.clone()).expect("it is refused");
     assert!(why.starts_with("Not judged: line 1: the model counter has no function"), "{why}");
     assert_eq!(
-        (models().nth(judged_history(&session).asked().0), judged_history(&session).verdict().0),
+        (models().nth(judged_history(&session).chosen_indices().0), judged_history(&session).verdict().0),
         (Some("kv"), JudgementStatus::Fits)
     );
     tell(&mut session, HistoryMessage::Run);

@@ -5,7 +5,7 @@ use orrery::question::{GivenAnswer, QuestionRef};
 use orrery::scene::draw::display_list::{DisplayList, DrawItem};
 use orrery::session::{
     ActMessage, Claim, Density, DraftField, DrawMessage, ExerciseMessage, ExportField, ExportOptions, FieldId,
-    LectureMessage, LectureName, PanelMessage, Phase, PlaybackMessage, PresentMessage, QuestionMessage, RunMessage,
+    LectureId, LectureMessage, PanelMessage, Phase, PlaybackMessage, PresentMessage, QuestionMessage, RunMessage,
     Session, SessionMessage,
 };
 
@@ -36,7 +36,7 @@ fn write_question(session: &mut Session, ask: &str) {
     }
     let view = session.draft_view().expect("begun");
     assert!(view.missing.is_some() && view.answers.iter().all(|answer| !answer.is_right));
-    let marked = view.claims.iter().position(|claim| claim.claim == Claim::Marked).expect("on offer");
+    let marked = view.claims.iter().position(|claim| claim.claim == Claim::AlwaysRight).expect("on offer");
     session.update(ExerciseMessage::Write(DraftField::Claim(1), marked.to_string()));
     session.update(ExerciseMessage::Keep);
 }
@@ -70,7 +70,7 @@ fn the_calm_view_is_saved_as_shown_and_tells_no_answer_early() {
     let of_tools = session.figure(&figure, session.playback.event as f32);
     session.update(SessionMessage::Field(FieldId::Figure(ExportField::Views), "1".to_owned()));
     assert_eq!(texts(&session.chosen_figure(&session.view.picture)), texts(&of_tools));
-    assert!(!Session::landing().exports_as_shown());
+    assert!(!Session::landing().exports_calm_view());
 }
 
 #[test]
@@ -83,7 +83,7 @@ fn the_code_on_the_wall_asks_the_question_that_is_shown() {
     answer(&mut session, 0);
     let mut phone = Session::landing();
     phone.update(RunMessage::Open(session.question_fragment().expect("asked")));
-    phone.view.votes = true;
+    phone.view.is_voting = true;
     answer(&mut phone, 0);
     phone.update(ActMessage::Choose(2));
     let view = phone.question_view().expect("asked");
@@ -101,7 +101,7 @@ fn a_question_goes_by_its_name_only_while_that_opens_what_is_shown() {
     session.update(QuestionMessage::Turn);
     session.update(QuestionMessage::Arrive);
     let mut friend = Session::landing();
-    friend.update(RunMessage::Open(session.given_fragment()));
+    friend.update(RunMessage::Open(session.fragment_to_share()));
     assert_eq!((session.named_question(), friend.named_question()), (None, None));
     let seen =
         |session: &Session| (session.run.branch, session.playback.event, session.question_view().map(|view| view.ask));
@@ -116,22 +116,22 @@ fn a_drawing_is_one_step_of_a_lecture() {
     session.update(LectureMessage::AddDrawing);
     session.update(LectureMessage::Add);
     session.update(DrawMessage::New);
-    session.update(LectureMessage::Give(LectureName::Own(0)));
+    session.update(LectureMessage::Present(LectureId::Own(0)));
     (0..3).for_each(|_| session.update(PresentMessage::On));
     let (title, picture) = session.lecture_drawing().expect("the second step");
     assert!(title == "Vector clocks" && texts(&picture).contains("(1,0,0)"));
     assert!(session.workspace.drawing.run.events.is_empty(), "the desk stays as it is");
     session.update(PresentMessage::On);
-    assert_eq!(session.lecture_place(), Some((3, 3)));
+    assert_eq!(session.lecture_progress(), Some((3, 3)));
     (0..2).for_each(|_| session.update(PresentMessage::Back));
-    assert_eq!(session.lecture_place(), Some((1, 3)));
+    assert_eq!(session.lecture_progress(), Some((1, 3)));
 }
 
 #[test]
 fn a_lecture_never_grows_beyond_what_can_be_read_again() {
     let mut session = asked();
     (0..70).for_each(|_| session.update(LectureMessage::Add));
-    let kept = Lecture::read_all(&session.workspace.lectures.write());
+    let kept = Lecture::read_all(&session.workspace.lectures.own_to_json());
     assert_eq!((kept[0].steps.len(), &kept[0].steps[0].show), (60, &LectureItem::Question(FIRST.to_owned())));
 }
 
@@ -143,7 +143,7 @@ fn escape_takes_away_one_thing_at_a_time() {
     }
     let left = [(); 4].map(|()| {
         session.update(PanelMessage::Close);
-        session.view.presenting.map(|room| (room.curtain, room.votes, room.code))
+        session.view.presenting.map(|room| (room.curtain, room.counts_votes, room.code))
     });
     assert_eq!(left, [Some((false, true, true)), Some((false, false, true)), Some((false, false, false)), None]);
 }

@@ -53,12 +53,16 @@ fn the_first_play_stops_soon_at_a_mark_with_a_reason() {
     for (algorithm, shipped) in runs() {
         let mut session = opened(algorithm, shipped.id);
         let view = session.watch_view().expect("it is watched");
-        assert!(!view.start.is_empty() && view.sentence.ends_with(['?', '.', '!']), "{algorithm}: {}", view.sentence);
+        assert!(
+            !view.introduction.is_empty() && view.sentence.ends_with(['?', '.', '!']),
+            "{algorithm}: {}",
+            view.sentence
+        );
         let seconds = play(&mut session);
         let view = session.watch_view().expect("it is watched");
         let place = format!("{algorithm} {}, event {}", shipped.id, session.playback.event);
         assert!(session.playback.event > 0 && seconds <= PATIENCE, "{place}: {seconds} s");
-        assert!(view.marks.iter().any(|mark| mark.event == session.playback.event), "{place}: no mark");
+        assert!(view.milestones.iter().any(|mark| mark.event == session.playback.event), "{place}: no mark");
         assert!(view.sentence.len() > 8 && !view.sentence.contains(['{', '}']), "{place}: {}", view.sentence);
     }
 }
@@ -129,7 +133,7 @@ fn playing_goes_from_mark_to_mark_up_to_the_end_of_the_story() {
             "B stays leader: its heartbeats come before anyone’s time runs out.",
         ]
     );
-    let ways = session.watch_view().expect("it is watched").ways;
+    let ways = session.watch_view().expect("it is watched").suggestions;
     let names: Vec<&str> = ways.iter().map(|way| way.choice.name.as_str()).collect();
     assert_eq!(names[0], "What if B crashes?");
     assert_eq!(names.len(), 3, "{names:?}");
@@ -140,7 +144,7 @@ fn what_is_touched_can_be_broken_and_the_run_goes_on_from_there() {
     let mut session = opened("raft", "cold-start");
     session.update(PlaybackMessage::Seek(7));
     session.update(SelectionMessage::Select(Selection::Process(ProcessId(1))));
-    let touched = session.touched().expect("a process has choices");
+    let touched = session.touch_view().expect("a process has choices");
     let choices: Vec<_> = touched.groups.iter().flatten().collect();
     assert!(choices[0].name.starts_with("Write"), "a client comes first: {choices:?}");
     let crash = choices.iter().find(|choice| choice.name == "Crash B").expect("it can crash");
@@ -150,12 +154,12 @@ fn what_is_touched_can_be_broken_and_the_run_goes_on_from_there() {
     assert!(session.playback.event > 8 && session.watch_view().expect("it is watched").can_undo);
     let view = session.watch_view().expect("it is watched");
     assert_eq!(
-        view.line,
+        view.context_line,
         "You crash B. Without that: B stays leader: its heartbeats come before anyone’s time runs out."
     );
     assert_eq!(view.sentence, "In the end E leads instead. For 228 ms there was no leader.");
     assert_eq!(
-        view.original.map(|original| (original.branch, original.words)),
+        view.original.map(|original| (original.branch, original.label)),
         Some((0, "as it was: B leads".to_owned()))
     );
     session.update(BranchMessage::Undo);
@@ -168,7 +172,7 @@ fn a_change_that_changes_nothing_is_said_to() {
     session.update(PlaybackMessage::Seek(7));
     let heartbeat = session.recording().row(7).expect("it is recorded").first_sent;
     session.update(SelectionMessage::Select(Selection::Message(heartbeat)));
-    let touched = session.touched().expect("it is on its way");
+    let touched = session.touch_view().expect("it is on its way");
     let choices = || touched.groups.iter().flatten();
     let twice = choices().find(|choice| choice.name == "Let it come twice").expect("it can be duplicated");
     session.update(twice.message.clone());
@@ -181,7 +185,7 @@ fn the_space_between_two_processes_splits_the_network() {
     let mut session = opened("raft", "cold-start");
     session.update(PlaybackMessage::Seek(7));
     session.update(SelectionMessage::Select(Selection::Link(ProcessId(1), ProcessId(2))));
-    let touched = session.touched().expect("a link has choices");
+    let touched = session.touch_view().expect("a link has choices");
     let split = &touched.groups[0][0];
     assert_eq!(
         (split.name.as_str(), split.effect.as_deref()),
@@ -195,12 +199,12 @@ fn a_message_on_its_way_can_be_lost() {
     session.update(PlaybackMessage::Seek(1));
     let serial = session.recording().row(1).expect("it is recorded").first_sent;
     session.update(SelectionMessage::Select(Selection::Message(serial)));
-    let touched = session.touched().expect("it is on its way");
+    let touched = session.touch_view().expect("it is on its way");
     let names: Vec<&str> = touched.groups[0].iter().map(|choice| choice.name.as_str()).collect();
     assert_eq!(names, ["Let it arrive now", "Let it come later", "Lose it", "Hold it back", "Let it come twice"]);
     // Once it has arrived nothing can be done to it.
     session.update(PlaybackMessage::Seek(20));
-    assert_eq!(session.touched(), None);
+    assert_eq!(session.touch_view(), None);
 }
 
 #[test]
@@ -216,7 +220,7 @@ fn a_crash_during_a_run_is_told_as_what_it_does() {
 fn a_remote_leads_from_mark_to_mark_and_on_to_the_next_run() {
     let mut session = opened("raft", "cold-start");
     session.update(PresentMessage::Toggle);
-    let marks = session.story_marks();
+    let marks = session.story_milestones();
     for mark in &marks[1..] {
         session.update(PresentMessage::On);
         assert_eq!(session.playback.event, *mark);
@@ -232,16 +236,16 @@ fn after_three_runs_it_is_said_what_they_were_about() {
         let next = QuestionRef { algorithm: Some("raft".to_owned()), scenario: run.to_owned(), index: 0 };
         session.update(QuestionMessage::Open(next));
         session.update(QuestionMessage::Leave);
-        while session.playback.event < *session.story_marks().last().expect("every run has marks") {
+        while session.playback.event < *session.story_milestones().last().expect("every run has marks") {
             play(&mut session);
         }
     }
-    let ways = session.watch_view().expect("it is watched").ways;
+    let ways = session.watch_view().expect("it is watched").suggestions;
     let sum_up = ways.last().expect("the run is over").choice.clone();
     assert_eq!(sum_up.name, "What was learnt");
     session.update(sum_up.message);
     let summary = session.watch_view().and_then(|view| view.summary).expect("it was asked for");
-    assert_eq!((summary.name.as_str(), summary.seen.len()), ("Raft", 3));
+    assert_eq!((summary.name.as_str(), summary.outcomes.len()), ("Raft", 3));
     assert_eq!(summary.laboratory, Some(orrery::lab::LabKind::Certain));
     // Whoever goes on has read it.
     session.update(PlaybackMessage::Step(-1));
@@ -253,7 +257,10 @@ fn arrow_keys_reach_the_messages_on_their_way() {
     let mut session = opened("raft", "cold-start");
     session.update(PlaybackMessage::Seek(1));
     (0..6).for_each(|_| session.update(SelectionMessage::Next(1)));
-    assert_eq!(session.touched().expect("a message follows the five servers").groups[0][0].name, "Let it arrive now");
+    assert_eq!(
+        session.touch_view().expect("a message follows the five servers").groups[0][0].name,
+        "Let it arrive now"
+    );
 }
 
 #[test]
@@ -261,8 +268,8 @@ fn a_request_takes_the_value_that_is_typed() {
     let mut session = opened("raft", "cold-start");
     session.update(PlaybackMessage::Seek(17));
     session.update(SelectionMessage::Select(Selection::Process(ProcessId(1))));
-    session.update(SelectionMessage::Value(0, 42));
-    assert_eq!(session.touched().expect("B is touched").groups[0][0].name, "Write x=42");
+    session.update(SelectionMessage::RequestValue(0, 42));
+    assert_eq!(session.touch_view().expect("B is touched").groups[0][0].name, "Write x=42");
 }
 
 #[test]
@@ -272,7 +279,7 @@ fn what_a_crash_would_lose_is_crossed_out_before_and_the_crash_stays_in_view_aft
     use orrery::scene::simple::{Screen, simple};
     let picture = |session: &Session| {
         let mut options = session.calm_options(Screen::Laptop);
-        session.watch_options(&mut options);
+        session.add_watch_options(&mut options);
         simple(&session.scene_input(session.playback.event as f32, None, 1.0), &options, 1366.0, 441.0)
     };
     let is_cross = |item: &&DrawItem| matches!(item, DrawItem::Glyph(glyph) if glyph.kind == GlyphKind::Lost);
@@ -280,7 +287,7 @@ fn what_a_crash_would_lose_is_crossed_out_before_and_the_crash_stays_in_view_aft
     session.update(PlaybackMessage::Seek(7));
     session.update(SelectionMessage::Select(Selection::Process(ProcessId(1))));
     assert_eq!(picture(&session).items.iter().filter(is_cross).count(), 0);
-    let crash = session.touched().expect("B is touched").groups[1][0].clone();
+    let crash = session.touch_view().expect("B is touched").groups[1][0].clone();
     session.update(crash.preview());
     assert_eq!(picture(&session).items.iter().filter(is_cross).count(), 2);
     session.update(crash.message);

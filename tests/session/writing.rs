@@ -4,7 +4,7 @@ use orrery::faults::Fault;
 use orrery::model::ProcessId;
 use orrery::session::{
     ActMessage, BugSearch, CheckMessage, CheckTask, EXAMPLE_PROGRAMS, LineTone, LineView, PlaybackMessage,
-    QuestionMessage, RunMessage, Session, SetupMessage, WriteMessage, WriteView, twin,
+    QuestionMessage, RunMessage, Session, SetupMessage, WriteMessage, WriteView, equivalent_program,
 };
 use orrery::sim::Action;
 
@@ -21,8 +21,8 @@ fn text(session: &Session) -> String {
 /// Ricart and Agrawala's algorithm, as a program of the person's own.
 fn exclusion() -> Session {
     let mut session = Session::landing();
-    session.update(WriteMessage::Example(EXCLUSION));
-    session.update(WriteMessage::Begin);
+    session.update(WriteMessage::OpenExample(EXCLUSION));
+    session.update(WriteMessage::CloseList);
     session
 }
 
@@ -65,12 +65,12 @@ fn the_page_begins_with_a_program_that_runs() {
     assert!(begin.is_choosing && begin.text == EXAMPLE_PROGRAMS[0].text);
     assert_eq!(begin.heading.unwrap().sentence.as_deref(), Some("Begin with one that runs."));
     for (place, example) in EXAMPLE_PROGRAMS.iter().enumerate() {
-        session.update(WriteMessage::Example(place));
+        session.update(WriteMessage::OpenExample(place));
         assert_eq!((session.card().name, text(&session).as_str()), (example.name(), example.text));
         assert!(session.recording().len() > 3, "{}: something happens", example.name());
     }
-    session.update(WriteMessage::Begin);
-    assert!(!view(&session).is_choosing && session.workspace.writing.kept.list.is_empty());
+    session.update(WriteMessage::CloseList);
+    assert!(!view(&session).is_choosing && session.workspace.writing.saved.list.is_empty());
 }
 
 #[test]
@@ -102,7 +102,7 @@ fn a_mistake_takes_the_last_good_run_away_from_nobody() {
     let mistake = wrong.mistake.unwrap();
     assert_eq!((mistake.line, mistake.correction.as_deref()), (28, Some("held")));
     assert_eq!(mistake.sentence, "There is no variable or word “hold”; did you mean “held”?");
-    assert_eq!(wrong.heading.unwrap().line, " as it was before line 28 changed");
+    assert_eq!(wrong.heading.unwrap().context_line, " as it was before line 28 changed");
     assert_eq!(wrong.hint, "The run follows when line 28 can be read.");
     let others = || lit.iter().filter(|view| view.line != 28).cloned().collect::<Vec<_>>();
     assert!(!others().is_empty());
@@ -111,7 +111,7 @@ fn a_mistake_takes_the_last_good_run_away_from_nobody() {
     assert_eq!(session.playback.event, 7);
     session.update(WriteMessage::FindBug(String::new()));
     assert!(session.feedback.notice.as_ref().is_some_and(|notice| notice.bad), "the search waits");
-    session.update(WriteMessage::Mend);
+    session.update(WriteMessage::ApplyCorrection);
     assert_eq!((view(&session).mistake, text(&session).as_str()), (None, EXAMPLE_PROGRAMS[EXCLUSION].text));
     change(&mut session, "if phase", "if if phase");
     session.update(WriteMessage::Undo);
@@ -127,17 +127,17 @@ fn lines_and_events_find_each_other() {
         ["33 q = C", "34 granted = {B, C}", "36", "37 phase = held", "38", "39 30 ms"]
     );
     let line = text(&session).lines().position(|line| line.contains("send REPLY to q")).unwrap() as u16 + 1;
-    session.update(WriteMessage::Line(line));
+    session.update(WriteMessage::SelectLine(line));
     let looked = view(&session);
     let heading = looked.heading.unwrap();
-    assert_eq!(heading.line, format!("Line {line}: send REPLY to q"));
+    assert_eq!(heading.context_line, format!("Line {line}: send REPLY to q"));
     let events = session.numbered_events();
     assert_eq!(heading.sentence.unwrap(), "This line has run 3 times: at B, and twice at C.");
     assert_eq!((events.len(), told(&looked.lines)), (3, vec![format!("{line} 3 times")]));
     change(&mut session, "state:", "# Who is inside?\nstate:");
     assert_eq!(session.selection.line, Some(line + 1), "a line is found again below a change");
     assert_eq!(session.numbered_events(), events);
-    session.update(WriteMessage::Line(line + 1));
+    session.update(WriteMessage::SelectLine(line + 1));
     assert_eq!(session.selection.line, None);
 }
 
@@ -149,8 +149,8 @@ fn a_bug_is_found_and_explained_by_its_lines() {
     search(&mut session);
     let found = view(&session);
     let heading = found.heading.clone().unwrap();
-    assert!(found.is_bug && heading.line.starts_with(": a bug, found in "), "{}", heading.line);
-    let broken: Vec<&LineView> = found.lines.iter().filter(|view| view.tone == LineTone::Broken).collect();
+    assert!(found.is_bug && heading.context_line.starts_with(": a bug, found in "), "{}", heading.context_line);
+    let broken: Vec<&LineView> = found.lines.iter().filter(|view| view.tone == LineTone::Violated).collect();
     assert_eq!(broken.len(), 1);
     assert_eq!(heading.sentence.as_deref(), Some("“Mutual exclusion” is violated: A and B are both held."));
     let numbers: Vec<u16> = found.lines.iter().flat_map(|view| view.numbers.clone()).collect();
@@ -173,10 +173,10 @@ fn programs_are_kept_by_name_with_their_moment() {
     change(&mut session, "Ricart–Agrawala", "Mine");
     session.update(PlaybackMessage::Seek(4));
     let mine = text(&session);
-    session.update(WriteMessage::Example(0));
+    session.update(WriteMessage::OpenExample(0));
     change(&mut session, "Greeting", "Hello");
     let names = |session: &Session| {
-        session.workspace.writing.kept.list.iter().map(|kept| kept.name.clone()).collect::<Vec<_>>()
+        session.workspace.writing.saved.list.iter().map(|kept| kept.name.clone()).collect::<Vec<_>>()
     };
     assert_eq!(names(&session), ["Hello", "Mine"]);
     session.update(WriteMessage::Open(1));
@@ -187,7 +187,7 @@ fn programs_are_kept_by_name_with_their_moment() {
     session.update(WriteMessage::Undo);
     assert_eq!(names(&session).len(), 2);
     let mut other = Session::landing();
-    other.update(WriteMessage::Recall(session.workspace.writing.kept.write()));
+    other.update(WriteMessage::RestoreSaved(session.workspace.writing.saved.to_json()));
     other.update(WriteMessage::Show);
     assert_eq!(names(&other), names(&session));
     assert!(!view(&other).is_choosing);
@@ -208,12 +208,12 @@ fn the_run_of_a_shipped_algorithm_goes_on_as_a_program() {
         (session.playback.event, session.run.branch, session.run.title.clone(), rows.collect::<Vec<_>>())
     };
     let (before, document) = (told(&session), session.document());
-    session.update(WriteMessage::Change);
+    session.update(WriteMessage::ChangeAlgorithm);
     assert_eq!((told(&session), session.feedback.notice.is_none()), (before, true));
-    assert_eq!(Some(text(&session).as_str()), twin("ricart-agrawala").map(|program| program.text));
-    assert!(!view(&session).is_choosing && session.workspace.writing.kept.list.is_empty());
+    assert_eq!(Some(text(&session).as_str()), equivalent_program("ricart-agrawala").map(|program| program.text));
+    assert!(!view(&session).is_choosing && session.workspace.writing.saved.list.is_empty());
     change(&mut session, "phase == held or ", "");
-    assert_eq!(session.workspace.writing.kept.list.len(), 1, "now it is a program of the person's own");
+    assert_eq!(session.workspace.writing.saved.list.len(), 1, "now it is a program of the person's own");
     session.update(WriteMessage::Undo);
     session.update(WriteMessage::Undo);
     assert_eq!(session.document(), document);
@@ -225,7 +225,7 @@ fn what_a_program_does_not_have_is_said_when_a_run_goes_on_with_it() {
     let notice =
         |session: &Session| session.feedback.notice.as_ref().map_or(String::new(), |notice| notice.text.clone());
     load(&mut session, "ricart-agrawala", "no-tiebreak");
-    session.update(WriteMessage::Change);
+    session.update(WriteMessage::ChangeAlgorithm);
     let rule = "Of two requests with equal clock values, the one from the lower process comes first.";
     assert_eq!(
         notice(&session),
@@ -233,10 +233,10 @@ fn what_a_program_does_not_have_is_said_when_a_run_goes_on_with_it() {
     );
     load(&mut session, "ricart-agrawala", "two-at-once");
     session.update(RunMessage::Configure(SetupMessage::Processes(12)));
-    session.update(WriteMessage::Change);
+    session.update(WriteMessage::ChangeAlgorithm);
     assert_eq!(notice(&session), "plan: processes: Program runs with 2 to 9 processes, not 12.");
     load(&mut session, "raft", "cold-start");
-    session.update(WriteMessage::Change);
+    session.update(WriteMessage::ChangeAlgorithm);
     assert_eq!(notice(&session), "There is no program of “Raft” yet: begin with an example under Write.");
     assert_eq!(session.card().id, "raft");
 }
@@ -245,10 +245,10 @@ fn what_a_program_does_not_have_is_said_when_a_run_goes_on_with_it() {
 fn a_verdict_names_its_bounds_and_ends_with_the_program_that_it_is_about() {
     let mut session = exclusion();
     search(&mut session);
-    assert!(matches!(view(&session).search, BugSearch::Nothing { whole: true, .. }));
-    assert_eq!(view(&session).searched, "on links that keep order, with at most 3 timers, 2 requests");
+    assert!(matches!(view(&session).search, BugSearch::NotFound { is_exhaustive: true, .. }));
+    assert_eq!(view(&session).search_bounds, "on links that keep order, with at most 3 timers, 2 requests");
     change(&mut session, "phase == held or ", "");
-    assert_eq!(view(&session).search, BugSearch::None);
+    assert_eq!(view(&session).search, BugSearch::Idle);
     search(&mut session);
     assert!(view(&session).is_bug);
     session.update(WriteMessage::Type(EXAMPLE_PROGRAMS[0].text.to_owned()));
@@ -264,7 +264,7 @@ fn the_late_write_of_a_second_client_is_found_and_a_fencing_token_mends_it() {
     assert!(view(&session).heading.unwrap().sentence.unwrap().starts_with("“No late write” is violated"));
     change(&mut session, "on WRITE(t) from q:", "on WRITE(t) from q when all(t >= known for known in log):");
     search(&mut session);
-    assert!(matches!(view(&session).search, BugSearch::Nothing { whole: true, .. }));
+    assert!(matches!(view(&session).search, BugSearch::NotFound { is_exhaustive: true, .. }));
 }
 
 #[test]
@@ -275,7 +275,7 @@ fn a_property_that_cannot_be_evaluated_is_not_said_to_hold() {
     {
         let mut session = exclusion();
         session.update(WriteMessage::Type(format!("state:\n    x = 0\n\nalways \"p\": {property}\n")));
-        assert_eq!(session.write_promises().iter().map(|(_, view)| view.state).collect::<Vec<_>>(), states);
+        assert_eq!(session.program_properties().iter().map(|(_, view)| view.state).collect::<Vec<_>>(), states);
     }
 }
 
@@ -285,8 +285,8 @@ fn a_text_with_a_mistake_comes_back_after_a_look_at_an_example() {
     change(&mut session, "phase == held or ", "phase is held or ");
     let own = view(&session);
     assert_eq!(own.mistake.unwrap().sentence, "“is” is not in this language; write == or !=.");
-    session.update(WriteMessage::Example(0));
-    session.update(WriteMessage::Example(1));
+    session.update(WriteMessage::OpenExample(0));
+    session.update(WriteMessage::OpenExample(1));
     session.update(WriteMessage::Undo);
     assert_eq!(text(&session), own.text);
 }
@@ -294,9 +294,9 @@ fn a_text_with_a_mistake_comes_back_after_a_look_at_an_example() {
 #[test]
 fn lamports_mutual_exclusion_falls_once_messages_may_overtake() {
     let mut session = exclusion();
-    session.update(WriteMessage::Type(twin("lamport-mutex").unwrap().text.to_owned()));
+    session.update(WriteMessage::Type(equivalent_program("lamport-mutex").unwrap().text.to_owned()));
     search(&mut session);
-    assert!(view(&session).searched.starts_with("on links that keep order"));
+    assert!(view(&session).search_bounds.starts_with("on links that keep order"));
     session.update(WriteMessage::AllowOvertaking);
     await_search(&mut session);
     assert!(view(&session).is_bug);

@@ -20,11 +20,11 @@ use crate::session::shown::Shown;
 use crate::sim::{EventKind, PropertyStatus};
 
 /// Most processes for which vectors and matrices are written out. Nobody would read longer ones.
-const MOST_IN_VECTOR: u16 = 10;
+const MAX_VECTOR_LEN: u16 = 10;
 /// Most global states in the lattice.
 const MAX_STATES: u32 = 600;
 /// Most events that an explanation lists: the last ones.
-const MOST_EXPLAINING_EVENTS: usize = 30;
+const MAX_EXPLAINING_EVENTS: usize = 30;
 
 /// Choices about causality: the pinned event, the cut and the moved event.
 #[derive(Clone, Debug, Default)]
@@ -154,16 +154,16 @@ impl Shown {
     }
 
     /// Causal marks of the diagram while the pointer is here. They are computed once for an event.
-    pub fn causal(&self, hover: Option<HitTarget>) -> Option<Rc<CausalOverlay>> {
-        let drawn = self.causal_overlay();
+    pub fn causal_overlay_for(&self, hover: Option<HitTarget>) -> Option<Rc<CausalOverlay>> {
+        let overlay = self.causal_overlay();
         let focus = match hover {
             Some(HitTarget::Event(event)) => event.min(self.recording().last()),
             _ if self.view.looks.cone => self.focused_event(),
-            _ => return drawn,
+            _ => return overlay,
         };
         Some(self.caches.cone.get_or_compute((focus, self.recording().len()), || {
             let cone = Some(CausalCone::of(self.recording(), focus));
-            CausalOverlay { cone, ..drawn.as_deref().cloned().unwrap_or_default() }
+            CausalOverlay { cone, ..overlay.as_deref().cloned().unwrap_or_default() }
         }))
     }
 
@@ -175,23 +175,23 @@ impl Shown {
         let key = (self.focused_event(), self.recording().len());
         Some(self.caches.causal.get_or_compute(key, || CausalOverlay {
             cone: None,
-            pair: self.pair().map(Rc::new),
-            cut: self.drawn_cut().map(Rc::new),
+            pair: self.pair_overlay().map(Rc::new),
+            cut: self.cut_overlay().map(Rc::new),
             slide: self.event_slide(),
         }))
     }
 
     /// The sentence of a mark under the pointer; of an event also how it stands to what is looked at.
-    pub fn told_of(&self, hit: HitTarget, label: String) -> String {
+    pub fn tooltip_of(&self, hit: HitTarget, label: String) -> String {
         let mut label = if label.is_empty() { self.sentence_of(hit) } else { label };
-        let (HitTarget::Event(event), at) = (hit, self.focused_event()) else { return label };
-        let causal = self.causal(Some(hit)).filter(|_| event != at);
-        let row = self.recording().row(at);
-        let standing = causal.and_then(|causal| causal.cone.as_ref()?.mark_state(at, row?));
-        label.push_str(&match standing {
-            Some(MarkState::Past) => format!(" In the future of step {at}."),
-            Some(MarkState::Future) => format!(" In the past of step {at}."),
-            Some(MarkState::Concurrent) => format!(" ∥ Concurrent with step {at}."),
+        let (HitTarget::Event(event), focused) = (hit, self.focused_event()) else { return label };
+        let causal = self.causal_overlay_for(Some(hit)).filter(|_| event != focused);
+        let row = self.recording().row(focused);
+        let relation = causal.and_then(|causal| causal.cone.as_ref()?.mark_state(focused, row?));
+        label.push_str(&match relation {
+            Some(MarkState::Past) => format!(" In the future of step {focused}."),
+            Some(MarkState::Future) => format!(" In the past of step {focused}."),
+            Some(MarkState::Concurrent) => format!(" ∥ Concurrent with step {focused}."),
             _ => return label,
         });
         label
@@ -199,52 +199,52 @@ impl Shown {
 
     pub fn causality(&self) -> CausalityView {
         let (recording, event) = (self.recording(), self.focused_event());
-        let history = recording.causal_order();
-        let pinned = self.causality.pinned.filter(|pinned| *pinned < history.len());
+        let order = recording.causal_order();
+        let pinned = self.causality.pinned.filter(|pinned| *pinned < order.len());
         let mut view = CausalityView { event, pinned, cut: self.cut_view(), ..Default::default() };
-        view.slide = self.causal_overlay().and_then(|drawn| Some(drawn.slide.as_ref()?.sentence.clone()));
-        let all = history.vector(&history.frontier_at(recording.last())).total();
-        let Some(point) = history.point(event) else {
-            let reached = all - history.vector(&recording.influence(event)).total();
+        view.slide = self.causal_overlay().and_then(|overlay| Some(overlay.slide.as_ref()?.sentence.clone()));
+        let total_events = order.vector(&order.frontier_at(recording.last())).total();
+        let Some(point) = order.point(event) else {
+            let reached = total_events - order.vector(&recording.influence(event)).total();
             view.sentence = match event {
                 0 => {
                     "The start gives every process its state: nothing caused it, and what a process does first is its \
                       event 1."
                         .to_owned()
                 }
-                _ => format!("This is no event of a process. It may have influenced {}.", events(reached)),
+                _ => format!("This is no event of a process. It may have influenced {}.", event_count_text(reached)),
             };
             return view;
         };
-        let (past, own) = (history.past(point), u32::from(history.is_counted(point)));
-        let vector = history.vector(&past);
-        let (before, after) = (vector.total() - own, all - history.vector(&history.future(point)).total() - own);
+        let (past, own) = (order.past(point), u32::from(order.is_counted(point)));
+        let vector = order.vector(&past);
+        let (before, after) = (vector.total() - own, total_events - order.vector(&order.future(point)).total() - own);
         view.sentence = format!(
             "{} could have influenced it, it could influence {}, and {} happened independently.",
-            sentence::capital(&events(before)),
-            events(after),
-            events(all - before - after - own)
+            sentence::capital(&event_count_text(before)),
+            event_count_text(after),
+            event_count_text(total_events - before - after - own)
         );
         view.causes =
-            [history.before(point), history.cause(point)].into_iter().flatten().map(|at| self.event_link(at)).collect();
+            [order.before(point), order.cause(point)].into_iter().flatten().map(|at| self.event_link(at)).collect();
         view.causes.dedup();
         let mut effects: Vec<ProcessEvent> =
-            history.after(point).into_iter().chain(history.receipts(point).take(8)).collect();
+            order.after(point).into_iter().chain(order.receipts(point).take(8)).collect();
         effects.dedup();
         view.effects = effects.into_iter().map(|at| self.event_link(at)).collect();
         if own == 1 {
             let clock = |event, process| recording.clock(event, process).0;
             let lamport = recording.row(event).map_or(0, |row| row.lamport);
             view.stamps.push(("Lamport", format!("({lamport}, {})", point.process)));
-            if history.processes() <= MOST_IN_VECTOR {
+            if order.processes() <= MAX_VECTOR_LEN {
                 view.stamps.push(("vector", vector.to_string()));
-                let known = |process| history.nth_of(process, past.of(process)).map(|last| history.past(last));
+                let known = |process| order.nth_of(process, past.of(process)).map(|last| order.past(last));
                 let nothing = Frontier(vec![0; past.0.len()]);
-                let row = |process| history.vector(known(process).as_ref().unwrap_or(&nothing)).to_string();
-                let rows: Vec<String> = ProcessId::all(history.processes()).map(row).collect();
+                let row = |process| order.vector(known(process).as_ref().unwrap_or(&nothing)).to_string();
+                let rows: Vec<String> = ProcessId::all(order.processes()).map(row).collect();
                 view.stamps.push(("matrix", rows.join(" ")));
             }
-            view.stamps.push(("hybrid", history.hybrid(point, clock).to_string()));
+            view.stamps.push(("hybrid", order.hybrid(point, clock).to_string()));
             // An algorithm that is a clock has the say about its own stamps, also where it counts otherwise, or wrongly.
             if let Some((clock, own)) = own_stamp(recording, event) {
                 let shown = view.stamps.iter_mut().find(|(name, _)| name.eq_ignore_ascii_case(clock.name()));
@@ -253,7 +253,7 @@ impl Shown {
         }
         view.stamps.push(("physical", recording.clock(event, point.process).to_string()));
         view.pair =
-            self.causal_overlay().and_then(|drawn| drawn.pair.clone()).filter(|pair| !pair.sign.is_empty()).map(
+            self.causal_overlay().and_then(|overlay| overlay.pair.clone()).filter(|pair| !pair.sign.is_empty()).map(
                 |pair| {
                     let ends = pair.hops.iter().flat_map(|hop| [hop.sent, hop.received]);
                     let mut path: Vec<EventLink> = Vec::new();
@@ -272,15 +272,15 @@ impl Shown {
     }
 
     /// Causal relation of the pinned event to the event that is looked at, as the diagram shows it.
-    fn pair(&self) -> Option<PairOverlay> {
-        let history = self.recording().causal_order();
-        let pinned = self.causality.pinned.filter(|pinned| *pinned < history.len())?;
+    fn pair_overlay(&self) -> Option<PairOverlay> {
+        let order = self.recording().causal_order();
+        let pinned = self.causality.pinned.filter(|pinned| *pinned < order.len())?;
         let mut pair = PairOverlay { pinned, other: self.focused_event(), ..PairOverlay::default() };
-        let (Some(a), Some(b)) = (history.point(pinned), history.point(pair.other)) else { return Some(pair) };
+        let (Some(a), Some(b)) = (order.point(pinned), order.point(pair.other)) else { return Some(pair) };
         if a == b {
             return Some(pair);
         }
-        let (sign, from, to) = match (history.precedes(a, b), history.precedes(b, a)) {
+        let (sign, from, to) = match (order.precedes(a, b), order.precedes(b, a)) {
             (true, _) => ("→", a, b),
             (_, true) => ("←", b, a),
             _ => {
@@ -292,7 +292,7 @@ impl Shown {
                 return Some(pair);
             }
         };
-        let hops = history.path(from, to)?;
+        let hops = order.path(from, to)?;
         pair.sentence = match hops.len() {
             0 => format!("Step {} came before step {} at the same process.", from.event, to.event),
             1 => format!("Step {} could have influenced step {}, by one message.", from.event, to.event),
@@ -305,35 +305,36 @@ impl Shown {
     /// The global states up to the playhead.
     pub fn states(&self) -> Rc<StatesView> {
         let key = (self.playback.event, self.run.branch, self.recording().len());
-        self.caches.global_states.get_or_compute(key, || self.global_states())
+        self.caches.global_states.get_or_compute(key, || self.compute_global_states())
     }
 
-    fn global_states(&self) -> StatesView {
+    fn compute_global_states(&self) -> StatesView {
         let recording = self.recording();
-        let history = recording.causal_order();
-        let end = history.frontier_at(self.playback.event);
-        let since = |event: u32| {
-            let begin = history.frontier_at(event);
+        let order = recording.causal_order();
+        let end = order.frontier_at(self.playback.event);
+        let lattice_since = |event: u32| {
+            let begin = order.frontier_at(event);
             // Each event leads to another state, at least.
             let fits = end.size() - begin.size() < MAX_STATES;
-            fits.then(|| history.lattice(&begin, &end, MAX_STATES as usize)).filter(|lattice| !lattice.exceeded)
+            fits.then(|| order.lattice(&begin, &end, MAX_STATES as usize)).filter(|lattice| !lattice.exceeded)
         };
         // The later it begins, the fewer there are: where they are too many, it begins with the first event that will do.
-        let (mut from, mut enough) = (recording.first(), self.playback.event);
-        if since(from).is_none() {
-            while from < enough {
-                let middle = from + (enough - from) / 2;
-                match since(middle) {
-                    Some(_) => enough = middle,
+        let (mut from, mut fitting_start) = (recording.first(), self.playback.event);
+        if lattice_since(from).is_none() {
+            while from < fitting_start {
+                let middle = from + (fitting_start - from) / 2;
+                match lattice_since(middle) {
+                    Some(_) => fitting_start = middle,
                     None => from = middle + 1,
                 }
             }
         }
-        let lattice = since(from).unwrap_or_default();
+        let lattice = lattice_since(from).unwrap_or_default();
         let states = recording.states_of(&lattice);
         let path: Vec<usize> =
-            (from..=self.playback.event).filter_map(|event| lattice.find(&history.frontier_at(event))).collect();
-        let broken: Vec<usize> = (0..states.len()).filter(|place| !states[*place].violations().is_empty()).collect();
+            (from..=self.playback.event).filter_map(|event| lattice.find(&order.frontier_at(event))).collect();
+        let broken: Vec<usize> =
+            (0..states.len()).filter(|cut_index| !states[*cut_index].violations().is_empty()).collect();
         let begin = match from {
             0 => "From the initial state".to_owned(),
             _ => format!("Since the start there are more than {MAX_STATES} global states. From step {from}"),
@@ -352,32 +353,32 @@ impl Shown {
         let statuses: Vec<Vec<PropertyStatus>> = states.iter().map(|state| state.property_statuses()).collect();
         for (index, info) in recording.algorithm().properties().iter().enumerate() {
             let safety = matches!(info.kind, crate::sim::PropertyKind::Always);
-            let holds = |place: usize| match statuses[place].get(index) {
+            let holds = |cut_index: usize| match statuses[cut_index].get(index) {
                 Some(PropertyStatus::Broken { .. }) => safety,
                 Some(PropertyStatus::Reached) => !safety,
                 _ => false,
             };
             let Some(first) = lattice.possibly(holds) else { continue };
             let word = if safety { "violated" } else { "reached" };
-            let sure = lattice.definitely(holds).is_ok();
-            let verdict = if sure { "definitely: whatever the order" } else { "possibly: in some orders" };
+            let is_definite = lattice.definitely(holds).is_ok();
+            let verdict = if is_definite { "definitely: whatever the order" } else { "possibly: in some orders" };
             let level = lattice.cuts[first].size() - lattice.cuts[0].size();
-            sentences.push(format!("{}: {word}, {verdict}, first after {}.", info.name, events(level)));
+            sentences.push(format!("{}: {word}, {verdict}, first after {}.", info.name, event_count_text(level)));
         }
         StatesView { from, lattice, path, broken, sentences }
     }
 
     /// For each safety property that is violated by now, the events that brought it about.
-    pub fn why(&self) -> Vec<WhyView> {
+    pub fn violation_causes(&self) -> Vec<WhyView> {
         let recording = self.recording();
         let world = self.world();
-        let history = recording.causal_order();
-        let one = |violated: &crate::sim::FirstViolation| {
+        let order = recording.causal_order();
+        let explain = |violated: &crate::sim::FirstViolation| {
             let needed = recording.minimal_violating_cut(violated.event, violated.property);
-            let inside = |point: ProcessEvent| history.number_in_lane(point) <= needed.of(point.process);
-            let weighty = |event: u32| {
+            let inside = |point: ProcessEvent| order.number_in_lane(point) <= needed.of(point.process);
+            let is_relevant = |event: u32| {
                 let Some(row) = recording.row(event) else { return false };
-                match history.point(event) {
+                match order.point(event) {
                     Some(point) => inside(point) && (row.is_interesting() || row.kind == EventKind::Request),
                     // What was done to messages and links counts when it could have made a difference.
                     None => {
@@ -389,32 +390,35 @@ impl Shown {
                 }
             };
             let mut chosen: Vec<u32> = Vec::new();
-            for event in (1..=violated.event).rev().filter(|event| weighty(*event)).take(MOST_EXPLAINING_EVENTS / 2) {
+            for event in (1..=violated.event).rev().filter(|event| is_relevant(*event)).take(MAX_EXPLAINING_EVENTS / 2)
+            {
                 chosen.push(event);
                 // How it came to matter: the messages from there to the violation.
-                if let (Some(from), Some(to)) = (history.point(event), history.point(violated.event)) {
-                    let hops = history.path(from, to).unwrap_or_default();
+                if let (Some(from), Some(to)) = (order.point(event), order.point(violated.event)) {
+                    let hops = order.path(from, to).unwrap_or_default();
                     chosen.extend(hops.iter().flat_map(|hop| [hop.sent.event, hop.received.event]));
                 }
             }
             chosen.push(violated.event);
             let listed = (1..=violated.event).filter(|event| chosen.contains(event)).collect::<Vec<u32>>();
-            let listed = &listed[listed.len().saturating_sub(MOST_EXPLAINING_EVENTS)..];
-            let [part, whole] = [&needed, &history.frontier_at(violated.event)].map(|cut| history.vector(cut).total());
+            let listed = &listed[listed.len().saturating_sub(MAX_EXPLAINING_EVENTS)..];
+            let [needed_count, whole] =
+                [&needed, &order.frontier_at(violated.event)].map(|cut| order.vector(cut).total());
             let name =
                 recording.algorithm().properties().get(usize::from(violated.property)).map_or("", |info| info.name);
-            let (said, step) = (sentence::with_full_stop(violated.violation.sentence.clone()), violated.event);
-            let takes = match whole {
+            let (violation_text, step) =
+                (sentence::with_full_stop(violated.violation.sentence.clone()), violated.event);
+            let needed_text = match whole {
                 1 => format!("It takes the only event up to step {step}."),
                 _ => format!(
-                    "Of the {whole} events up to step {step} it takes {part}; without the others it is violated all the same."
+                    "Of the {whole} events up to step {step} it takes {needed_count}; without the others it is violated all the same."
                 ),
             };
-            let sentence = format!("{said} {takes}");
+            let sentence = format!("{violation_text} {needed_text}");
             let events = listed.iter().map(|event| (*event, sentence::event(recording, *event))).collect();
             WhyView { property: name.to_owned(), sentence, events }
         };
-        world.violations().iter().map(one).collect()
+        world.violations().iter().map(explain).collect()
     }
 }
 
@@ -449,15 +453,12 @@ impl Session {
                 self.cut_at(process, nth);
             }
             CausalityMessage::Widen | CausalityMessage::Narrow => {
-                let history = self.recording().causal_order();
-                let cut = self.causality.cut.clone().unwrap_or_else(|| history.frontier_at(self.playback.event));
+                let order = self.recording().causal_order();
+                let cut = self.causality.cut.clone().unwrap_or_else(|| order.frontier_at(self.playback.event));
                 let widen = message == CausalityMessage::Widen;
-                let cut = if widen {
-                    history.smallest_consistent_above(&cut)
-                } else {
-                    history.largest_consistent_below(&cut)
-                };
-                drop(history);
+                let cut =
+                    if widen { order.smallest_consistent_above(&cut) } else { order.largest_consistent_below(&cut) };
+                drop(order);
                 self.causality.cut = Some(cut);
             }
             CausalityMessage::NoCut => self.causality.cut = None,
@@ -481,7 +482,7 @@ impl Session {
     }
 }
 
-fn events(count: u32) -> String {
+fn event_count_text(count: u32) -> String {
     match count {
         0 => "no event".to_owned(),
         1 => "1 event".to_owned(),

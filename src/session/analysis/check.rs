@@ -20,7 +20,7 @@ use crate::sim::{Action, PropertyKind, PropertyStatus, ScriptEntry, Step, World}
 pub const MAY_WAIT: &str = "It may never come about all the same, as the assumptions allow";
 /// Reasons why the algorithm does not promise this property where the search has found it violated, each as a sentence without
 /// its full stop. The faults that the search has chosen count too.
-pub fn not_promised(world: &World, found: &Counterexample, property: u8) -> Vec<String> {
+pub fn reasons_not_promised(world: &World, found: &Counterexample, property: u8) -> Vec<String> {
     let mut plan = (**world.plan()).clone();
     let faults = found.schedule.acts().into_iter().filter(|(_, act)| matches!(act, Action::Fault(_)));
     plan.script.extend(faults.map(|(_, act)| ScriptEntry { when: When::At(Time::ZERO), act }));
@@ -31,13 +31,13 @@ pub fn not_promised(world: &World, found: &Counterexample, property: u8) -> Vec<
 }
 
 /// Most states of a search in the page.
-const MOST_STATES: u32 = 5_000_000;
+const MAX_STATES: u32 = 5_000_000;
 /// Default limit of states, which takes about ten seconds.
-const USUAL_STATES: u32 = 500_000;
+const DEFAULT_STATES: u32 = 500_000;
 /// Most memory of a search in the page, in bytes.
-const MOST_BYTES: usize = 1 << 30;
+const MAX_BYTES: usize = 1 << 30;
 /// Most steps of a searched run.
-const MOST_DEPTH: u32 = 1_000;
+const MAX_DEPTH: u32 = 1_000;
 
 /// Messages to the checker.
 #[derive(Clone, Debug, PartialEq)]
@@ -77,39 +77,39 @@ pub struct CheckPanel {
     pub states: String,
     pub symmetry: bool,
     pub last: Option<CheckJob>,
-    pub(in crate::session) started: u32,
+    pub(in crate::session) jobs_started: u32,
 }
 
 impl CheckPanel {
     /// Default panel that keeps the last search.
     pub(in crate::session) fn with_defaults(&self) -> CheckPanel {
-        CheckPanel { last: self.last.clone(), started: self.started, ..CheckPanel::default() }
+        CheckPanel { last: self.last.clone(), jobs_started: self.jobs_started, ..CheckPanel::default() }
     }
 
     /// Error in the typed budget, as a sentence.
-    pub fn no_budget(&self) -> Option<String> {
+    pub fn budget_error(&self) -> Option<String> {
         Budget::default().read(&self.budget).err().map(|error| format!("{error}."))
     }
 
-    pub(in crate::session) fn most_states(&self) -> Result<u32, String> {
-        let states = self.states.trim().parse().ok().filter(|states| (1_000..=MOST_STATES).contains(states));
+    pub(in crate::session) fn max_states(&self) -> Result<u32, String> {
+        let states = self.states.trim().parse().ok().filter(|states| (1_000..=MAX_STATES).contains(states));
         states.ok_or_else(|| {
             let typed = if self.states.is_empty() { "nothing" } else { &self.states };
-            format!("A search here has 1000 to {MOST_STATES} states, not {typed}; the command takes more.")
+            format!("A search here has 1000 to {MAX_STATES} states, not {typed}; the command takes more.")
         })
     }
 
     /// Error in the typed number of states, as a sentence.
-    pub fn no_states(&self) -> Option<String> {
-        self.most_states().err()
+    pub fn states_error(&self) -> Option<String> {
+        self.max_states().err()
     }
 }
 
 impl Default for CheckPanel {
     fn default() -> Self {
         let (property, here, pace, budget) = (None, false, None, String::new());
-        let states = USUAL_STATES.to_string();
-        CheckPanel { property, here, pace, budget, states, symmetry: false, last: None, started: 0 }
+        let states = DEFAULT_STATES.to_string();
+        CheckPanel { property, here, pace, budget, states, symmetry: false, last: None, jobs_started: 0 }
     }
 }
 
@@ -219,7 +219,7 @@ pub struct CoverageReply {
     pub waits: String,
 }
 
-fn limit(stop: Option<StopReason>) -> Option<String> {
+fn limit_name(stop: Option<StopReason>) -> Option<String> {
     let name = |stop| match stop {
         StopReason::States => "states",
         StopReason::Bytes => "memory",
@@ -232,7 +232,8 @@ impl From<SearchCoverage> for CoverageReply {
     fn from(searched: SearchCoverage) -> CoverageReply {
         let silent = searched.coverage_gaps().join(" and ");
         let SearchCoverage { pace, budget, states, depth, whole, stop, .. } = searched;
-        let (free, budget, limit, waits) = (pace == SchedulingMode::Free, budget.write(), limit(stop), String::new());
+        let (free, budget, limit, waits) =
+            (pace == SchedulingMode::Free, budget.write(), limit_name(stop), String::new());
         CoverageReply { free, budget, states, depth, whole, limit, silent, waits }
     }
 }
@@ -290,9 +291,9 @@ impl CheckTask {
             symmetry: self.symmetry,
             order: SearchOrder::Breadth,
             limits: SearchLimits {
-                depth: MOST_DEPTH,
+                depth: MAX_DEPTH,
                 states: self.states,
-                bytes: MOST_BYTES,
+                bytes: MAX_BYTES,
                 cycles: true,
                 sleep: false,
             },
@@ -328,7 +329,7 @@ impl RunningCheck {
             free: question.pace == SchedulingMode::Free,
             budget: question.budget.write(),
             alike: question.symmetry.as_ref().map_or(Vec::new(), Symmetry::names),
-            limit: limit(stop),
+            limit: limit_name(stop),
             answers,
         }
     }
@@ -341,9 +342,9 @@ impl RunningCheck {
             check::PropertyResult::Nothing(searched) => PropertyReply::Nothing(extent(searched)),
             check::PropertyResult::Unknown(searched) => PropertyReply::Unknown(searched.map(extent)),
             check::PropertyResult::Found(found) => {
-                let not_promised = not_promised(&self.world, &found, self.properties[goal]);
+                let not_promised = reasons_not_promised(&self.world, &found, self.properties[goal]);
                 let Counterexample { schedule, pace, shortest, minimal, .. } = found;
-                let before = |round: usize| {
+                let events_before = |round: usize| {
                     schedule.choices[..round].iter().map(|moves: &Vec<ReplayStep>| moves.len() as u32).sum()
                 };
                 PropertyReply::Found {
@@ -355,7 +356,7 @@ impl RunningCheck {
                     shortest: shortest.map(|budget| budget.write()),
                     minimal,
                     free: pace == SchedulingMode::Free,
-                    round: schedule.round.map(before),
+                    round: schedule.round.map(events_before),
                     not_promised,
                 }
             }
@@ -364,26 +365,31 @@ impl RunningCheck {
 }
 
 /// A schedule replayed with all rules kept, and how it ends.
-struct Restored {
+struct RunWithAllRules {
     document: Document,
     sentence: String,
 }
 
 impl CheckJob {
-    /// The document that was searched, with what was found as a fork, and the event after which that begins. With `now`:
+    /// The document that was searched, with what was found as a fork, and the event after which that begins. With `current`:
     /// that document instead, if all that was searched is still in it.
-    fn found(&self, news: &CheckProgress, goal: usize, now: Option<Document>) -> Option<(Document, u32)> {
-        let PropertyReply::Found { from, acts, events: events @ 1.., .. } = news.answers.get(goal)? else {
+    fn counterexample_fork(
+        &self,
+        progress: &CheckProgress,
+        goal: usize,
+        current: Option<Document>,
+    ) -> Option<(Document, u32)> {
+        let PropertyReply::Found { from, acts, events: events @ 1.., .. } = progress.answers.get(goal)? else {
             return None;
         };
         let searched = document::open(&self.task.document).ok()?.document;
-        let (name, place) = (format!("Breaks {}", self.names.get(goal)?), (searched.view.branch, *from));
-        let document = now.filter(|now| now.extends(&searched)).unwrap_or(searched);
-        Some((document.with_fork(name, place, acts, *events), *from))
+        let (name, fork_point) = (format!("Breaks {}", self.names.get(goal)?), (searched.view.branch, *from));
+        let document = current.filter(|current| current.extends(&searched)).unwrap_or(searched);
+        Some((document.with_fork(name, fork_point, acts, *events), *from))
     }
 
     /// Counterexample with all rules kept: its steps as far as they are possible then, and nothing else.
-    fn restored(&self, goal: usize) -> Option<Restored> {
+    fn replay_with_all_rules(&self, goal: usize) -> Option<RunWithAllRules> {
         let PropertyReply::Found { from, acts, events, .. } = self.news.answers.get(goal)? else { return None };
         let name = self.names.get(goal)?;
         let mut document = document::open(&self.task.document).ok()?.document;
@@ -396,13 +402,13 @@ impl CheckJob {
         let mut recording = replayed.branches.get(document.view.branch as usize).recording.clone();
         recording.record_to(from.saturating_add(1));
         let (mut world, mut step) = ((*recording.world_at(*from)).clone(), Step::default());
-        let (mut kept, mut made) = (Vec::new(), 0);
+        let (mut applied_acts, mut applied_count) = (Vec::new(), 0);
         for place in 0..*events {
             let act = acts.iter().find(|(after, _)| *after == place).map(|(_, action)| action.clone());
             let next = act.clone().map_or(ReplayStep::Clock, ReplayStep::Act);
             if next.apply(&mut world, &mut step) {
-                kept.extend(act.map(|action| (made, action)));
-                made += 1;
+                applied_acts.extend(act.map(|action| (applied_count, action)));
+                applied_count += 1;
             }
         }
         let property = usize::from(*self.task.properties.get(goal)?);
@@ -411,22 +417,24 @@ impl CheckJob {
         } else {
             "holds"
         };
-        let sentence = match events - made {
+        let sentence = match events - applied_count {
             0 => format!("With all rules kept the same schedule can happen, and {name} {verdict}."),
-            gone => format!("With all rules kept {gone} of its {events} events cannot happen, and {name} {verdict}."),
+            skipped => {
+                format!("With all rules kept {skipped} of its {events} events cannot happen, and {name} {verdict}.")
+            }
         };
         let place = (document.view.branch, *from);
-        let document = document.with_fork(format!("{name}, all rules kept"), place, &kept, made);
-        Some(Restored { document, sentence })
+        let document = document.with_fork(format!("{name}, all rules kept"), place, &applied_acts, applied_count);
+        Some(RunWithAllRules { document, sentence })
     }
 
     /// The run that was searched, with what was found as a fork of it, as text.
     pub fn document(&self, goal: usize) -> Option<String> {
-        self.found(&self.news, goal, None).and_then(|(document, _)| document.to_json().ok())
+        self.counterexample_fork(&self.news, goal, None).and_then(|(document, _)| document.to_json().ok())
     }
 
-    fn found_steps(&self, news: &CheckProgress, goal: usize) -> Vec<String> {
-        let Some((document, from)) = self.found(news, goal, None) else { return Vec::new() };
+    fn counterexample_steps(&self, progress: &CheckProgress, goal: usize) -> Vec<String> {
+        let Some((document, from)) = self.counterexample_fork(progress, goal, None) else { return Vec::new() };
         let Ok(replayed) = document.replay() else { return Vec::new() };
         let mut recording = replayed.branches.get(document.view.branch as usize).recording.clone();
         recording.record_to(document.view.event + 1);
@@ -442,7 +450,7 @@ impl Shown {
     }
 
     /// The properties that can be chosen: name, promise, and whether it is promised always.
-    pub fn checkable(&self) -> Vec<(&str, &str, bool)> {
+    pub fn checkable_properties(&self) -> Vec<(&str, &str, bool)> {
         let infos = self.recording().algorithm().properties();
         infos.iter().map(|info| (info.name, info.promise, info.kind == PropertyKind::Always)).collect()
     }
@@ -458,7 +466,7 @@ impl CheckPanel {
             CheckMessage::States(text) => self.states = text,
             CheckMessage::Symmetry(symmetry) => self.symmetry = symmetry,
             CheckMessage::Start => return self.start(shown).err().map_or_else(Response::default, Response::refuse),
-            CheckMessage::Open(goal) => return self.open_found(goal, shown),
+            CheckMessage::Open(goal) => return self.open_counterexample(goal, shown),
             CheckMessage::Restore(goal) => return self.restore_rule(goal),
             message => {
                 if let Some(check) = &mut self.last {
@@ -471,10 +479,10 @@ impl CheckPanel {
 
     /// Begins a search. The error is a sentence that says why there is none.
     fn start(&mut self, shown: &Shown) -> Result<(), String> {
-        if let Some(why) = self.no_budget() {
+        if let Some(why) = self.budget_error() {
             return Err(why);
         }
-        let states = self.most_states()?;
+        let states = self.max_states()?;
         let document = shown.document().to_json().map_err(|error| format!("{error}."))?;
         if self.symmetry {
             self.symmetry_of(shown).map_err(|why| format!("{why}."))?;
@@ -487,7 +495,7 @@ impl CheckPanel {
         if properties.is_empty() {
             return Err(NothingPromised { algorithm: shown.run.entry.card.name }.to_string() + ".");
         }
-        let infos = properties.iter().filter_map(|&place| infos.get(usize::from(place)));
+        let infos = properties.iter().filter_map(|&index| infos.get(usize::from(index)));
         let names = infos.map(|info| info.name.to_owned()).collect();
         let task = CheckTask {
             document,
@@ -502,9 +510,9 @@ impl CheckPanel {
         if let Some(why) = task.symmetry.then(|| task.symmetry_error()).flatten() {
             return Err(format!("{why}."));
         }
-        self.started += 1;
+        self.jobs_started += 1;
         self.last = Some(CheckJob {
-            number: self.started,
+            number: self.jobs_started,
             task,
             title: shown.run.title.clone(),
             algorithm: shown.run.entry.card.id,
@@ -520,16 +528,17 @@ impl CheckPanel {
 
     /// Opens what was found as a fork of the run that was searched, at its last event, told apart from what did not
     /// cause it. Forks made since then stay.
-    fn open_found(&self, goal: usize, shown: &Shown) -> Response {
-        let found = self.last.as_ref().and_then(|check| check.found(&check.news, goal, Some(shown.document())));
-        found.map_or_else(Response::default, |(document, _)| opened(&document, Some(SessionChange::Explain)))
+    fn open_counterexample(&self, goal: usize, shown: &Shown) -> Response {
+        let found =
+            self.last.as_ref().and_then(|check| check.counterexample_fork(&check.news, goal, Some(shown.document())));
+        found.map_or_else(Response::default, |(document, _)| open_document(&document, Some(SessionChange::ShowCauses)))
     }
 
     /// Opens the same schedule with all rules kept, up to where none of its steps is possible any more.
     fn restore_rule(&self, goal: usize) -> Response {
-        let restored = self.last.as_ref().and_then(|check| check.restored(goal));
+        let restored = self.last.as_ref().and_then(|check| check.replay_with_all_rules(goal));
         restored.map_or_else(Response::default, |restored| Response {
-            changes: opened(&restored.document, None).changes,
+            changes: open_document(&restored.document, None).changes,
             notice: Response::notify(restored.sentence).notice,
         })
     }
@@ -546,9 +555,11 @@ impl CheckPanel {
 }
 
 /// Opens a document, and then does something more.
-fn opened(document: &Document, then: Option<SessionChange>) -> Response {
+fn open_document(document: &Document, then: Option<SessionChange>) -> Response {
     match document.to_json() {
-        Ok(text) => Response::of([SessionChange::Document(text)].into_iter().chain(then).collect::<Vec<_>>()),
+        Ok(text) => {
+            Response::with_changes([SessionChange::OpenDocument(text)].into_iter().chain(then).collect::<Vec<_>>())
+        }
         Err(error) => Response::refuse(format!("{error}.")),
     }
 }
@@ -557,14 +568,14 @@ impl CheckJob {
     fn update(&mut self, message: CheckMessage) {
         match message {
             CheckMessage::Cancel => self.running = false,
-            CheckMessage::News(number, news) if number == self.number && self.running => {
-                self.running = !news.over;
-                let told = (0..news.answers.len()).map(|goal| match self.news.answers.get(goal) {
-                    known if known == news.answers.get(goal) => self.told.get(goal).cloned().unwrap_or_default(),
-                    _ => self.found_steps(&news, goal),
+            CheckMessage::News(number, progress) if number == self.number && self.running => {
+                self.running = !progress.over;
+                let sentences = (0..progress.answers.len()).map(|goal| match self.news.answers.get(goal) {
+                    known if known == progress.answers.get(goal) => self.told.get(goal).cloned().unwrap_or_default(),
+                    _ => self.counterexample_steps(&progress, goal),
                 });
-                self.told = told.collect();
-                self.news = news;
+                self.told = sentences.collect();
+                self.news = progress;
             }
             CheckMessage::Failed(number) if number == self.number => (self.running, self.failed) = (false, true),
             _ => {}

@@ -19,14 +19,14 @@ use crate::sim::EventRow;
 use crate::trace::{Alignment, ComparedSide, EventMatch, RunComparison};
 
 /// Beginning of the notice after a fork, unless it is known what comes of it.
-const CHANGED: &str = "You changed the past.";
+const PAST_CHANGED_NOTICE: &str = "You changed the past.";
 
 /// Most rows in the table of differences.
-const MOST_ROWS: usize = 60;
+const MAX_ROWS: usize = 60;
 /// Names of the two runs. Letters would look like processes.
-const RUNS: [&str; 2] = ["run 1", "run 2"];
+const RUN_NAMES: [&str; 2] = ["run 1", "run 2"];
 /// Number of events that can be compared anew in each frame without a noticeable delay.
-const USUAL_COMPARED: u32 = 2_000;
+const MAX_COMPARED_PER_FRAME: u32 = 2_000;
 
 /// Other branches in the picture: the comparison and the abandoned future.
 #[derive(Clone, Copy, Debug, Default)]
@@ -71,12 +71,12 @@ pub enum CompareMessage {
 
 /// Cached comparison of two forks, as far as both are recorded.
 pub(in crate::session) struct ComparisonCache {
-    pair: (usize, usize),
+    branches: (usize, usize),
     lengths: (u32, u32),
     comparison: RunComparison,
-    same: [Rc<Vec<bool>>; 2],
+    is_matched: [Rc<Vec<bool>>; 2],
     /// Events of the second run that have no equal in the first.
-    own: Rc<Vec<u32>>,
+    unmatched_events: Rc<Vec<u32>>,
     columns: [Rc<Vec<u32>>; 2],
 }
 
@@ -144,11 +144,11 @@ impl Shown {
         let recordings = [self.recording(), &self.run.branches.get(other).recording];
         let pair = (self.run.branch, other);
         let lengths = (recordings[0].len(), recordings[1].len());
-        let known = self.caches.comparison.take().filter(|known| known.pair == pair);
+        let known = self.caches.comparison.take().filter(|known| known.branches == pair);
         // A recording that is shorter than it was is another one.
         let known = known.filter(|known| known.lengths.0 <= lengths.0 && known.lengths.1 <= lengths.1);
         let cached = match known {
-            Some(known) if known.lengths == lengths || self.is_recent(&known, lengths) => known,
+            Some(known) if known.lengths == lengths || self.is_fresh_enough(&known, lengths) => known,
             known => {
                 let comparison = match known.map(Rc::try_unwrap) {
                     Some(Ok(known)) => {
@@ -158,7 +158,7 @@ impl Shown {
                     }
                     _ => RunComparison::new(recordings, self.run.branches.last_shared_event(self.run.branch, other)),
                 };
-                Rc::new(ComparisonCache::of(pair, lengths, comparison))
+                Rc::new(ComparisonCache::new(pair, lengths, comparison))
             }
         };
         self.caches.comparison.replace(Some(cached.clone()));
@@ -166,10 +166,12 @@ impl Shown {
     }
 
     /// While a long run is played, what is new is taken up only now and then.
-    fn is_recent(&self, known: &ComparisonCache, lengths: (u32, u32)) -> bool {
+    fn is_fresh_enough(&self, known: &ComparisonCache, lengths: (u32, u32)) -> bool {
         let events = |lengths: (u32, u32)| lengths.0 + lengths.1;
         let compared = events(known.lengths) - 2 * known.comparison.base;
-        self.playback.playing && compared > USUAL_COMPARED && events(lengths) - events(known.lengths) < compared / 8
+        self.playback.playing
+            && compared > MAX_COMPARED_PER_FRAME
+            && events(lengths) - events(known.lengths) < compared / 8
     }
 
     /// The moment of the other fork that corresponds to the playhead.
@@ -183,7 +185,7 @@ impl Shown {
     pub(in crate::session) fn abandoned_future(&self) -> Option<AbandonedFuture<'_>> {
         let branch = self.run.branches.list().get(self.comparison.ghost?)?;
         let cached = self.comparison_with(self.comparison.ghost?);
-        let (base, events) = (cached.comparison.base, cached.own.clone());
+        let (base, events) = (cached.comparison.base, cached.unmatched_events.clone());
         Some(AbandonedFuture { recording: &branch.recording, name: &branch.name, base, events })
     }
 
@@ -193,55 +195,59 @@ impl Shown {
         (moment, hover, scale): (f32, Option<HitTarget>, f32),
         (width, height): (f32, f32),
     ) -> Option<(DisplayList, DiagramGeometry, DiagramExtent)> {
-        let shown = self.comparison.compare?;
-        let other = &self.run.branches.get(shown.other).recording;
-        let cached = self.comparison_with(shown.other);
+        let setup = self.comparison.compare?;
+        let other = &self.run.branches.get(setup.other).recording;
+        let cached = self.comparison_with(setup.other);
         let linked = self.linked_event();
         let base = cached.comparison.base;
         let mut one = self.scene_input(moment, hover.filter(|hit| !matches!(hit, HitTarget::Other(_))), scale);
         (one.causal, one.ghost) = (None, None);
-        let axis = if shown.align == Alignment::Time { TimeAxis::Real } else { TimeAxis::Step };
+        let axis = if setup.align == Alignment::Time { TimeAxis::Real } else { TimeAxis::Step };
         *one.time_scale_mut() = TimeScale::new(one.recording, axis);
         let mut two = SceneInput::at(other, linked, &FontTable);
         *two.time_scale_mut() = one.time_scale().over(other);
         (two.scale, two.folded, two.selection) = (scale, one.folded, Selection::Event(linked));
         two.hover =
             hover.and_then(|hit| if let HitTarget::Other(event) = hit { Some(HitTarget::Event(event)) } else { None });
-        if shown.align == Alignment::Match {
+        if setup.align == Alignment::Match {
             one.time_scale_mut().columns = Some((base, &cached.columns[0]));
             two.time_scale_mut().columns = Some((base, &cached.columns[1]));
         }
-        one.tied = Some((base, cached.same[0].clone()));
-        two.tied = Some((base, cached.same[1].clone()));
+        one.tied = Some((base, cached.is_matched[0].clone()));
+        two.tied = Some((base, cached.is_matched[1].clone()));
         let start = one.time_scale().position_of_event(base as f32);
         let end = one.time_scale().end().max(two.time_scale().end());
-        let room = (width - (88.0 + FOLD) * scale).max(1.0);
-        let least = room / (end - start + 3.0);
-        let per_step = self.pixels(least, self.narrowest() * scale);
+        let available_width = (width - (88.0 + FOLD) * scale).max(1.0);
+        let fit_step_px = available_width / (end - start + 3.0);
+        let per_step = self.zoomed_step_px(fit_step_px, self.min_step_px() * scale);
         let fold = FOLD * scale / per_step;
-        let places = room / per_step + fold;
-        let here = one.time_scale().position_of_event(one.moment.ceil()) - start;
-        let first = self.diagram.scroll.unwrap_or_else(|| start - fold + follow(here, end - start, places - fold));
+        let visible_steps = available_width / per_step + fold;
+        let playhead_position = one.time_scale().position_of_event(one.moment.ceil()) - start;
+        let first = self
+            .diagram
+            .scroll
+            .unwrap_or_else(|| start - fold + follow(playhead_position, end - start, visible_steps - fold));
         let view = Viewport { first, per_step, vertical: false };
         let chosen = match hover {
             Some(HitTarget::Event(event)) => Some((0, event)),
             Some(HitTarget::Other(event)) => Some((1, event)),
             _ => Some((0, self.playback.event)),
         };
-        let twin =
-            shown.twin.map(|process| (process, self.knowledge_view(process, &cached.comparison, linked).sentence));
-        let titles = [(self.run.branch, 0), (shown.other, 1)].map(|(branch, side)| {
+        let knowledge =
+            setup.twin.map(|process| (process, self.knowledge_view(process, &cached.comparison, linked).sentence));
+        let titles = [(self.run.branch, 0), (setup.other, 1)].map(|(branch, side)| {
             let branch = self.run.branches.get(branch);
             let first = sentence::event(&branch.recording, base + 1);
             let first = if side == 0 || !first.is_empty() { format!("After step {base}: {first}") } else { first };
             (branch.name.clone(), first)
         });
-        let halves = ComparedMoments { looks: [one, two], titles, comparison: &cached.comparison, twin, chosen };
-        let (list, geometry) = if shown.overlaid {
-            let name = &self.run.branches.get(shown.other).name;
+        let halves =
+            ComparedMoments { looks: [one, two], titles, comparison: &cached.comparison, twin: knowledge, chosen };
+        let (list, geometry) = if setup.overlaid {
+            let name = &self.run.branches.get(setup.other).name;
             overlay(
                 &halves,
-                &AbandonedFuture { recording: other, name, base, events: cached.own.clone() },
+                &AbandonedFuture { recording: other, name, base, events: cached.unmatched_events.clone() },
                 view,
                 width,
                 height,
@@ -249,41 +255,45 @@ impl Shown {
         } else {
             compare(&halves, view, width, height)
         };
-        Some((list, geometry, DiagramExtent { view, places, least, size: (width, height), scale }))
+        Some((
+            list,
+            geometry,
+            DiagramExtent { view, places: visible_steps, least: fit_step_px, size: (width, height), scale },
+        ))
     }
 
     /// Comparison of the two forks at the playhead.
     pub fn comparison(&self) -> Option<CompareView> {
-        let shown = self.comparison.compare?;
-        let other = self.run.branches.get(shown.other);
+        let setup = self.comparison.compare?;
+        let other = self.run.branches.get(setup.other);
         let recordings = [self.recording(), &other.recording];
-        let cached = self.comparison_with(shown.other);
+        let cached = self.comparison_with(setup.other);
         let comparison = &cached.comparison;
         let (base, moments) = (comparison.base, [self.playback.event, self.linked_event()]);
         let first = |side: ComparedSide| sentence::event(recordings[side], base + 1);
         let divergence = if comparison.is_different() {
-            let [one, two] = [0, 1].map(|side| format!("in {}: {}", RUNS[side], with_full_stop(first(side))));
+            let [one, two] = [0, 1].map(|side| format!("in {}: {}", RUN_NAMES[side], with_full_stop(first(side))));
             format!("Up to step {base} they are one run. Then {one} Then {two}")
         } else {
             "Nothing differs yet: they are one run as far as they are recorded.".to_owned()
         };
         let (differences, more) = self.differences([recordings[0], recordings[1]], moments);
         let all = ProcessId::all(recordings[0].plan().processes);
-        let twins = all.into_iter().map(|process| self.knowledge_view(process, comparison, moments[1])).collect();
-        let compared = base.saturating_add(crate::trace::MAX_COMPARED_EVENTS);
+        let knowledge = all.into_iter().map(|process| self.knowledge_view(process, comparison, moments[1])).collect();
+        let last_compared = base.saturating_add(crate::trace::MAX_COMPARED_EVENTS);
         Some(CompareView {
             names: [self.run.branches.get(self.run.branch).name.clone(), other.name.clone()],
-            other: shown.other,
-            align: shown.align,
-            overlaid: shown.overlaid,
+            other: setup.other,
+            align: setup.align,
+            overlaid: setup.overlaid,
             moments,
             base,
             divergence,
             differences,
             more,
-            twins,
-            explained: shown.explained.then(|| explanation(comparison, recordings)),
-            cut: recordings.iter().any(|recording| recording.last() > compared),
+            twins: knowledge,
+            explained: setup.explained.then(|| explanation(comparison, recordings)),
+            cut: recordings.iter().any(|recording| recording.last() > last_compared),
         })
     }
 
@@ -296,24 +306,25 @@ impl Shown {
                     rows.push(DifferenceView { process, variable, values });
                 }
             };
-            let [one, other] = worlds.each_ref().map(|world| self.variables(world, process));
+            let [one, other] = worlds.each_ref().map(|world| self.visible_variables(world, process));
             row("role".to_owned(), worlds.each_ref().map(|world| sentence::condition(world, process)));
             for variable in &one {
                 let there = other.iter().find(|it| (it.name, it.layer) == (variable.name, variable.layer));
-                let there = there.map_or("–".to_owned(), |it| crate::session::view::inspector::shown(&it.value));
-                row(variable.name.to_owned(), [crate::session::view::inspector::shown(&variable.value), there]);
+                let there =
+                    there.map_or("–".to_owned(), |it| crate::session::view::inspector::abridged_text(&it.value));
+                row(variable.name.to_owned(), [crate::session::view::inspector::abridged_text(&variable.value), there]);
             }
             for variable in &other {
                 if !one.iter().any(|it| (it.name, it.layer) == (variable.name, variable.layer)) {
                     row(
                         variable.name.to_owned(),
-                        ["–".to_owned(), crate::session::view::inspector::shown(&variable.value)],
+                        ["–".to_owned(), crate::session::view::inspector::abridged_text(&variable.value)],
                     );
                 }
             }
         }
-        let more = rows.len().saturating_sub(MOST_ROWS);
-        rows.truncate(MOST_ROWS);
+        let more = rows.len().saturating_sub(MAX_ROWS);
+        rows.truncate(MAX_ROWS);
         (rows, more)
     }
 
@@ -322,7 +333,7 @@ impl Shown {
         let recordings = [self.recording(), &self.run.branches.get(other).recording];
         let alike = comparison.local_history_match(process, [self.playback.event, linked]);
         let event = |side: ComparedSide, event: u32| {
-            with_full_stop(format!("{}, step {event}: {}", RUNS[side], sentence::event(recordings[side], event)))
+            with_full_stop(format!("{}, step {event}: {}", RUN_NAMES[side], sentence::event(recordings[side], event)))
         };
         let sentence = match alike.differs {
             [None, None] => {
@@ -340,7 +351,7 @@ impl Shown {
     }
 
     /// Sentence about an event of the compared fork, or of the abandoned future.
-    pub(in crate::session) fn sentence_beside(&self, event: u32) -> String {
+    pub(in crate::session) fn other_run_sentence(&self, event: u32) -> String {
         let other = self.comparison.compare.map(|compare| compare.other).or(self.comparison.ghost);
         let Some(branch) = other.and_then(|other| self.run.branches.list().get(other)) else { return String::new() };
         let text = sentence::event(&branch.recording, event);
@@ -351,7 +362,7 @@ impl Shown {
     }
 
     /// Sentence about the playhead of the other run, for screen readers.
-    pub(in crate::session) fn spoken_beside(&self) -> Option<String> {
+    pub(in crate::session) fn other_run_announcement(&self) -> Option<String> {
         let compare = self.comparison.compare?;
         let linked = self.linked_event();
         let other = &self.run.branches.get(compare.other).recording;
@@ -361,10 +372,10 @@ impl Shown {
 
 impl Session {
     /// Whether `what` can be shown. While forks are compared it cannot, and a notice says so.
-    pub(in crate::session) fn has_room_for(&mut self, what: &str) -> bool {
+    pub(in crate::session) fn check_not_comparing(&mut self, what: &str) -> bool {
         let free = self.comparison.compare.is_none();
         if !free {
-            let key = self.view.keymap.shown("Escape");
+            let key = self.view.keymap.key_label("Escape");
             self.refuse(format!(
                 "Two forks are compared, and there is no room for the {what}. End that first ({key})."
             ));
@@ -388,7 +399,7 @@ impl Session {
             (CompareMessage::With(other), _) => self.begin_comparison(other),
             (CompareMessage::Pair(one, other), _) => {
                 if one != self.run.branch {
-                    self.switch(one);
+                    self.switch_branch(one);
                 }
                 if one == self.run.branch {
                     self.begin_comparison(other);
@@ -404,7 +415,7 @@ impl Session {
             (CompareMessage::Ghost, _) => self.toggle_ghost(),
             (CompareMessage::Other(event), None) => {
                 if let Some(ghost) = self.comparison.ghost {
-                    self.switch(ghost);
+                    self.switch_branch(ghost);
                     self.seek(event);
                 }
             }
@@ -492,20 +503,21 @@ impl Session {
         SessionMessage::Compare(CompareMessage::With(other))
     }
 
-    pub(in crate::session) fn note_ghost(&mut self, left: usize) {
-        self.comparison.ghost = Some(left);
+    pub(in crate::session) fn show_abandoned_future(&mut self, abandoned: usize) {
+        self.comparison.ghost = Some(abandoned);
         self.notify(format!(
-            "{CHANGED} The old future is still there, dotted (Shift G hides it). Ctrl Z undoes the change."
+            "{PAST_CHANGED_NOTICE} The old future is still there, dotted (Shift G hides it). Ctrl Z undoes the change."
         ));
     }
 
     /// Says what comes of a change of the past, where both futures are drawn anyway.
-    pub(in crate::session) fn tell_change(&mut self, message: &SessionMessage) {
+    pub(in crate::session) fn notify_change_outcome(&mut self, message: &SessionMessage) {
         let is_drawn = self.view.density == Density::Tools && !self.hides_future() && self.lens.process.is_none();
         if is_drawn
             && matches!(message, SessionMessage::Act(_))
             && self.has_just_changed()
-            && let Some(rest) = self.feedback.notice.as_ref().and_then(|notice| notice.text.strip_prefix(CHANGED))
+            && let Some(rest) =
+                self.feedback.notice.as_ref().and_then(|notice| notice.text.strip_prefix(PAST_CHANGED_NOTICE))
             && let Some(outcome) = self.outcome_of_change()
         {
             self.notify(format!("{outcome}{rest}"));
@@ -514,20 +526,28 @@ impl Session {
 }
 
 impl ComparisonCache {
-    fn of(pair: (usize, usize), lengths: (u32, u32), comparison: RunComparison) -> ComparisonCache {
+    fn new(pair: (usize, usize), lengths: (u32, u32), comparison: RunComparison) -> ComparisonCache {
         let pairings = |side: ComparedSide| {
             let same = |event| matches!(comparison.pairing(side, event), EventMatch::Same(_));
             (comparison.base + 1..=comparison.last(side)).map(same).collect::<Vec<bool>>()
         };
         let same = [pairings(0), pairings(1)];
-        let own = (comparison.base + 1..).zip(&same[1]).filter(|(_, same)| !**same).map(|(event, _)| event).collect();
+        let unmatched_events =
+            (comparison.base + 1..).zip(&same[1]).filter(|(_, same)| !**same).map(|(event, _)| event).collect();
         let columns = comparison.columns().map(Rc::new);
-        ComparisonCache { pair, lengths, same: same.map(Rc::new), own: Rc::new(own), columns, comparison }
+        ComparisonCache {
+            branches: pair,
+            lengths,
+            is_matched: same.map(Rc::new),
+            unmatched_events: Rc::new(unmatched_events),
+            columns,
+            comparison,
+        }
     }
 }
 
 /// Whether an event is a decision, for the question why the runs differ.
-fn decides(row: &EventRow) -> bool {
+fn is_decision(row: &EventRow) -> bool {
     matches!(
         row.mark,
         Some(IndicationKind::Decide | IndicationKind::Abort | IndicationKind::Elected | IndicationKind::Enter)
@@ -536,32 +556,32 @@ fn decides(row: &EventRow) -> bool {
 
 /// From the divergence to the first decision that differs, in sentences.
 fn explanation(comparison: &RunComparison, recordings: [&crate::trace::Recording; 2]) -> Vec<String> {
-    let weighty = |row: &EventRow| row.mark.is_some_and(|mark| mark != IndicationKind::Note);
-    let decision = comparison.first_different(recordings, decides);
-    let decision = decision.or_else(|| comparison.first_different(recordings, weighty));
+    let is_significant = |row: &EventRow| row.mark.is_some_and(|mark| mark != IndicationKind::Note);
+    let decision = comparison.first_different(recordings, is_decision);
+    let decision = decision.or_else(|| comparison.first_different(recordings, is_significant));
     let base = comparison.base;
     let mut sentences = vec![format!("Both are one run up to step {base}.")];
     for side in [0, 1] {
         let first = sentence::event(recordings[side], base + 1);
         if !first.is_empty() {
-            sentences.push(format!("In {}, step {}: {}", RUNS[side], base + 1, with_full_stop(first)));
+            sentences.push(format!("In {}, step {}: {}", RUN_NAMES[side], base + 1, with_full_stop(first)));
         }
     }
     let Some((side, target)) = decision else {
         sentences.push("No decision differs, as far as both are recorded.".to_owned());
         return sentences;
     };
-    let (own, other) = (RUNS[side], RUNS[1 - side]);
+    let (own, other) = (RUN_NAMES[side], RUN_NAMES[1 - side]);
     let event =
         |event: u32| format!("in {own}, step {event}: {}", with_full_stop(sentence::event(recordings[side], event)));
     if let Some(why) = comparison.explain(recordings, side, target) {
-        let mut told = base + 1;
-        let way =
+        let mut last_listed = base + 1;
+        let path =
             std::iter::once(why.root.event).chain(why.hops.iter().flat_map(|hop| [hop.sent.event, hop.received.event]));
-        for step in way {
-            if step > told && step != target {
+        for step in path {
+            if step > last_listed && step != target {
                 sentences.push(format!("Then {}", event(step)));
-                told = step;
+                last_listed = step;
             }
         }
     }

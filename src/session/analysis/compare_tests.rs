@@ -18,21 +18,21 @@ fn forked(event: u32, process: u16) -> Session {
     session
 }
 
-fn tend(session: &mut Session, message: CompareMessage) {
+fn send(session: &mut Session, message: CompareMessage) {
     session.update(SessionMessage::Compare(message));
 }
 
 #[test]
 fn nothing_can_be_compared_before_there_is_a_fork() {
     let mut session = Session::landing();
-    tend(&mut session, CompareMessage::Toggle);
+    send(&mut session, CompareMessage::Toggle);
     assert!(session.comparison.compare.is_none() && session.feedback.notice.as_ref().is_some_and(|notice| notice.bad));
-    tend(&mut session, CompareMessage::With(7));
+    send(&mut session, CompareMessage::With(7));
     assert!(session.comparison.compare.is_none());
-    tend(&mut session, CompareMessage::Ghost);
+    send(&mut session, CompareMessage::Ghost);
     assert!(session.comparison.ghost.is_none() && session.feedback.notice.as_ref().is_some_and(|notice| notice.bad));
     for message in [CompareMessage::Swap, CompareMessage::Explain, CompareMessage::Other(3)] {
-        tend(&mut session, message);
+        send(&mut session, message);
     }
     assert!(session.comparison().is_none());
 }
@@ -43,30 +43,30 @@ fn the_ghost_shows_only_what_no_longer_happens_and_is_the_way_back() {
     let ghost = session.abandoned_future().expect("an act leaves a ghost");
     assert_eq!((ghost.base, ghost.name), (20, "main"));
     assert!(!ghost.events.is_empty() && ghost.events.iter().all(|event| *event > 20));
-    let own = ghost.events.to_vec();
-    assert!(session.sentence_of(HitTarget::Other(own[0])).starts_with("As it was in “main”, step "));
-    tend(&mut session, CompareMessage::Other(own[0]));
-    assert_eq!((session.run.branch, session.playback.event, session.comparison.ghost), (0, own[0], Some(1)));
-    tend(&mut session, CompareMessage::Ghost);
+    let ghost_events = ghost.events.to_vec();
+    assert!(session.sentence_of(HitTarget::Other(ghost_events[0])).starts_with("As it was in “main”, step "));
+    send(&mut session, CompareMessage::Other(ghost_events[0]));
+    assert_eq!((session.run.branch, session.playback.event, session.comparison.ghost), (0, ghost_events[0], Some(1)));
+    send(&mut session, CompareMessage::Ghost);
     assert!(session.abandoned_future().is_none());
-    tend(&mut session, CompareMessage::Ghost);
+    send(&mut session, CompareMessage::Ghost);
     assert!(session.abandoned_future().is_some());
 }
 
 #[test]
 fn swapping_twice_changes_nothing_and_switching_keeps_the_pair() {
     let mut session = forked(20, 3);
-    tend(&mut session, CompareMessage::Toggle);
+    send(&mut session, CompareMessage::Toggle);
     session.update(PlaybackMessage::Step(4));
     let before = session.comparison().expect("compared");
     assert_eq!((before.base, before.moments), (20, [25, 25]));
-    tend(&mut session, CompareMessage::Swap);
+    send(&mut session, CompareMessage::Swap);
     let swapped = session.comparison().expect("compared");
     assert_eq!(swapped.names, [before.names[1].clone(), before.names[0].clone()]);
     for (one, other) in before.differences.iter().zip(&swapped.differences) {
         assert_eq!((&one.values[0], &one.values[1]), (&other.values[1], &other.values[0]));
     }
-    tend(&mut session, CompareMessage::Swap);
+    send(&mut session, CompareMessage::Swap);
     assert_eq!(session.comparison().expect("compared"), before);
     session.update(BranchMessage::Switch(0));
     assert_eq!(session.comparison.compare.map(|compare| compare.other), Some(1));
@@ -77,7 +77,7 @@ fn swapping_twice_changes_nothing_and_switching_keeps_the_pair() {
 #[test]
 fn the_table_has_what_differs_and_nothing_else() {
     let mut session = forked(20, 3);
-    tend(&mut session, CompareMessage::Toggle);
+    send(&mut session, CompareMessage::Toggle);
     let view = session.comparison().expect("compared");
     assert!(!view.differences.is_empty());
     assert!(view.differences.iter().all(|row| row.values[0] != row.values[1]));
@@ -86,14 +86,14 @@ fn the_table_has_what_differs_and_nothing_else() {
     session.update(PlaybackMessage::Seek(12));
     let before = session.comparison().expect("compared");
     assert_eq!((before.moments, before.differences.len()), ([12, 12], 0));
-    assert!(before.knowledge().iter().all(|twin| twin.twin));
+    assert!(before.knowledge().iter().all(|knowledge| knowledge.twin));
 }
 
 /// The crash of one process is not known to the others until they notice.
 #[test]
 fn a_process_that_has_noticed_nothing_sees_twin_worlds() {
     let mut session = forked(20, 3);
-    tend(&mut session, CompareMessage::Toggle);
+    send(&mut session, CompareMessage::Toggle);
     let view = session.comparison().expect("compared");
     let twin = |process: usize| view.knowledge()[process].twin;
     assert!(!twin(3), "{:?}", view.knowledge()[3]);
@@ -102,16 +102,16 @@ fn a_process_that_has_noticed_nothing_sees_twin_worlds() {
     let late = session.comparison().expect("compared");
     let noticed = late.knowledge().iter().find(|row| !row.twin && row.process != ProcessId(3));
     assert!(noticed.is_some_and(|row| row.sentence.contains("run 1, step")), "{:?}", late.knowledge());
-    tend(&mut session, CompareMessage::Explain);
-    let told = session.comparison().and_then(|view| view.explained).expect("explained");
-    assert!(told.len() >= 4 && told[0].contains("one run up to step 20"), "{told:?}");
+    send(&mut session, CompareMessage::Explain);
+    let sentences = session.comparison().and_then(|view| view.explained).expect("explained");
+    assert!(sentences.len() >= 4 && sentences[0].contains("one run up to step 20"), "{sentences:?}");
 }
 
 /// Whatever is done, the pair stays one that can be drawn.
 #[test]
 fn every_act_leaves_a_pair_that_can_be_drawn() {
     let mut session = forked(20, 3);
-    tend(&mut session, CompareMessage::Toggle);
+    send(&mut session, CompareMessage::Toggle);
     let acts = [
         SessionMessage::Compare(CompareMessage::Align(Alignment::Match)),
         SessionMessage::Playback(PlaybackMessage::Step(60)),
@@ -140,37 +140,37 @@ fn every_act_leaves_a_pair_that_can_be_drawn() {
 fn one_fork_is_dropped_onto_another_and_both_are_laid_over_each_other() {
     let mut session = forked(20, 3);
     for (one, other) in [(0, 0), (9, 0), (0, 9)] {
-        tend(&mut session, CompareMessage::Pair(one, other));
+        send(&mut session, CompareMessage::Pair(one, other));
         assert!(
             session.comparison.compare.is_none() && session.feedback.notice.as_ref().is_some_and(|notice| notice.bad),
             "{one} {other}"
         );
     }
-    tend(&mut session, CompareMessage::Pair(0, 1));
+    send(&mut session, CompareMessage::Pair(0, 1));
     assert_eq!((session.run.branch, session.comparison.compare.map(|compare| compare.other)), (0, Some(1)));
-    tend(&mut session, CompareMessage::Pair(1, 0));
+    send(&mut session, CompareMessage::Pair(1, 0));
     assert_eq!((session.run.branch, session.comparison.compare.map(|compare| compare.other)), (1, Some(0)));
     session.update(PlaybackMessage::Newest);
     let others = |session: &Session| {
-        let asked = (session.playback.event as f32, None, 1.0);
-        let (list, frame, _) = session.comparison_picture(asked, (1046.0, 544.0)).expect("drawn");
+        let frame_input = (session.playback.event as f32, None, 1.0);
+        let (list, frame, _) = session.comparison_picture(frame_input, (1046.0, 544.0)).expect("drawn");
         (list.hits.iter().filter(|hit| matches!(hit.id, HitTarget::Other(_))).count(), frame.height)
     };
     let (_, half) = others(&session);
-    tend(&mut session, CompareMessage::Overlay);
+    send(&mut session, CompareMessage::Overlay);
     let (count, whole) = others(&session);
     assert!(count > 3, "what only the other has can be pointed at");
     assert!(whole > 1.6 * half, "one set of lanes has the room of two");
     // Without a comparison the same key begins one.
-    tend(&mut session, CompareMessage::Toggle);
-    tend(&mut session, CompareMessage::Overlay);
+    send(&mut session, CompareMessage::Toggle);
+    send(&mut session, CompareMessage::Overlay);
     assert!(session.comparison.compare.is_some_and(|compare| compare.overlaid));
 }
 
 #[test]
 fn a_comparison_ends_by_escape_and_what_has_no_room_beside_it_says_so() {
     let mut session = forked(20, 3);
-    tend(&mut session, CompareMessage::Toggle);
+    send(&mut session, CompareMessage::Toggle);
     session.feedback.notice = None;
     for message in [
         SessionMessage::View(ViewMessage::ToggleCharts),

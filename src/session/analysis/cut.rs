@@ -13,17 +13,17 @@ use crate::sim::NO_MESSAGE;
 use crate::trace::MessageRow;
 
 /// Most messages that are named in the picture.
-const MOST_NAMED: usize = 3;
+const MAX_NAMED_MESSAGES: usize = 3;
 /// Most messages that are marked or listed.
-const MOST_LISTED: usize = 40;
+const MAX_LISTED_MESSAGES: usize = 40;
 /// Most events that are replayed to describe the channels of a cut. Longer replays would take too long.
-const MOST_REPLAYED: u32 = 20_000;
+const MAX_REPLAYED_EVENTS: u32 = 20_000;
 /// Most processes of a cut that are written out.
-const MOST_WRITTEN: usize = 20;
+const MAX_LISTED_PROCESSES: usize = 20;
 
 impl Shown {
     /// The process whose handle the keys move: the selected one, or that of the event that is looked at.
-    pub fn handled(&self) -> ProcessId {
+    pub fn cut_handle_process(&self) -> ProcessId {
         match self.selection.selection {
             Selection::Process(process) => process,
             _ => {
@@ -33,41 +33,45 @@ impl Shown {
     }
 
     /// Number of this process's events that stand at or before this place on the time axis.
-    pub fn events_before(&self, time_scale: &TimeScale<'_>, process: ProcessId, place: f32) -> u32 {
-        let history = self.recording().causal_order();
-        history.events_of(process).partition_point(|event| time_scale.position_on_lane(*event as f32, process) <= place)
-            as u32
+    pub fn events_before(&self, time_scale: &TimeScale<'_>, process: ProcessId, position: f32) -> u32 {
+        let order = self.recording().causal_order();
+        order
+            .events_of(process)
+            .partition_point(|event| time_scale.position_on_lane(*event as f32, process) <= position) as u32
     }
 
     /// Cut, as the diagram shows it.
-    pub(in crate::session) fn drawn_cut(&self) -> Option<CutOverlay> {
+    pub(in crate::session) fn cut_overlay(&self) -> Option<CutOverlay> {
         let cut = self.causality.cut.as_ref()?;
         let recording = self.recording();
-        let history = recording.causal_order();
-        let mut drawn = CutOverlay::of(&history, cut, self.causality.cut_anchor);
+        let order = recording.causal_order();
+        let mut overlay = CutOverlay::of(&order, cut, self.causality.cut_anchor);
         let serial = |received: ProcessEvent| recording.row(received.event).map(|row| row.message);
-        let torn = history.crossing_messages(cut).filter_map(|(_, received)| serial(received));
-        drawn.torn = torn.filter(|serial| *serial != NO_MESSAGE).take(MOST_LISTED).collect();
-        let outside = drawn.lanes.iter().filter_map(|lane| lane.1).min().unwrap_or(recording.last());
-        let newest = drawn.lanes.iter().map(|lane| lane.0).max().unwrap_or(0);
-        drop(history);
-        let (what, serials) = match drawn.torn.is_empty() {
-            false => ("Received before it was sent", drawn.torn.clone()),
-            true if newest.saturating_sub(outside) > MOST_REPLAYED => ("Consistent", Vec::new()),
+        let torn = order.crossing_messages(cut).filter_map(|(_, received)| serial(received));
+        overlay.torn = torn.filter(|serial| *serial != NO_MESSAGE).take(MAX_LISTED_MESSAGES).collect();
+        let outside = overlay.lanes.iter().filter_map(|lane| lane.1).min().unwrap_or(recording.last());
+        let newest = overlay.lanes.iter().map(|lane| lane.0).max().unwrap_or(0);
+        drop(order);
+        let (verdict, serials) = match overlay.torn.is_empty() {
+            false => ("Received before it was sent", overlay.torn.clone()),
+            true if newest.saturating_sub(outside) > MAX_REPLAYED_EVENTS => ("Consistent", Vec::new()),
             true => {
                 let state = recording.state_of(cut);
-                drawn.channels = messages_in_flight(&state).rev().map(|message| message.serial).collect();
-                ("Consistent; in the channels", drawn.channels.clone())
+                overlay.channels = messages_in_flight(&state).rev().map(|message| message.serial).collect();
+                ("Consistent; in the channels", overlay.channels.clone())
             }
         };
-        let named: Vec<String> = serials.iter().take(MOST_NAMED).map(|serial| self.message_name(*serial)).collect();
-        drawn.sentence = match (named.is_empty(), serials.len().saturating_sub(MOST_NAMED)) {
-            (true, _) if drawn.torn.is_empty() && what.contains(';') => "Consistent; the channels are empty".to_owned(),
-            (true, _) => what.to_owned(),
-            (false, 0) => format!("{what}: {}", named.join(", ")),
-            (false, more) => format!("{what}: {}, and {more} more", named.join(", ")),
+        let named: Vec<String> =
+            serials.iter().take(MAX_NAMED_MESSAGES).map(|serial| self.message_name(*serial)).collect();
+        overlay.sentence = match (named.is_empty(), serials.len().saturating_sub(MAX_NAMED_MESSAGES)) {
+            (true, _) if overlay.torn.is_empty() && verdict.contains(';') => {
+                "Consistent; the channels are empty".to_owned()
+            }
+            (true, _) => verdict.to_owned(),
+            (false, 0) => format!("{verdict}: {}", named.join(", ")),
+            (false, more) => format!("{verdict}: {}, and {more} more", named.join(", ")),
         };
-        Some(drawn)
+        Some(overlay)
     }
 
     /// "A→B #4 Vote".
@@ -80,12 +84,12 @@ impl Shown {
 
     /// The cut in words.
     pub(in crate::session) fn cut_view(&self) -> Option<CutView> {
-        let (cut, drawn) = (self.causality.cut.as_ref()?, self.causal_overlay()?.cut.clone()?);
+        let (cut, overlay) = (self.causality.cut.as_ref()?, self.causal_overlay()?.cut.clone()?);
         let recording = self.recording();
         let row = |serial: &u32| -> Option<&MessageRow> { recording.message(*serial) };
-        let sentence = match drawn.torn.first().and_then(row) {
+        let sentence = match overlay.torn.first().and_then(row) {
             None => {
-                let messages = match drawn.channels.len() {
+                let messages = match overlay.channels.len() {
                     1 => "1 message is".to_owned(),
                     count => format!("{count} messages are"),
                 };
@@ -98,18 +102,18 @@ impl Shown {
         };
         let step = |event: u32| (event, crate::scene::words::sentence::event(recording, event));
         let torn: Vec<EventLink> =
-            drawn.torn.first().and_then(row).map_or(Vec::new(), |row| vec![step(row.sent), step(row.ended)]);
+            overlay.torn.first().and_then(row).map_or(Vec::new(), |row| vec![step(row.sent), step(row.ended)]);
         let name = |serial: &u32| Some((row(serial)?.sent, self.message_name(*serial)));
         let (frontier, counts) =
-            (ProcessId::all(cut.0.len() as u16).take(MOST_WRITTEN), recording.causal_order().vector(cut));
+            (ProcessId::all(cut.0.len() as u16).take(MAX_LISTED_PROCESSES), recording.causal_order().vector(cut));
         let frontier: Vec<String> = frontier.map(|process| format!("{process}{}", counts.of(process))).collect();
         Some(CutView {
             frontier: frontier.join(" "),
-            consistent: drawn.torn.is_empty(),
+            consistent: overlay.torn.is_empty(),
             sentence,
             torn,
-            channels: drawn.channels.iter().take(MOST_LISTED).filter_map(name).collect(),
-            handled: self.handled(),
+            channels: overlay.channels.iter().take(MAX_LISTED_MESSAGES).filter_map(name).collect(),
+            handled: self.cut_handle_process(),
         })
     }
 }
@@ -117,15 +121,15 @@ impl Shown {
 impl Session {
     /// Lets the cut pass this process after its `nth` event. A new cut begins at the playhead.
     pub(in crate::session) fn cut_at(&mut self, process: ProcessId, nth: u32) {
-        let history = self.recording().causal_order();
-        let begun = self.causality.cut.is_none();
-        let mut cut = self.causality.cut.clone().unwrap_or_else(|| history.frontier_at(self.playback.event));
-        let most = history.events_of(process).len() as u32;
+        let order = self.recording().causal_order();
+        let is_new = self.causality.cut.is_none();
+        let mut cut = self.causality.cut.clone().unwrap_or_else(|| order.frontier_at(self.playback.event));
+        let event_count = order.events_of(process).len() as u32;
         if let Some(count) = cut.0.get_mut(process.index()) {
-            *count = nth.clamp(1, most.max(1));
+            *count = nth.clamp(1, event_count.max(1));
         }
-        drop(history);
-        if begun {
+        drop(order);
+        if is_new {
             self.causality.cut_anchor = self.playback.event;
         }
         self.set_cut(cut, process);
@@ -133,7 +137,7 @@ impl Session {
 
     /// Moves the cut's handle at the focused process by `by` events.
     pub(in crate::session) fn move_handle(&mut self, by: i32) {
-        let process = self.handled();
+        let process = self.cut_handle_process();
         let nth = match &self.causality.cut {
             Some(cut) => cut.of(process),
             None => self.recording().causal_order().frontier_at(self.playback.event).of(process),
@@ -143,18 +147,18 @@ impl Session {
 
     /// Puts the cut where a global state is: as straight as it can be up to its newest event.
     pub(in crate::session) fn cut_through(&mut self, cut: Frontier) {
-        let history = self.recording().causal_order();
-        let last = |process| last_in_cut(&history, &cut, process);
-        let newest = ProcessId::all(history.processes()).map(last).max().unwrap_or(0);
-        drop(history);
+        let order = self.recording().causal_order();
+        let last = |process| last_in_cut(&order, &cut, process);
+        let newest = ProcessId::all(order.processes()).map(last).max().unwrap_or(0);
+        drop(order);
         self.causality.cut_anchor = newest;
-        self.set_cut(cut, self.handled());
+        self.set_cut(cut, self.cut_handle_process());
     }
 
     fn set_cut(&mut self, cut: Frontier, process: ProcessId) {
         let last = last_in_cut(&self.recording().causal_order(), &cut, process);
         self.causality.cut = Some(cut);
-        let judged = self.cut_view().map_or(String::new(), |cut| cut.sentence);
-        self.feedback.spoken = format!("The cut passes {process} right after step {last}. {judged}");
+        let verdict = self.cut_view().map_or(String::new(), |cut| cut.sentence);
+        self.feedback.spoken = format!("The cut passes {process} right after step {last}. {verdict}");
     }
 }

@@ -34,8 +34,8 @@ pub(in crate::session) type EvidenceCache = Cache<(usize, u32, u32, u8), Vec<u32
 impl Shown {
     /// The opened property.
     pub fn explanation(&self) -> Option<ExplanationView> {
-        let place = self.causality.explained?;
-        let property = self.property_views().into_iter().nth(usize::from(place))?;
+        let index = self.causality.explained?;
+        let property = self.property_views().into_iter().nth(usize::from(index))?;
         let recording = self.recording();
         let events = self.explained_events();
         let events =
@@ -77,7 +77,7 @@ impl Session {
         if let PropertyStatus::Broken { event, .. } = self.world().property_status(property) {
             self.seek(event);
             // All of them are to be seen at once.
-            let (from, to) = self.window();
+            let (from, to) = self.visible_event_range();
             if self.explained_events().iter().any(|event| *event < from || *event > to) {
                 (self.diagram.zoom, self.diagram.scroll) = (Zoom::Whole, None);
             }
@@ -100,8 +100,8 @@ impl Session {
             .filter(|(_, property)| property.state == StatusTone::Broken)
             .map(|(at, _)| at)
             .collect();
-        match broken.iter().find(|place| **place >= from) {
-            Some(place) => self.explain(*place as u8),
+        match broken.iter().find(|index| **index >= from) {
+            Some(index) => self.explain(*index as u8),
             None if self.causality.explained.take().is_some() => {}
             None => self.refuse("No property is violated up to here.".to_owned()),
         }

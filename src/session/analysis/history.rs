@@ -18,15 +18,15 @@ use crate::session::shown::Shown;
 use crate::sim::prelude::ClientObject;
 
 /// Longest history that the page reads, in bytes.
-pub const LONGEST: usize = 1 << 20;
+pub const MAX_HISTORY_BYTES: usize = 1 << 20;
 /// Limit of search steps for a first judgement, which takes a few hundredths of a second.
-const FIRST_STEPS: u64 = 100_000;
+const INITIAL_STEP_LIMIT: u64 = 100_000;
 /// Limit of search steps when the person asks for a longer judgement.
-const MOST_STEPS: u64 = 1_000_000;
+const MAX_STEP_LIMIT: u64 = 1_000_000;
 /// Most operations that are listed in words.
-const MOST_ROWS: usize = 1_000;
+const MAX_ROWS: usize = 1_000;
 /// Configurations remembered meanwhile, 16 MB or less.
-const MOST_CONFIGURATIONS: usize = 1 << 18;
+const MAX_CONFIGURATIONS: usize = 1 << 18;
 
 /// Messages to the panel of histories.
 #[derive(Clone, Debug, PartialEq)]
@@ -63,10 +63,10 @@ pub enum HistoryMessage {
     Jump,
 }
 
-/// Refusal of a history that is longer than [`LONGEST`].
+/// Refusal of a history that is longer than [`MAX_HISTORY_BYTES`].
 pub fn too_long(name: &str) -> String {
     format!(
-        "Not opened: {name} is larger than {LONGEST} bytes, the most that the page reads. The command reads more: \
+        "Not opened: {name} is larger than {MAX_HISTORY_BYTES} bytes, the most that the page reads. The command reads more: \
          orrery history FILE --model MODEL."
     )
 }
@@ -109,13 +109,13 @@ pub struct JudgedHistory {
     /// Whether later answers are left out, because the run is too long.
     pub cut: bool,
     /// The place of the consistency that was asked for, and how many steps that may take.
-    asked: usize,
+    consistency_index: usize,
     allowed_steps: u64,
     pub report: HistoryReport,
     /// The smallest sets of session guarantees that cannot be kept together.
-    broken: Vec<SessionGuarantees>,
+    broken_guarantees: Vec<SessionGuarantees>,
     /// The points at first, and as they stand now. Only an order in real time has any.
-    first: Option<LinearizationPoints>,
+    initial_points: Option<LinearizationPoints>,
     pub points: Option<LinearizationPoints>,
     /// Reason why the order of the points does not explain the history.
     pub misfit: Option<OrderError>,
@@ -144,7 +144,7 @@ impl JudgedHistory {
         file: Option<String>,
         history: History,
         model: SequentialSpec,
-        asked: usize,
+        consistency_index: usize,
     ) -> Result<JudgedHistory, HistoryError> {
         let mut judged = JudgedHistory {
             file,
@@ -152,50 +152,50 @@ impl JudgedHistory {
             model,
             calls: Vec::new(),
             cut: false,
-            asked,
-            allowed_steps: FIRST_STEPS,
+            consistency_index,
+            allowed_steps: INITIAL_STEP_LIMIT,
             report: HistoryReport { verdict: HistoryVerdict::Undecided, steps: 0 },
-            broken: Vec::new(),
-            first: None,
+            broken_guarantees: Vec::new(),
+            initial_points: None,
             points: None,
             misfit: None,
             chosen: None,
         };
-        judged.decide()?;
+        judged.judge()?;
         Ok(judged)
     }
 
     fn consistency(&self) -> (&'static str, ConsistencyModel) {
-        ConsistencyModel::ALL.get(self.asked).copied().unwrap_or(ConsistencyModel::ALL[0])
+        ConsistencyModel::ALL.get(self.consistency_index).copied().unwrap_or(ConsistencyModel::ALL[0])
     }
 
-    fn decide(&mut self) -> Result<(), HistoryError> {
+    fn judge(&mut self) -> Result<(), HistoryError> {
         let (name, consistency) = self.consistency();
         let (limits, initial) =
-            (HistoryLimits { steps: self.allowed_steps, memory: MOST_CONFIGURATIONS }, self.history.initial.as_ref());
+            (HistoryLimits { steps: self.allowed_steps, memory: MAX_CONFIGURATIONS }, self.history.initial.as_ref());
         self.report = check(&self.history, self.model, initial, consistency, limits, &mut || true)?;
         let refused = matches!(self.report.verdict, HistoryVerdict::Refused(_));
-        self.broken = match refused && name == "session" {
+        self.broken_guarantees = match refused && name == "session" {
             true => broken_guarantees(&self.history, self.model, initial, limits, &mut || true)?.0,
             false => Vec::new(),
         };
-        self.first = (consistency == ConsistencyModel::Linearizable).then(|| {
+        self.initial_points = (consistency == ConsistencyModel::Linearizable).then(|| {
             let found = match &self.report.verdict {
                 HistoryVerdict::Allowed(views) => {
                     views.first().and_then(|view| LinearizationPoints::new(&self.history, &view.order))
                 }
-                HistoryVerdict::Refused(refusal) => self.attempt(refusal.prefix, limits),
+                HistoryVerdict::Refused(refusal) => self.best_effort_points(refusal.prefix, limits),
                 HistoryVerdict::Undecided => None,
             };
             found.unwrap_or_else(|| LinearizationPoints::by_answer(&self.history))
         });
-        self.put_back();
+        self.reset_points();
         self.chosen = self.chosen.or(self.refusal().map(|refusal| refusal.operation)).or(Some(0));
         Ok(())
     }
 
     /// Points that explain everything before the end of a refused prefix, and then the rest in the order of the answers.
-    fn attempt(&self, prefix: u32, limits: HistoryLimits) -> Option<LinearizationPoints> {
+    fn best_effort_points(&self, prefix: u32, limits: HistoryLimits) -> Option<LinearizationPoints> {
         let last = prefix.checked_sub(1)?;
         let mut before = self.history.clone();
         before.operations.retain(|operation| operation.call < last);
@@ -205,8 +205,8 @@ impl JudgedHistory {
             }
         }
         before.events = last;
-        let (initial, asked) = (self.history.initial.as_ref(), ConsistencyModel::Linearizable);
-        let verdict = check(&before, self.model, initial, asked, limits, &mut || true).ok()?.verdict;
+        let (initial, consistency) = (self.history.initial.as_ref(), ConsistencyModel::Linearizable);
+        let verdict = check(&before, self.model, initial, consistency, limits, &mut || true).ok()?.verdict;
         let HistoryVerdict::Allowed(mut views) = verdict else { return None };
         let mut order = views.pop()?.order;
         let mut placed = vec![false; self.history.operations.len()];
@@ -216,8 +216,8 @@ impl JudgedHistory {
         LinearizationPoints::new(&self.history, &order)
     }
 
-    fn put_back(&mut self) {
-        self.points = self.first.clone();
+    fn reset_points(&mut self) {
+        self.points = self.initial_points.clone();
         self.check_points();
     }
 
@@ -247,8 +247,8 @@ impl JudgedHistory {
     }
 
     /// The places of what it was held against, in [`models`] and in [`consistencies`].
-    pub fn asked(&self) -> (usize, usize) {
-        (SequentialSpec::ALL.iter().position(|model| *model == self.model).unwrap_or(0), self.asked)
+    pub fn chosen_indices(&self) -> (usize, usize) {
+        (SequentialSpec::ALL.iter().position(|model| *model == self.model).unwrap_or(0), self.consistency_index)
     }
 
     /// Initial value of the object, if it can be chosen. Empty: none was given.
@@ -257,15 +257,15 @@ impl JudgedHistory {
     }
 
     pub fn has_moved(&self) -> bool {
-        self.points != self.first
+        self.points != self.initial_points
     }
 
     /// Can the judgement be given more work?
     pub fn may_take_longer(&self) -> bool {
-        self.report.verdict == HistoryVerdict::Undecided && self.allowed_steps < MOST_STEPS
+        self.report.verdict == HistoryVerdict::Undecided && self.allowed_steps < MAX_STEP_LIMIT
     }
 
-    fn operation_words(&self, number: u32) -> String {
+    fn operation_text(&self, number: u32) -> String {
         let operation = &self.history.operations[number as usize];
         format!("{operation} of {}", self.client(operation))
     }
@@ -295,87 +295,87 @@ impl JudgedHistory {
             HistoryVerdict::Refused(refusal) => {
                 let shortest = if refusal.shortest { "The shortest" } else { "A" };
                 let (why, prefix) = (&refusal.why, refusal.prefix);
-                let mut said = format!(
+                let mut text = format!(
                     "not {name}: {why} {shortest} prefix that is refused: the first {prefix} calls and answers."
                 );
-                for set in &self.broken {
-                    said.push_str(&format!(" Broken: {}.", set.names().join(" together with ")));
+                for set in &self.broken_guarantees {
+                    text.push_str(&format!(" Broken: {}.", set.names().join(" together with ")));
                 }
-                (JudgementStatus::Fails, said)
+                (JudgementStatus::Fails, text)
             }
             HistoryVerdict::Undecided => {
-                let mut said = format!("{name}: undecided after {steps} steps.");
+                let mut text = format!("{name}: undecided after {steps} steps.");
                 if !self.may_take_longer() && !self.is_run() {
                     let model = self.model.name();
-                    said += &format!(
+                    text += &format!(
                         " The command can go on for longer: orrery history FILE --model {model} --consistency {name} --seconds 600."
                     );
                 }
-                (JudgementStatus::Open, said)
+                (JudgementStatus::Open, text)
             }
         }
     }
 
     /// Verdict on the order of the linearization points. If the order does not explain every answer, the sentence names
     /// one that it does not.
-    pub fn judged(&self) -> Option<(JudgementStatus, String)> {
+    pub fn points_verdict(&self) -> Option<(JudgementStatus, String)> {
         self.points.as_ref()?;
         let Some(misfit) = &self.misfit else {
             return Some((JudgementStatus::Fits, "With these points every answer is explained.".to_owned()));
         };
-        let said = match misfit {
+        let text = match misfit {
             OrderError::Answer { operation, state } => {
                 let (holds, name) =
                     (if self.model == SequentialSpec::Mutex { "is" } else { "holds" }, self.model.name());
-                let said = self.operation_words(*operation);
-                format!("{said} does not fit: with these points the {name} {holds} {state} at that moment.")
+                let text = self.operation_text(*operation);
+                format!("{text} does not fit: with these points the {name} {holds} {state} at that moment.")
             }
             OrderError::TooLate { operation, after } => {
                 format!(
                     "{} was answered before {} was called.",
-                    self.operation_words(*operation),
-                    self.operation_words(*after)
+                    self.operation_text(*operation),
+                    self.operation_text(*after)
                 )
             }
             OrderError::Missing { operation } => {
-                format!("{} was answered and takes no effect.", self.operation_words(*operation))
+                format!("{} was answered and takes no effect.", self.operation_text(*operation))
             }
-            OrderError::Twice { operation } => format!("{} takes effect twice.", self.operation_words(*operation)),
+            OrderError::Twice { operation } => format!("{} takes effect twice.", self.operation_text(*operation)),
         };
-        Some((JudgementStatus::Fails, said))
+        Some((JudgementStatus::Fails, text))
     }
 
     /// The operations in the order of their points, or one such list for each order that was found.
     pub fn orders(&self) -> Vec<OrderView> {
-        let list = |title: String, order: &[u32], room: usize| {
-            let shown = order.iter().take(room).map(|number| (*number, self.operation_words(*number)));
-            OrderView { title, rows: shown.collect(), more: order.len().saturating_sub(room) }
+        let list = |title: String, order: &[u32], max_rows: usize| {
+            let shown = order.iter().take(max_rows).map(|number| (*number, self.operation_text(*number)));
+            OrderView { title, rows: shown.collect(), more: order.len().saturating_sub(max_rows) }
         };
         if let Some(points) = &self.points {
-            return vec![list("In the order of the points".to_owned(), &points.order(), MOST_ROWS)];
+            return vec![list("In the order of the points".to_owned(), &points.order(), MAX_ROWS)];
         }
         let HistoryVerdict::Allowed(views) = &self.report.verdict else { return Vec::new() };
         let title = |client: Option<u32>| match client {
             None => "An order that explains every answer".to_owned(),
             Some(client) => format!("As {} can have seen it", self.history.clients[client as usize]),
         };
-        let room = MOST_ROWS / views.len().max(1);
-        views.iter().map(|view| list(title(view.client), &view.order, room)).collect()
+        let max_rows = MAX_ROWS / views.len().max(1);
+        views.iter().map(|view| list(title(view.client), &view.order, max_rows)).collect()
     }
 
     /// Description of the chosen operation, in words.
-    pub fn told(&self) -> Option<String> {
+    pub fn describe_chosen(&self) -> Option<String> {
         let number = self.chosen?;
         let operation = &self.history.operations[number as usize];
         let order = self.points.as_ref().map_or(Vec::new(), LinearizationPoints::order);
         let nth = match order.iter().position(|other| *other == number) {
-            Some(place) => format!(": number {} of {}", place + 1, order.len()),
+            Some(index) => format!(": number {} of {}", index + 1, order.len()),
             None if self.points.is_some() => ": takes no effect".to_owned(),
             None => String::new(),
         };
         let (line, open) = (operation.line, if operation.answer.is_none() { ", never answered" } else { "" });
         let line = if line > 0 { format!(", line {line}") } else { String::new() };
-        Some(format!("{}{line}{open}{nth}.", self.operation_words(number)))
+        Some(format!("{}{line}{open}{nth}.", self.operation_text(number)))
     }
 
     /// Was the chosen operation never answered?
@@ -394,8 +394,8 @@ impl JudgedHistory {
     }
 
     /// Picture of the visible part of the history.
-    pub fn picture(&self, scale: HistoryScale, seen: Rect) -> DisplayList {
-        window(&self.picture_input(), scale, seen)
+    pub fn picture(&self, scale: HistoryScale, visible: Rect) -> DisplayList {
+        window(&self.picture_input(), scale, visible)
     }
 
     /// Scale at which the history fills a picture of this width, zoomed by `times`.
@@ -421,11 +421,11 @@ impl JudgedHistory {
             Some(points) => points.order(),
             None => (0..self.history.operations.len() as u32).collect(),
         };
-        let place = self.chosen.and_then(|number| order.iter().position(|other| *other == number));
-        let next = match place {
+        let index = self.chosen.and_then(|number| order.iter().position(|other| *other == number));
+        let next = match index {
             None => 0,
-            Some(place) if later => (place + 1).min(order.len().saturating_sub(1)),
-            Some(place) => place.saturating_sub(1),
+            Some(index) if later => (index + 1).min(order.len().saturating_sub(1)),
+            Some(index) => index.saturating_sub(1),
         };
         self.chosen = order.get(next).copied();
     }
@@ -438,25 +438,29 @@ impl HistoryPanel {
                 if self.judged().is_none_or(JudgedHistory::is_run) {
                     self.judge_run(shown);
                 }
-                return Response::of([SessionChange::Panel(Panel::History)]);
+                return Response::with_changes([SessionChange::ShowPanel(Panel::History)]);
             }
             HistoryMessage::Run => self.judge_run(shown),
-            HistoryMessage::Read { name, text } if text.len() > LONGEST => return Response::refuse(too_long(&name)),
+            HistoryMessage::Read { name, text } if text.len() > MAX_HISTORY_BYTES => {
+                return Response::refuse(too_long(&name));
+            }
             HistoryMessage::Read { name, text } => match self.read(name, &text) {
                 Ok(judged) => self.trial = Some(judged),
                 Err(error) => return Response::refuse(format!("Not opened: {error}.")),
             },
-            HistoryMessage::Consistency(place) => {
-                self.consistency = place.min(ConsistencyModel::ALL.len() - 1);
-                let asked = self.consistency;
-                return self.decide_again(|judged| (judged.asked, judged.allowed_steps) = (asked, FIRST_STEPS));
+            HistoryMessage::Consistency(index) => {
+                self.consistency = index.min(ConsistencyModel::ALL.len() - 1);
+                let consistency_index = self.consistency;
+                return self.judge_again(|judged| {
+                    (judged.consistency_index, judged.allowed_steps) = (consistency_index, INITIAL_STEP_LIMIT)
+                });
             }
-            HistoryMessage::Model(place) => {
-                let model = SequentialSpec::ALL[place.min(SequentialSpec::ALL.len() - 1)];
-                return self.decide_again(|judged| {
+            HistoryMessage::Model(index) => {
+                let model = SequentialSpec::ALL[index.min(SequentialSpec::ALL.len() - 1)];
+                return self.judge_again(|judged| {
                     judged.model = model;
                     judged.history.initial.take_if(|_| !model.has_initial());
-                    judged.allowed_steps = FIRST_STEPS;
+                    judged.allowed_steps = INITIAL_STEP_LIMIT;
                 });
             }
             HistoryMessage::Initial(text) => {
@@ -464,23 +468,23 @@ impl HistoryPanel {
                     let why = format!("Not judged: “{text}” is not a value such as 0, nil or a word.");
                     return Response::refuse(why);
                 };
-                return self.decide_again(|judged| {
+                return self.judge_again(|judged| {
                     judged.history.initial = Some(initial).filter(|_| !text.trim().is_empty());
-                    judged.allowed_steps = FIRST_STEPS;
+                    judged.allowed_steps = INITIAL_STEP_LIMIT;
                 });
             }
-            HistoryMessage::Longer => return self.decide_again(|judged| judged.allowed_steps = MOST_STEPS),
+            HistoryMessage::Longer => return self.judge_again(|judged| judged.allowed_steps = MAX_STEP_LIMIT),
             HistoryMessage::Jump => return self.jump_to_call(),
             message => return self.trial.as_mut().map_or_else(Response::default, |judged| judged.update(message)),
         }
         Response::default()
     }
 
-    fn decide_again(&mut self, change: impl FnOnce(&mut JudgedHistory)) -> Response {
+    fn judge_again(&mut self, change: impl FnOnce(&mut JudgedHistory)) -> Response {
         let Some(judged) = &mut self.trial else { return Response::default() };
         let before = (judged.model, judged.history.initial.clone());
         change(judged);
-        match judged.decide() {
+        match judged.judge() {
             Ok(()) => Response::default(),
             Err(error) => {
                 // What the model does not allow changes nothing.
@@ -508,7 +512,7 @@ impl HistoryPanel {
             self.trial = None;
             return;
         };
-        let ClientHistory { mut history, calls, cut } = client_history(shown.recording());
+        let ClientHistory { mut history, calls, is_truncated: cut } = client_history(shown.recording());
         history.initial = initial.map(Datum::Number);
         let same = |judged: &JudgedHistory| judged.is_run() && judged.model == model && judged.history == history;
         if history.operations.is_empty() || self.judged().is_some_and(same) {
@@ -522,9 +526,9 @@ impl HistoryPanel {
     fn jump_to_call(&self) -> Response {
         let event = self.judged().and_then(|judged| judged.calls.get(judged.chosen? as usize).copied());
         event.map_or_else(Response::default, |event| {
-            Response::of([
-                SessionChange::Panel(Panel::None),
-                SessionChange::Go(event),
+            Response::with_changes([
+                SessionChange::ShowPanel(Panel::None),
+                SessionChange::Seek(event),
                 SessionChange::Select(Selection::Event(event)),
             ])
         })
@@ -538,7 +542,7 @@ impl JudgedHistory {
         match (message, &mut self.points, self.chosen) {
             (HistoryMessage::Choose(number), ..) => self.chosen = Some(number).filter(known),
             (HistoryMessage::Next(later), ..) => self.choose_next(later),
-            (HistoryMessage::PutBack, ..) => self.put_back(),
+            (HistoryMessage::PutBack, ..) => self.reset_points(),
             (HistoryMessage::Slide(number, to), Some(points), _) if to.is_finite() && points.at(number).is_some() => {
                 points.slide(&self.history, number, to);
                 self.chosen = Some(number);

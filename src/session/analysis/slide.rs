@@ -17,12 +17,12 @@ impl Shown {
     /// Time scale on the given axis. A moved event is drawn elsewhere on the axis of steps only.
     pub fn time_scale_on(&self, axis: TimeAxis) -> TimeScale<'_> {
         // The run may have become another one under it.
-        let is_there = |shift: &MovedEvent| {
+        let is_valid = |shift: &MovedEvent| {
             let point = self.recording().causal_order().point(shift.event);
             point.is_some_and(|point| point.process == shift.process) && shift.to <= self.recording().last()
         };
         let shift =
-            self.causality.slide.map(|(shift, _)| shift).filter(|shift| axis == TimeAxis::Step && is_there(shift));
+            self.causality.slide.map(|(shift, _)| shift).filter(|shift| axis == TimeAxis::Step && is_valid(shift));
         let mut time_scale = TimeScale::new(self.recording(), axis).shifted(shift);
         time_scale.folds = self.folds(axis);
         time_scale
@@ -31,48 +31,48 @@ impl Shown {
     /// Moved event, as the diagram shows it.
     pub(in crate::session) fn event_slide(&self) -> Option<Rc<EventSlide>> {
         let (shift, blocked) = (self.time_scale().shift?, self.causality.slide?.1);
-        let room = self.recording().reorder_range(shift.event)?;
+        let range = self.recording().reorder_range(shift.event)?;
         let MovedEvent { event, to, .. } = shift;
         let sentence = match blocked {
             Some(by) => format!("Blocked: step {event} {}.", self.reason_blocked(event, by)),
-            None if room.first == room.last => {
-                let before = room.before.map(|by| format!(", and it {}", self.reason_blocked(event, by)));
+            None if range.first == range.last => {
+                let before = range.before.map(|by| format!(", and it {}", self.reason_blocked(event, by)));
                 format!(
                     "Step {event} cannot move: it {}{}.",
-                    self.reason_blocked(event, room.after),
+                    self.reason_blocked(event, range.after),
                     before.unwrap_or_default()
                 )
             }
             None if to == event => {
                 format!(
                     "Step {event} could stand anywhere from {} to {}: no process could tell.",
-                    room.first, room.last
+                    range.first, range.last
                 )
             }
             None => format!(
                 "Step {event} drawn as step {to}; from {} to {} no process could tell the difference.",
-                room.first, room.last
+                range.first, range.last
             ),
         };
-        Some(Rc::new(EventSlide { shift, room: (room.first, room.last), blocked, sentence }))
+        Some(Rc::new(EventSlide { shift, room: (range.first, range.last), blocked, sentence }))
     }
 
     /// Reason why an event cannot pass another one.
     fn reason_blocked(&self, event: u32, by: u32) -> String {
         let recording = self.recording();
-        let history = recording.causal_order();
+        let order = recording.causal_order();
         let (later, earlier) = if by < event { (event, by) } else { (by, event) };
-        let cause = history.point(later).and_then(|later| history.cause(later));
+        let cause = order.point(later).and_then(|later| order.cause(later));
         let serial = recording.row(later).map(|row| row.message);
         let id = serial.and_then(|serial| recording.message(serial)).map(|message| message.id);
-        let own = |event| history.point(event).map(|point| point.process);
+        let process_of = |event| order.point(event).map(|point| point.process);
         match (id, cause.is_some_and(|cause| cause.event == earlier)) {
             (Some(id), true) if by < event => format!("must come after {id} was sent (step {by})"),
             (Some(id), true) => format!("must come before {id} is received (step {by})"),
             _ if by == 0 => "must come after the start".to_owned(),
             _ => {
                 let word = if by < event { "after" } else { "before" };
-                match own(by).filter(|_| own(by) == own(event)) {
+                match process_of(by).filter(|_| process_of(by) == process_of(event)) {
                     Some(process) => format!("must come {word} step {by} of the same process, {process}"),
                     None => {
                         let what = sentence::event(recording, by);
@@ -93,20 +93,20 @@ impl Session {
     }
 
     /// Draws this event at this place, or as close to it as causality permits.
-    pub(in crate::session) fn slide_to(&mut self, event: u32, place: u32) {
+    pub(in crate::session) fn slide_to(&mut self, event: u32, position: u32) {
         if self.view.looks.axis != TimeAxis::Step {
             return self
                 .refuse("An event can be moved along its lane on the axis of steps only: press Shift+A.".into());
         }
         self.playback.playing = false;
         let point = self.recording().causal_order().point(event);
-        let (Some(point), Some(room)) = (point, self.recording().reorder_range(event)) else {
+        let (Some(point), Some(range)) = (point, self.recording().reorder_range(event)) else {
             return self.refuse(format!("Step {event} is no event of a single process, so it has no lane to move on."));
         };
-        let to = place.clamp(room.first, room.last);
+        let to = position.clamp(range.first, range.last);
         let blocked = match () {
-            () if place < room.first => Some(room.after),
-            () if place > room.last => room.before,
+            () if position < range.first => Some(range.after),
+            () if position > range.last => range.before,
             () => None,
         };
         self.causality.slide = Some((MovedEvent { event, process: point.process, to }, blocked));

@@ -9,9 +9,9 @@ use crate::sweep::{FOREVER, FinalStatus, RunOutcome, SweepPlan, SweepSummary};
 
 /// Most seeds of a sweep in the page.
 pub const MOST_SEEDS: u32 = 10_000;
-const USUAL_SEEDS: u32 = 200;
+const DEFAULT_SEEDS: u32 = 200;
 /// Number of rows that the table shows at first, and adds each time more are asked for.
-const ROWS: usize = 100;
+const ROWS_PER_PAGE: usize = 100;
 
 /// Messages to the panel of sweeps.
 #[derive(Clone, Debug, PartialEq)]
@@ -56,12 +56,12 @@ pub enum SweepSorting {
 pub struct SweepPanel {
     pub seeds: u32,
     pub last: Option<SweepJob>,
-    started: u32,
+    jobs_started: u32,
 }
 
 impl Default for SweepPanel {
     fn default() -> Self {
-        SweepPanel { seeds: USUAL_SEEDS, last: None, started: 0 }
+        SweepPanel { seeds: DEFAULT_SEEDS, last: None, jobs_started: 0 }
     }
 }
 
@@ -72,7 +72,7 @@ pub struct SweepJob {
     pub number: u32,
     pub job: SweepPlan,
     pub title: String,
-    shipped: Option<BuiltinScenario>,
+    scenario: Option<BuiltinScenario>,
     pub wanted: u32,
     pub running: bool,
     pub workers: Option<u32>,
@@ -83,19 +83,19 @@ pub struct SweepJob {
     pub order: SweepSorting,
     /// Places in `outcomes`, in the order of the table.
     sorted: Vec<u32>,
-    rows: usize,
+    visible_rows: usize,
 }
 
 impl SweepJob {
     /// The rows of the table, and how many more there are.
     pub fn rows(&self) -> (impl Iterator<Item = &RunOutcome>, usize) {
-        let shown = self.sorted.iter().take(self.rows);
-        let outcomes = shown.filter_map(|&place| self.outcomes.get(place as usize));
-        (outcomes, self.sorted.len().saturating_sub(self.rows))
+        let shown = self.sorted.iter().take(self.visible_rows);
+        let outcomes = shown.filter_map(|&index| self.outcomes.get(index as usize));
+        (outcomes, self.sorted.len().saturating_sub(self.visible_rows))
     }
 
     /// The violated properties that the algorithm does not promise under this plan, each with a reason.
-    pub fn not_promised(&self) -> Vec<(String, String)> {
+    pub fn reasons_not_promised(&self) -> Vec<(String, String)> {
         let algorithm = self.job.entry.algorithm(&self.job.plan);
         let counted = algorithm.properties().iter().zip(&self.tally.properties);
         let violated = counted.filter(|(_, counts)| counts[FinalStatus::Violated as usize] > 0);
@@ -110,22 +110,22 @@ impl SweepJob {
         self.insert_sorted(self.outcomes.len() - 1);
     }
 
-    fn insert_sorted(&mut self, place: usize) {
+    fn insert_sorted(&mut self, index: usize) {
         let (order, outcomes) = (self.order, &self.outcomes);
-        let key = key(order, &outcomes[place]);
-        let at = self.sorted.partition_point(|&other| self::key(order, &outcomes[other as usize]) < key);
-        self.sorted.insert(at, place as u32);
+        let key = sort_key(order, &outcomes[index]);
+        let at = self.sorted.partition_point(|&other| self::sort_key(order, &outcomes[other as usize]) < key);
+        self.sorted.insert(at, index as u32);
     }
 
     fn sort(&mut self, order: SweepSorting) {
         self.order = order;
         self.sorted.clear();
-        (0..self.outcomes.len()).for_each(|place| self.insert_sorted(place));
+        (0..self.outcomes.len()).for_each(|index| self.insert_sorted(index));
     }
 }
 
 /// Sort key of an outcome. The first row of the table has the least key.
-fn key(order: SweepSorting, outcome: &RunOutcome) -> (u64, u64) {
+fn sort_key(order: SweepSorting, outcome: &RunOutcome) -> (u64, u64) {
     let first = match order {
         SweepSorting::Seed => 0,
         SweepSorting::Outcome => u64::MAX - outcome.standing() as u64,
@@ -147,7 +147,9 @@ impl SweepPanel {
             SweepMessage::Start => return self.start(shown),
             SweepMessage::Open(seed) => {
                 let run = self.last.as_ref().and_then(|sweep| sweep.run_of(seed));
-                return run.map_or_else(Response::default, |run| Response::of([SessionChange::Run(Box::new(run))]));
+                return run.map_or_else(Response::default, |run| {
+                    Response::with_changes([SessionChange::OpenRun(Box::new(run))])
+                });
             }
             message => {
                 if let Some(sweep) = &mut self.last {
@@ -166,12 +168,12 @@ impl SweepPanel {
             Ok(job) => job,
             Err(error) => return Response::refuse(format!("{error}.")),
         };
-        self.started += 1;
+        self.jobs_started += 1;
         self.last = Some(SweepJob {
-            number: self.started,
+            number: self.jobs_started,
             job,
             title: shown.run.title.clone(),
-            shipped: shown.run.shipped.clone(),
+            scenario: shown.run.shipped.clone(),
             wanted: self.seeds,
             running: true,
             workers: None,
@@ -179,7 +181,7 @@ impl SweepPanel {
             tally: SweepSummary::default(),
             order: SweepSorting::default(),
             sorted: Vec::new(),
-            rows: ROWS,
+            visible_rows: ROWS_PER_PAGE,
         });
         Response::default()
     }
@@ -195,7 +197,7 @@ impl SweepJob {
                 self.running = self.tally.runs < self.wanted;
             }
             SweepMessage::Sort(order) => self.sort(order),
-            SweepMessage::MoreRows => self.rows += ROWS,
+            SweepMessage::MoreRows => self.visible_rows += ROWS_PER_PAGE,
             _ => {}
         }
     }
@@ -208,7 +210,7 @@ impl SweepJob {
         let event = moment.map_or(0, |moment| moment.event);
         let events = outcome.events.min(2_000).max(event + RECORDED_AHEAD);
         let mut run = Shown::with_plan(self.job.entry, self.job.plan.clone().seed(seed), events, event);
-        (run.run.title, run.run.shipped) = (self.title.clone(), self.shipped.clone());
+        (run.run.title, run.run.shipped) = (self.title.clone(), self.scenario.clone());
         Some(run)
     }
 }

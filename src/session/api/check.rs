@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::check::{Budget, SchedulingMode};
-use crate::session::api::records::json_error_words;
+use crate::session::api::records::describe_json_error;
 use crate::session::message::SessionMessage;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
@@ -107,11 +107,11 @@ pub enum MoveRecord {
 }
 
 impl Shown {
-    fn place_of(&self, name: &str) -> Result<u8, String> {
-        let names = self.checkable().into_iter().map(|(known, ..)| known).collect::<Vec<_>>();
-        let place = names.iter().position(|known| *known == name);
+    fn property_index(&self, name: &str) -> Result<u8, String> {
+        let names = self.checkable_properties().into_iter().map(|(known, ..)| known).collect::<Vec<_>>();
+        let index = names.iter().position(|known| *known == name);
         let refused = || format!("property: there is no “{name}”; there are {}", names.join(", "));
-        place.map(|place| place as u8).ok_or_else(refused)
+        index.map(|index| index as u8).ok_or_else(refused)
     }
 }
 
@@ -119,8 +119,8 @@ impl Session {
     /// Starts the search that this JSON asks for, as the panel would. Its number, else the sentence with which it is refused.
     pub fn start_check_for_script(&mut self, text: &str) -> Result<u32, String> {
         let options: CheckOptions = serde_json::from_str(text)
-            .map_err(|error| format!("this is no question to the checker: {}", json_error_words(&error)))?;
-        let property = options.property.map(|name| self.place_of(&name)).transpose()?;
+            .map_err(|error| format!("this is no question to the checker: {}", describe_json_error(&error)))?;
+        let property = options.property.map(|name| self.property_index(&name)).transpose()?;
         let pace = match options.pace.as_deref() {
             None => None,
             Some("free") => Some(SchedulingMode::Free),
@@ -176,13 +176,13 @@ impl CheckJob {
 
     /// Result of the search so far.
     pub fn report(&self) -> CheckRecord {
-        let news = &self.news;
+        let progress = &self.news;
         let pace = |free: bool| if free { "free" } else { "clock" };
-        let one = |(name, reply): (&String, &PropertyReply)| {
+        let property_record = |(name, reply): (&String, &PropertyReply)| {
             let mut record = PropertyRecord {
                 name: name.clone(),
                 verdict: "bounded",
-                pace: pace(news.free),
+                pace: pace(progress.free),
                 steps: None,
                 faults: None,
                 shortest: None,
@@ -216,7 +216,7 @@ impl CheckJob {
             }
             record
         };
-        let properties: Vec<PropertyRecord> = self.names.iter().zip(&news.answers).map(one).collect();
+        let properties: Vec<PropertyRecord> = self.names.iter().zip(&progress.answers).map(property_record).collect();
         let exhausted = !properties.is_empty() && properties.iter().all(|property| property.verdict == "holds");
         let best = self.best();
         CheckRecord {
@@ -225,36 +225,36 @@ impl CheckJob {
                 None if exhausted => "holds",
                 None => "bounded",
             },
-            property: best.and_then(|place| self.names.get(place).cloned()),
+            property: best.and_then(|index| self.names.get(index).cloned()),
             properties,
-            states: news.states,
-            transitions: news.transitions,
-            depth: news.depth,
-            budget: news.budget.clone(),
-            alike: news.alike.clone(),
+            states: progress.states,
+            transitions: progress.transitions,
+            depth: progress.depth,
+            budget: progress.budget.clone(),
+            alike: progress.alike.clone(),
             exhausted,
-            limit: news.limit.clone(),
-            millis: news.millis,
-            states_per_second: news.states * 1000 / news.millis.max(1),
-            peak_bytes: news.bytes,
-            schedule: best.map_or(Vec::new(), |place| self.moves(place)),
+            limit: progress.limit.clone(),
+            millis: progress.millis,
+            states_per_second: progress.states * 1000 / progress.millis.max(1),
+            peak_bytes: progress.bytes,
+            schedule: best.map_or(Vec::new(), |index| self.moves(index)),
         }
     }
 
     /// Place of the property whose schedule has the fewest steps.
     pub fn best(&self) -> Option<usize> {
-        let steps = |(place, reply): (usize, &PropertyReply)| match reply {
-            PropertyReply::Found { steps, .. } => Some((*steps, place)),
+        let steps = |(index, reply): (usize, &PropertyReply)| match reply {
+            PropertyReply::Found { steps, .. } => Some((*steps, index)),
             _ => None,
         };
-        self.news.answers.iter().enumerate().filter_map(steps).min().map(|(_, place)| place)
+        self.news.answers.iter().enumerate().filter_map(steps).min().map(|(_, index)| index)
     }
 
     fn moves(&self, goal: usize) -> Vec<MoveRecord> {
         let Some(PropertyReply::Found { acts, events, .. }) = self.news.answers.get(goal) else { return Vec::new() };
         let mut moves: Vec<MoveRecord> = (0..*events).map(|_| MoveRecord::Clock("clock")).collect();
-        for (place, act) in acts {
-            if let Some(next) = moves.get_mut(*place as usize) {
+        for (index, act) in acts {
+            if let Some(next) = moves.get_mut(*index as usize) {
                 *next = MoveRecord::Act(act.clone());
             }
         }

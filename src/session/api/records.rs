@@ -16,7 +16,7 @@ use crate::session::shown::Shown;
 use crate::sim::{Action, DeliveryStatus, PropertyStatus};
 
 /// Longest JSON text of an action, in bytes.
-const MAX_ACTION: usize = 100_000;
+const MAX_ACTION_BYTES: usize = 100_000;
 
 #[derive(Clone, Debug, Serialize)]
 pub struct EnabledRecord {
@@ -34,14 +34,14 @@ pub fn enabled(session: &Session) -> Vec<EnabledRecord> {
 
 /// Reads an action from JSON.
 pub fn action(text: &str) -> Result<Action, String> {
-    if text.len() > MAX_ACTION {
-        return Err(format!("an action of {} bytes is longer than the limit of {MAX_ACTION}", text.len()));
+    if text.len() > MAX_ACTION_BYTES {
+        return Err(format!("an action of {} bytes is longer than the limit of {MAX_ACTION_BYTES}", text.len()));
     }
-    serde_json::from_str(text).map_err(|error| format!("this is not an action: {}", json_error_words(&error)))
+    serde_json::from_str(text).map_err(|error| format!("this is not an action: {}", describe_json_error(&error)))
 }
 
 /// JSON error in the words of scripts: names, numbers and objects.
-pub(in crate::session) fn json_error_words(error: &serde_json::Error) -> String {
+pub(in crate::session) fn describe_json_error(error: &serde_json::Error) -> String {
     let text = error.to_string();
     let what = text.rsplit_once(" at line ").map_or(text.as_str(), |(what, _)| what);
     let (wrong, wanted) = what.split_once(", expected ").unwrap_or((what, ""));
@@ -225,15 +225,15 @@ pub const VIEWS: [&str; 2] = ["space-time", "arena"];
 pub fn usual_size(shown: &Shown, view: &str, theme: Theme) -> Option<(f32, f32)> {
     let processes = shown.recording().plan().processes;
     let (lanes, scale) = (f32::from(processes), theme.enlargement());
-    let down = view == "space-time" && shown.view.looks.turned == Some(true);
+    let is_vertical = view == "space-time" && shown.view.looks.turned == Some(true);
     let height = match view {
-        "space-time" if down => 900.0,
+        "space-time" if is_vertical => 900.0,
         "space-time" => (110.0 + 60.0 * (lanes - 1.0)).clamp(290.0, 900.0),
         "arena" if processes <= MAX_DETAILED_PROCESSES => 290.0,
         "arena" => 560.0,
         _ => return None,
     };
-    let width = if down { (130.0 + 62.0 * (lanes - 1.0)).clamp(290.0, 1046.0) } else { 1046.0 };
+    let width = if is_vertical { (130.0 + 62.0 * (lanes - 1.0)).clamp(290.0, 1046.0) } else { 1046.0 };
     Some((width * scale, height * scale))
 }
 
@@ -276,6 +276,7 @@ pub struct MarkRecord {
 pub fn marks(shown: &Shown, picture: &DisplayList) -> Vec<MarkRecord> {
     let area = Rect::new(0.0, 0.0, picture.width, picture.height);
     let marks = reachable(&picture.hits, &area).into_iter();
-    let told = marks.map(|(at, hit)| MarkRecord { text: shown.told_of(hit.id, hit.label.clone()), x: at.x, y: at.y });
-    told.filter(|mark| !mark.text.is_empty()).collect()
+    let records =
+        marks.map(|(at, hit)| MarkRecord { text: shown.tooltip_of(hit.id, hit.label.clone()), x: at.x, y: at.y });
+    records.filter(|mark| !mark.text.is_empty()).collect()
 }

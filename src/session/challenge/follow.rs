@@ -14,23 +14,23 @@ impl OpenChallenge {
     /// Keeps an attempt that has failed. One that goes on from another takes its place.
     fn note_failure(&mut self) {
         let acts = &self.attempt.decisions;
-        if let Some(earlier) = self.tries.iter_mut().find(|earlier| acts.starts_with(earlier)) {
+        if let Some(earlier) = self.failed_attempts.iter_mut().find(|earlier| acts.starts_with(earlier)) {
             earlier.clone_from(acts);
-        } else if !self.tries.iter().any(|other| other.starts_with(acts)) {
-            self.tries.push(acts.clone());
+        } else if !self.failed_attempts.iter().any(|other| other.starts_with(acts)) {
+            self.failed_attempts.push(acts.clone());
         }
     }
 
     /// Number of attempts that have failed. The last one is still under way until no act is left.
     fn failures(&self, task: &Task) -> usize {
-        let is_over = self.tries.last().is_some_and(|last| task.is_out_of_actions(last.len()));
-        self.tries.len() - usize::from(!is_over && !self.tries.is_empty())
+        let is_over = self.failed_attempts.last().is_some_and(|last| task.is_out_of_actions(last.len()));
+        self.failed_attempts.len() - usize::from(!is_over && !self.failed_attempts.is_empty())
     }
 }
 
 impl Session {
     /// Judges the open challenge again after a message.
-    pub(in crate::session) fn follow_challenge(&mut self, message: &SessionMessage) {
+    pub(in crate::session) fn rejudge_challenge(&mut self, message: &SessionMessage) {
         if !self.is_in_challenge() {
             return;
         }
@@ -46,16 +46,16 @@ impl Session {
         self.with_challenge(|session, open| {
             // What was refused, or would have happened anyway, is no act.
             if is_other_run || is_act && session.recording().decisions() != open.attempt.decisions {
-                open.is_shown &= !is_act;
+                open.is_replayed &= !is_act;
                 session.judge_challenge(open, is_act);
             }
-            session.follow_outcome(open);
+            session.advance_challenge(open);
         });
     }
 
-    /// Judges the run as it is now. `plays`: it goes on by itself to what comes of the last act.
-    fn judge_challenge(&mut self, open: &mut OpenChallenge, plays: bool) {
-        let Some(task) = self.workspace.challenges.list().get(open.place).map(|challenge| challenge.task.clone())
+    /// Judges the run as it is now. `autoplay`: it goes on by itself to what comes of the last act.
+    fn judge_challenge(&mut self, open: &mut OpenChallenge, autoplay: bool) {
+        let Some(task) = self.workspace.challenges.list().get(open.index).map(|challenge| challenge.task.clone())
         else {
             return;
         };
@@ -64,7 +64,7 @@ impl Session {
         (open.remark, open.phase) = (None, Phase::Open);
         match task.judge(self.recording(), &open.plan, open.start) {
             TaskStatus::Beside(why) => open.remark = Some(why),
-            TaskStatus::Open if plays => {
+            TaskStatus::Open if autoplay => {
                 open.note_failure();
                 if task.is_out_of_actions(open.attempt.decisions.len()) {
                     let end = self.story_end().max(self.playback.event + 1);
@@ -75,11 +75,11 @@ impl Session {
             TaskStatus::Done(shown) => {
                 let last = shown.event.unwrap_or_else(|| task.horizon(open.start));
                 self.recording_mut().record_to(last.saturating_add(1));
-                open.outcome = last.min(self.recording().last());
+                open.outcome_event = last.min(self.recording().last());
                 open.phase = Phase::Running;
-                if plays {
+                if autoplay {
                     self.note_solved(open, open.attempt.decisions.clone());
-                    self.play_until(open.outcome);
+                    self.play_until(open.outcome_event);
                 }
             }
         }
@@ -90,32 +90,32 @@ impl Session {
         self.recording_mut().record_to(event.saturating_add(1));
         let event = event.min(self.recording().last());
         self.playback.playing = self.playback.event < event;
-        self.playback.stretch = Some((self.playback.event, event));
+        self.playback.play_range = Some((self.playback.event, event));
     }
 
     /// The run stops where it shows that the goal is reached. Who has tried the impossible often enough is told so.
-    pub(in crate::session) fn follow_outcome(&mut self, open: &mut OpenChallenge) {
+    pub(in crate::session) fn advance_challenge(&mut self, open: &mut OpenChallenge) {
         if open.phase == Phase::Running {
-            if self.playback.event >= open.outcome {
+            if self.playback.event >= open.outcome_event {
                 (self.playback.playing, open.phase) = (false, Phase::Told);
-            } else if self.playback.playing && self.playback.stretch.is_none_or(|(_, to)| to != open.outcome) {
-                self.playback.stretch = Some((self.playback.event, open.outcome));
+            } else if self.playback.playing && self.playback.play_range.is_none_or(|(_, to)| to != open.outcome_event) {
+                self.playback.play_range = Some((self.playback.event, open.outcome_event));
             }
         }
-        let Some(challenge) = self.workspace.challenges.list().get(open.place) else { return };
+        let Some(challenge) = self.workspace.challenges.list().get(open.index) else { return };
         let is_impossible = challenge.impossible.is_some() && !open.attempt.is_rule_off && open.phase == Phase::Open;
         if is_impossible
-            && !open.is_refuted
+            && !open.is_known_impossible
             && !self.playback.playing
             && open.failures(&challenge.task) >= ENOUGH_FAILURES
         {
-            self.refute_challenge(open);
+            self.reveal_impossible(open);
         }
     }
 
     /// Tells that it can't be done. Who has understood that has solved it too.
-    pub(in crate::session) fn refute_challenge(&mut self, open: &mut OpenChallenge) {
-        open.is_refuted = true;
+    pub(in crate::session) fn reveal_impossible(&mut self, open: &mut OpenChallenge) {
+        open.is_known_impossible = true;
         self.playback.playing = false;
         self.note_solved(open, Vec::new());
     }
@@ -127,9 +127,9 @@ impl Session {
     }
 
     /// Does in the run what somebody has done. If it is a solution, the run stands where the challenge begins, ready to be played.
-    pub(in crate::session) fn show_attempt(&mut self, acts: &[Decision]) {
+    pub(in crate::session) fn replay_attempt(&mut self, acts: &[Decision]) {
         let Some(open) = self.workspace.challenges.open.clone().filter(|_| !acts.is_empty()) else { return };
-        let last = self.workspace.challenges.list()[open.place].task.horizon(open.start);
+        let last = self.workspace.challenges.list()[open.index].task.horizon(open.start);
         if acts.iter().any(|act| act.after < open.start || act.after > last) {
             return self.refuse("What was done in this challenge cannot be done there any more.".to_owned());
         }
@@ -142,8 +142,8 @@ impl Session {
         }
         self.with_challenge(|session, open| {
             session.judge_challenge(open, false);
-            open.is_shown = open.phase == Phase::Running;
-            if open.is_shown {
+            open.is_replayed = open.phase == Phase::Running;
+            if open.is_replayed {
                 session.seek(open.start);
             }
         });

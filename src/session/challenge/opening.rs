@@ -17,13 +17,13 @@ use crate::trace::{BranchTree, Decision};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ChallengeMessage {
     /// Shows the list of challenges, or that of lessons.
-    List(bool),
+    ShowList(bool),
     /// Begins the challenge at this place in the list, from 0.
     Open(u16),
     /// Opens the challenge that a fragment names, with what was done in it.
-    Receive(String),
+    OpenLink(String),
     /// Begins the open one again.
-    Again,
+    Restart,
     /// The next one that is not solved.
     Next,
     /// Shows the hint, or hides it.
@@ -44,16 +44,16 @@ pub struct Challenges {
     pub is_listed: bool,
     pub(in crate::session) open: Option<OpenChallenge>,
     /// The fragment that is to be opened as soon as the file is here.
-    pub(in crate::session) awaited: Option<String>,
+    pub(in crate::session) pending_link: Option<String>,
 }
 
 /// A challenge in its run.
 #[derive(Clone)]
 pub(in crate::session) struct OpenChallenge {
     /// Place in the list, from 0.
-    pub place: usize,
+    pub index: usize,
     /// Number of opened runs when it began. Another number means that the person looks at another run.
-    pub opened: u32,
+    pub run_serial: u32,
     /// Plan with which the run began, and the event after which the person may act.
     pub plan: Rc<Plan>,
     pub start: u32,
@@ -64,16 +64,16 @@ pub(in crate::session) struct OpenChallenge {
     /// Open until the goal is reached, then running to the event that shows it.
     pub phase: Phase,
     /// Event that shows that the goal is reached.
-    pub outcome: u32,
+    pub outcome_event: u32,
     /// Whether the acts are somebody else's: a solution that was asked for, or that of a link.
-    pub is_shown: bool,
-    pub hint: bool,
+    pub is_replayed: bool,
+    pub shows_hint: bool,
     /// Whether the person was told that it can't be done.
-    pub is_refuted: bool,
+    pub is_known_impossible: bool,
     /// Reason why an act does not count.
     pub remark: Option<String>,
     /// Different attempts that have failed, without those that others go on from.
-    pub tries: Vec<Vec<Decision>>,
+    pub failed_attempts: Vec<Vec<Decision>>,
 }
 
 thread_local! {
@@ -96,54 +96,54 @@ impl Challenges {
 impl Session {
     pub(in crate::session) fn update_challenge(&mut self, message: ChallengeMessage) {
         match message {
-            ChallengeMessage::List(is_listed) => {
+            ChallengeMessage::ShowList(is_listed) => {
                 self.workspace.challenges.is_listed = is_listed;
                 // Whoever asks for the list again may be connected by now.
-                self.workspace.learning.missing.remove(CHALLENGES_FILE_ID);
+                self.workspace.learning.failed_files.remove(CHALLENGES_FILE_ID);
                 (self.view.panel, self.playback.playing) = (Panel::Learn, false);
             }
-            ChallengeMessage::Open(place) => self.begin_challenge(usize::from(place), false),
-            ChallengeMessage::Receive(link) => self.receive_challenge(link),
+            ChallengeMessage::Open(index) => self.begin_challenge(usize::from(index), false),
+            ChallengeMessage::OpenLink(link) => self.open_challenge_link(link),
             ChallengeMessage::Next => self.next_challenge(),
             message => {
                 let Some(open) = self.workspace.challenges.open.clone() else {
                     return self.refuse("No challenge is open.".to_owned());
                 };
                 match message {
-                    ChallengeMessage::Again => self.begin_challenge(open.place, open.attempt.is_rule_off),
-                    ChallengeMessage::WithoutRule => self.begin_challenge(open.place, true),
-                    ChallengeMessage::Solve => self.solve_challenge(open.place),
+                    ChallengeMessage::Restart => self.begin_challenge(open.index, open.attempt.is_rule_off),
+                    ChallengeMessage::WithoutRule => self.begin_challenge(open.index, true),
+                    ChallengeMessage::Solve => self.solve_challenge(open.index),
                     ChallengeMessage::GiveUp => self.give_up_challenge(&open),
-                    _ => self.with_challenge(|_, open| open.hint = !open.hint),
+                    _ => self.with_challenge(|_, open| open.shows_hint = !open.shows_hint),
                 }
             }
         }
     }
 
     /// Reads the file of all challenges. Returns whether that worked.
-    pub(in crate::session) fn learn_challenges(&mut self, text: Option<&str>) -> bool {
+    pub(in crate::session) fn load_challenges(&mut self, text: Option<&str>) -> bool {
         let is_read = text.is_some_and(|text| self.workspace.challenges.read(text).is_ok());
         if is_read {
             let goals = goals_of(self.workspace.challenges.list());
-            self.workspace.explore.learn_goals(goals);
+            self.workspace.explore.set_challenge_goals(goals);
         }
         is_read
     }
 
     /// Opens what waited for the file.
-    pub(in crate::session) fn open_awaited_challenge(&mut self) {
-        if let Some(link) = self.workspace.challenges.awaited.take() {
-            self.receive_challenge(link);
+    pub(in crate::session) fn open_pending_challenge(&mut self) {
+        if let Some(link) = self.workspace.challenges.pending_link.take() {
+            self.open_challenge_link(link);
         }
     }
 
-    fn receive_challenge(&mut self, link: String) {
+    fn open_challenge_link(&mut self, link: String) {
         if self.workspace.challenges.list().is_empty() {
             // It is fetched like a lesson, and waited for like one.
             let learning = &mut self.workspace.learning;
-            learning.missing.remove(CHALLENGES_FILE_ID);
-            learning.awaited = Some((CHALLENGES_FILE_ID.to_owned(), None));
-            self.workspace.challenges.awaited = Some(link);
+            learning.failed_files.remove(CHALLENGES_FILE_ID);
+            learning.pending_beat = Some((CHALLENGES_FILE_ID.to_owned(), None));
+            self.workspace.challenges.pending_link = Some(link);
             return;
         }
         let attempt = match Attempt::from_link(&link) {
@@ -152,97 +152,97 @@ impl Session {
         };
         let all = self.workspace.challenges.list().clone();
         match all.iter().position(|challenge| challenge.id == attempt.challenge) {
-            Some(place) => {
-                self.begin_challenge(place, attempt.is_rule_off);
-                self.show_attempt(&attempt.decisions);
+            Some(index) => {
+                self.begin_challenge(index, attempt.is_rule_off);
+                self.replay_attempt(&attempt.decisions);
             }
             None => self.refuse("Not opened: there is no such challenge.".to_owned()),
         }
     }
 
-    fn begin_challenge(&mut self, place: usize, without: bool) {
-        if let Err(problem) = self.try_to_begin(place, without) {
+    fn begin_challenge(&mut self, index: usize, without_rule: bool) {
+        if let Err(problem) = self.try_begin_challenge(index, without_rule) {
             self.refuse(format!("This challenge cannot begin: {problem}."));
         }
     }
 
-    fn try_to_begin(&mut self, place: usize, without: bool) -> Result<(), String> {
+    fn try_begin_challenge(&mut self, index: usize, without_rule: bool) -> Result<(), String> {
         let all = self.workspace.challenges.list().clone();
-        let challenge = all.get(place).ok_or("there is no such challenge")?;
-        let without = without && challenge.impossible.is_some();
-        let StartedRun { entry, plan, mut run } = challenge.setup(without).begin()?;
+        let challenge = all.get(index).ok_or("there is no such challenge")?;
+        let without_rule = without_rule && challenge.impossible.is_some();
+        let StartedRun { entry, plan, mut run } = challenge.setup(without_rule).begin()?;
         let start = challenge.task.start.reach(&mut run).ok_or("the run does not get there")?;
         run.record_to(start + RECORDED_AHEAD);
         let mut next = Shown::from_branches(entry, BranchTree::new(run), 0, start);
         next.run.title.clone_from(&challenge.task.ask);
         // What was tried before the rule was left out says nothing of what can be done now.
         let before = self.workspace.challenges.open.take();
-        let before = before.filter(|open| open.place == place && open.attempt.is_rule_off == without);
+        let before = before.filter(|open| open.index == index && open.attempt.is_rule_off == without_rule);
         self.open_run(next);
         self.workspace.learning.open = None;
         (self.view.density, self.view.panel) = (Density::Simple, Panel::None);
-        let attempt = Attempt { challenge: challenge.id.clone(), is_rule_off: without, decisions: Vec::new() };
+        let attempt = Attempt { challenge: challenge.id.clone(), is_rule_off: without_rule, decisions: Vec::new() };
         self.workspace.challenges.open = Some(OpenChallenge {
-            place,
-            opened: self.run.opened,
+            index,
+            run_serial: self.run.opened,
             plan,
             start,
             link: attempt.to_link().unwrap_or_default(),
             attempt,
             phase: Phase::Open,
-            outcome: 0,
-            is_shown: false,
-            hint: before.as_ref().is_some_and(|open| open.hint),
-            is_refuted: before.as_ref().is_some_and(|open| open.is_refuted),
+            outcome_event: 0,
+            is_replayed: false,
+            shows_hint: before.as_ref().is_some_and(|open| open.shows_hint),
+            is_known_impossible: before.as_ref().is_some_and(|open| open.is_known_impossible),
             remark: None,
-            tries: before.map_or_else(Vec::new, |open| open.tries),
+            failed_attempts: before.map_or_else(Vec::new, |open| open.failed_attempts),
         });
         Ok(())
     }
 
     /// Plays a shortest solution from where the person begins.
-    fn solve_challenge(&mut self, place: usize) {
-        self.begin_challenge(place, true);
-        let solution = self.workspace.challenges.list().get(place).map(|challenge| challenge.solution.clone());
-        self.show_attempt(&solution.unwrap_or_default());
+    fn solve_challenge(&mut self, index: usize) {
+        self.begin_challenge(index, true);
+        let solution = self.workspace.challenges.list().get(index).map(|challenge| challenge.solution.clone());
+        self.replay_attempt(&solution.unwrap_or_default());
         self.toggle_play();
-        self.with_challenge(Session::follow_outcome);
+        self.with_challenge(Session::advance_challenge);
     }
 
     fn give_up_challenge(&mut self, open: &OpenChallenge) {
-        let is_impossible = self.workspace.challenges.list()[open.place].impossible.is_some();
+        let is_impossible = self.workspace.challenges.list()[open.index].impossible.is_some();
         if is_impossible && !open.attempt.is_rule_off {
-            self.with_challenge(Session::refute_challenge);
+            self.with_challenge(Session::reveal_impossible);
         } else {
-            self.solve_challenge(open.place);
+            self.solve_challenge(open.index);
         }
     }
 
     /// The next challenge that is not solved, else the list.
     fn next_challenge(&mut self) {
         let challenges = &self.workspace.challenges;
-        let (count, here) = (challenges.list().len(), challenges.open.as_ref().map_or(0, |open| open.place + 1));
-        let next = (here..count).chain(0..here.saturating_sub(1)).find(|place| !self.has_solved(*place));
+        let (count, here) = (challenges.list().len(), challenges.open.as_ref().map_or(0, |open| open.index + 1));
+        let next = (here..count).chain(0..here.saturating_sub(1)).find(|index| !self.has_solved(*index));
         match next {
-            Some(place) => self.begin_challenge(place, false),
-            None => self.update_challenge(ChallengeMessage::List(true)),
+            Some(index) => self.begin_challenge(index, false),
+            None => self.update_challenge(ChallengeMessage::ShowList(true)),
         }
     }
 
     /// Whether the person has solved the challenge at this place, or was rightly told that it can't be done.
-    pub(in crate::session) fn has_solved(&self, place: usize) -> bool {
-        let challenge = self.workspace.challenges.list().get(place);
+    pub(in crate::session) fn has_solved(&self, index: usize) -> bool {
+        let challenge = self.workspace.challenges.list().get(index);
         challenge.is_some_and(|challenge| self.workspace.learning.progress.done(&challenge.id) > 0)
     }
 
     /// Is the run that is shown that of a challenge?
     pub(in crate::session) fn is_in_challenge(&self) -> bool {
-        self.workspace.challenges.open.as_ref().is_some_and(|open| open.opened == self.run.opened)
+        self.workspace.challenges.open.as_ref().is_some_and(|open| open.run_serial == self.run.opened)
     }
 
     /// The fragment of the challenge that is shown, or that is to open as soon as its file is here.
     pub fn challenge_link(&self) -> Option<&str> {
-        let Challenges { awaited, open, .. } = &self.workspace.challenges;
+        let Challenges { pending_link: awaited, open, .. } = &self.workspace.challenges;
         let is_shown = self.is_in_challenge() && self.is_watched();
         let shown = open.as_ref().filter(|_| is_shown).map(|open| open.link.as_str());
         awaited.as_deref().or(shown).filter(|link| !link.is_empty())

@@ -15,11 +15,11 @@ use crate::sim::Action;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ChallengeRow {
     /// The goal.
-    pub ask: String,
+    pub goal: String,
     /// Name of the algorithm.
     pub algorithm: &'static str,
     /// Most acts that are allowed.
-    pub acts: u16,
+    pub max_acts: u16,
     pub is_solved: bool,
 }
 
@@ -33,23 +33,23 @@ pub struct ChallengeView {
     /// is reached.
     pub situation: Option<String>,
     /// The goal.
-    pub ask: String,
+    pub goal: String,
     /// What replaces the goal: why it was possible, or that it can't be done.
-    pub told: Option<String>,
+    pub explanation: Option<String>,
     /// Open until the goal is reached, then running to the event that shows it.
     pub phase: Phase,
     /// Acts that count.
-    pub allow: Vec<ActionKind>,
+    pub allowed: Vec<ActionKind>,
     /// Number of acts so far, and the most that are allowed.
-    pub done: usize,
-    pub most: u16,
+    pub acts_done: usize,
+    pub max_acts: u16,
     /// Why an act does not count, or what to do now.
     pub remark: Option<String>,
     pub hint: Option<String>,
     /// Whether the person was told that it can't be done, and may leave the rule out that prevents it.
-    pub is_refuted: bool,
+    pub is_known_impossible: bool,
     /// Whether the acts are somebody else's.
-    pub is_shown: bool,
+    pub is_replayed: bool,
     /// Acts that are possible now, by kind.
     pub groups: Vec<ActGroup>,
 }
@@ -65,42 +65,42 @@ fn process_of(action: &Action) -> Option<ProcessId> {
 impl Shown {
     /// Acts that count and are possible now. A message that is late is held back, until somebody lets it go on; a request
     /// comes with its usual number, and with one that nobody has used.
-    fn acts_that_count(&self, allow: &[ActionKind]) -> Vec<ActGroup> {
+    fn allowed_acts(&self, allow: &[ActionKind]) -> Vec<ActGroup> {
         let algorithm = self.recording().algorithm();
-        let each = |(name, action): (String, Action)| match action {
+        let expand = |(name, action): (String, Action)| match action {
             Action::Fault(Fault::Delay { message, .. }) => vec![(name, Action::Fault(Fault::Hold { message }))],
             Action::Request { .. } => {
-                let other = self.numbered(action.clone());
+                let other = self.with_fresh_argument(action.clone());
                 let other = (other != action).then(|| (sentence::action(&**algorithm, &other), other));
                 [(name, action)].into_iter().chain(other).collect()
             }
             action => vec![(name, action)],
         };
-        let group = |group: ActGroup| ActGroup { acts: group.acts.into_iter().flat_map(each).collect(), ..group };
+        let group = |group: ActGroup| ActGroup { acts: group.acts.into_iter().flat_map(expand).collect(), ..group };
         self.acts_for(allow).into_iter().map(group).collect()
     }
 
     /// The choices for what is touched, as far as they count.
-    fn touched_that_counts(&self, allow: &[ActionKind]) -> Option<TouchView> {
-        let mut touched = self.touched()?;
-        let counts = |choice: &TouchChoice| match &choice.message {
+    fn allowed_touch_view(&self, allow: &[ActionKind]) -> Option<TouchView> {
+        let mut touched = self.touch_view()?;
+        let is_allowed = |choice: &TouchChoice| match &choice.message {
             SessionMessage::Act(ActMessage::Action(action)) => {
                 ActionKind::of(action).is_some_and(|verb| allow.contains(&verb))
             }
             _ => false,
         };
         for group in &mut touched.groups {
-            group.retain(counts);
+            group.retain(is_allowed);
             // The session itself decides how far the run goes on.
-            group.iter_mut().for_each(|choice| choice.acts = false);
+            group.iter_mut().for_each(|choice| choice.plays_on = false);
         }
         if let Selection::Process(process) = self.selection.selection {
             let offered = |action: &Action| {
                 let message = SessionMessage::from(ActMessage::Action(action.clone()));
                 touched.groups.iter().flatten().any(|choice| choice.message == message)
             };
-            let acts = self.acts_that_count(allow).into_iter().flat_map(|group| group.acts);
-            let own = acts.filter(|(_, action)| process_of(action) == Some(process) && !offered(action));
+            let acts = self.allowed_acts(allow).into_iter().flat_map(|group| group.acts);
+            let process_acts = acts.filter(|(_, action)| process_of(action) == Some(process) && !offered(action));
             let choice = |(name, action): (String, Action)| {
                 let (name, icon) = match action {
                     Action::Fire { .. } => (format!("Let its timer run out: {name}"), GlyphKind::TimerFires),
@@ -108,12 +108,12 @@ impl Shown {
                 };
                 TouchChoice::new(name, icon, ActMessage::Action(action).into())
             };
-            let own = own.map(choice).collect();
-            touched.groups.push(own);
+            let process_acts = process_acts.map(choice).collect();
+            touched.groups.push(process_acts);
         }
         touched.groups.retain(|group| !group.is_empty());
         if touched.groups.is_empty() {
-            touched.about = "Nothing that you can do here counts.".to_owned();
+            touched.description = "Nothing that you can do here counts.".to_owned();
         }
         Some(touched)
     }
@@ -122,11 +122,11 @@ impl Shown {
 impl Session {
     /// All challenges that are here, from easy to hard.
     pub fn challenge_list(&self) -> Vec<ChallengeRow> {
-        let row = |(place, challenge): (usize, &Challenge)| ChallengeRow {
-            ask: challenge.task.ask.clone(),
+        let row = |(index, challenge): (usize, &Challenge)| ChallengeRow {
+            goal: challenge.task.ask.clone(),
             algorithm: crate::catalog::find(&challenge.run.algorithm).map_or("", |entry| entry.card.name),
-            acts: challenge.task.acts.unwrap_or_default(),
-            is_solved: self.has_solved(place),
+            max_acts: challenge.task.acts.unwrap_or_default(),
+            is_solved: self.has_solved(index),
         };
         self.workspace.challenges.list().iter().enumerate().map(row).collect()
     }
@@ -135,50 +135,51 @@ impl Session {
     pub fn challenge_view(&self) -> Option<ChallengeView> {
         let challenges = &self.workspace.challenges;
         let open = challenges.open.as_ref().filter(|_| self.is_in_challenge() && self.is_watched())?;
-        let challenge = challenges.list().get(open.place)?;
+        let challenge = challenges.list().get(open.index)?;
         let task = &challenge.task;
         let (event, acts) = (self.playback.event, self.recording().decisions());
         let is_told = open.phase == Phase::Told;
-        let impossible = challenge.impossible.as_ref().filter(|_| open.is_refuted && !open.attempt.is_rule_off);
-        let told = match impossible {
+        let impossible =
+            challenge.impossible.as_ref().filter(|_| open.is_known_impossible && !open.attempt.is_rule_off);
+        let explanation = match impossible {
             _ if is_told => Some(task.told.clone()),
             Some(impossible) if open.phase == Phase::Open => Some(format!("It can’t be done. {}", impossible.because)),
             _ => None,
         };
         let is_spent = task.is_out_of_actions(acts.len()) && open.phase == Phase::Open && !self.playback.playing;
-        let waits = open.is_shown && open.phase == Phase::Running && !self.playback.playing;
-        let remark = open.remark.clone().or_else(|| match (is_spent && told.is_none(), waits) {
+        let awaits_play = open.is_replayed && open.phase == Phase::Running && !self.playback.playing;
+        let remark = open.remark.clone().or_else(|| match (is_spent && explanation.is_none(), awaits_play) {
             (true, _) => Some("That did not do it. Undo it, and try another way.".to_owned()),
             (_, true) => Some("Somebody has done it. Play shows how.".to_owned()),
             _ => None,
         });
         let has_begun = event != open.start && event > 0;
         let groups = match open.phase == Phase::Open && !task.is_out_of_actions(acts.len()) && event >= open.start {
-            true => self.visible().acts_that_count(&task.allow),
+            true => self.visible().allowed_acts(&task.allow),
             false => Vec::new(),
         };
         Some(ChallengeView {
-            number: open.place + 1,
+            number: open.index + 1,
             count: challenges.list().len(),
-            situation: (!has_begun && told.is_none()).then(|| task.situation.clone()),
-            ask: task.ask.clone(),
-            told,
+            situation: (!has_begun && explanation.is_none()).then(|| task.situation.clone()),
+            goal: task.ask.clone(),
+            explanation,
             phase: open.phase,
-            allow: task.allow.clone(),
-            done: acts.len(),
-            most: task.acts.unwrap_or_default(),
+            allowed: task.allow.clone(),
+            acts_done: acts.len(),
+            max_acts: task.acts.unwrap_or_default(),
             remark,
-            hint: open.hint.then(|| task.hint.clone()).filter(|_| open.phase == Phase::Open),
-            is_refuted: impossible.is_some(),
-            is_shown: open.is_shown,
+            hint: open.shows_hint.then(|| task.hint.clone()).filter(|_| open.phase == Phase::Open),
+            is_known_impossible: impossible.is_some(),
+            is_replayed: open.is_replayed,
             groups,
         })
     }
 
     /// The choices for what is touched in the run of a challenge, as far as they count.
-    pub fn challenge_touched(&self) -> Option<TouchView> {
+    pub fn challenge_touch_view(&self) -> Option<TouchView> {
         let open = self.workspace.challenges.open.as_ref()?;
-        let challenge = self.workspace.challenges.list().get(open.place)?;
-        self.visible().touched_that_counts(&challenge.task.allow)
+        let challenge = self.workspace.challenges.list().get(open.index)?;
+        self.visible().allowed_touch_view(&challenge.task.allow)
     }
 }

@@ -5,9 +5,9 @@ use crate::scene::input::arrangement::ArenaLayout;
 use crate::session::message::SessionMessage;
 use crate::session::{
     ActMessage, ArenaMessage, BranchMessage, CausalityMessage, ChallengeMessage, CompareMessage, DiagramMessage,
-    DrawMessage, EventFilterMessage, FORM_ACTIONS, HistoryMessage, LabMessage, LaneMessage, LateMessage,
-    LectureMessage, LensMessage, OpenMessage, Panel, PanelMessage, PlaybackMessage, PresentMessage, QuestionMessage,
-    QuickAction, ReadMessage, RunMessage, SelectionMessage, ViewMessage, WriteMessage,
+    DrawMessage, EventFilterMessage, FORM_ACTIONS, HistoryMessage, LabMessage, LaneMessage, LectureMessage,
+    LensMessage, OpenMessage, Panel, PanelMessage, PlaybackMessage, PresentMessage, QuestionMessage, QuickAction,
+    ReadMessage, RunMessage, SelectionMessage, TooLateMessage, ViewMessage, WriteMessage,
 };
 
 /// Named act.
@@ -156,7 +156,7 @@ fn run_commands() -> Vec<Command> {
         run("Ask the question of this scenario", &["'"], QuestionMessage::Again),
         run("Go to the next question", &["\""], QuestionMessage::Next),
         run("Learn: guided lessons", &["!"], PanelMessage::Show(Panel::Learn)),
-        run("Challenges: bring a run to a goal", &["F2"], ChallengeMessage::List(true)),
+        run("Challenges: bring a run to a goal", &["F2"], ChallengeMessage::ShowList(true)),
         run("Run many seeds and compare the outcomes", &["d"], PanelMessage::Show(Panel::Sweep)),
         run("Find a bug (model checking)", &["Shift+w"], PanelMessage::Show(Panel::Check)),
         run("Client history: is it linearizable?", &["Shift+x"], HistoryMessage::Show),
@@ -191,12 +191,12 @@ fn keyless_commands() -> Vec<Command> {
     let mut all =
         Vec::from(ArenaLayout::ALL.map(|layout| view(layout.command(), &[], ArenaMessage::SetLayout(layout))));
     all.push(run("Run by the current rules of the algorithm", &[], RunMessage::CurrentRules));
-    all.push(run("Change this algorithm: go on with its program", &[], WriteMessage::Change));
+    all.push(run("Change this algorithm: go on with its program", &[], WriteMessage::ChangeAlgorithm));
     all.push(run("Laboratory: What may a read return? (consistency models)", &[], LabMessage::Show(LabKind::Read)));
     all.push(run("Laboratory: What a partition costs (CAP)", &[], LabMessage::Show(LabKind::Partition)));
     all.push(run("Laboratory: Impossible to be certain (FLP)", &[], LabMessage::Show(LabKind::Certain)));
-    all.push(run("Laboratory: When was it too late?", &[], LateMessage::Example));
-    all.push(run("When was it too late in this run?", &[], LateMessage::Ask));
+    all.push(run("Laboratory: When was it too late?", &[], TooLateMessage::OpenExample));
+    all.push(run("When was it too late in this run?", &[], TooLateMessage::Ask));
     all.push(view("Put every process back to its place in the network layout", &[], ArenaMessage::PutBack));
     all.extend(FORM_ACTIONS.map(|(action, name)| command("Faults and requests", name, &[], ActMessage::Form(action))));
     all
@@ -216,7 +216,7 @@ mod tests {
                     | SessionMessage::Arena(ArenaMessage::SetLayout(_))
                     | SessionMessage::Arena(ArenaMessage::PutBack)
                     | SessionMessage::Run(RunMessage::CurrentRules)
-                    | SessionMessage::Write(WriteMessage::Change)
+                    | SessionMessage::Write(WriteMessage::ChangeAlgorithm)
                     | SessionMessage::Lab(_)
                     | SessionMessage::Run(RunMessage::Opening(_))
             );

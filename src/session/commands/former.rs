@@ -1,7 +1,7 @@
 //! Names that commands had in earlier releases: people still search for them, and browsers have kept keys under them.
 
 /// Today's name of a command, and an earlier one.
-const FORMER: [(&str, &str); 39] = [
+const FORMER_NAMES: [(&str, &str); 39] = [
     ("Search for runs, concepts and commands", "Find a command"),
     ("Send a request", "Hand in a request"),
     ("Split the network: the ticked processes on one side", "Isolate the chosen processes"),
@@ -58,12 +58,12 @@ const FORMER: [(&str, &str); 39] = [
 
 /// Former names by which a command is found.
 pub fn other_names(name: &str) -> impl Iterator<Item = &'static str> + '_ {
-    FORMER.iter().filter(move |(today, _)| *today == name).map(|(_, former)| *former)
+    FORMER_NAMES.iter().filter(move |(today, _)| *today == name).map(|(_, former)| *former)
 }
 
 /// Present name of a command that may have been renamed.
-pub fn todays_name(name: &str) -> &str {
-    FORMER.iter().find(|(_, former)| *former == name).map_or(name, |(today, _)| *today)
+pub fn current_name(name: &str) -> &str {
+    FORMER_NAMES.iter().find(|(_, former)| *former == name).map_or(name, |(today, _)| *today)
 }
 
 #[cfg(test)]
@@ -75,7 +75,7 @@ mod tests {
     #[test]
     fn every_former_name_finds_its_command() {
         let (all, mut session) = (commands(), Session::landing());
-        for (today, former) in FORMER {
+        for (today, former) in FORMER_NAMES {
             assert!(all.iter().any(|command| command.name == today), "there is no command “{today}”");
             session.update(ExploreMessage::Search(former.to_owned()));
             let found = session.found_groups().into_iter().flat_map(|group| group.answers);

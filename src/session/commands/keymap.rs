@@ -26,15 +26,15 @@ pub enum KeymapMessage {
 /// By a command's name, the one key that it has instead of its usual ones.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Keymap {
-    own: Map<&'static str, String>,
+    custom: Map<&'static str, String>,
     /// The command that waits for a key to be pressed.
     pub awaits: Option<&'static str>,
 }
 
 /// Keys with one meaning everywhere.
-const FIXED: [&str; 3] = ["Tab", "Escape", "Enter"];
+const RESERVED_KEYS: [&str; 3] = ["Tab", "Escape", "Enter"];
 /// Names in keyboard events that no command can have: modifiers, locks, and keys that only compose others.
-const NO_KEYS: [&str; 12] = [
+const IGNORED_KEYS: [&str; 12] = [
     "Shift",
     "Control",
     "Alt",
@@ -49,23 +49,23 @@ const NO_KEYS: [&str; 12] = [
     "Unidentified",
 ];
 /// Longest name of a key, in characters.
-const LONGEST: usize = 24;
+const MAX_KEY_CHARS: usize = 24;
 
 impl Keymap {
     /// The keys of a command, first the one that is shown.
     pub fn keys<'a>(&'a self, command: &'a Command) -> Vec<&'a str> {
-        match self.own.get(command.name) {
+        match self.custom.get(command.name) {
             Some(key) => vec![key.as_str()],
             None => command.keys.to_vec(),
         }
     }
 
     pub fn is_own(&self, command: &Command) -> bool {
-        self.own.contains_key(&command.name)
+        self.custom.contains_key(&command.name)
     }
 
     pub fn has_own(&self) -> bool {
-        !self.own.is_empty()
+        !self.custom.is_empty()
     }
 
     /// Message that a key sends. `key` is the browser's name of the key; digits choose from the next-up list.
@@ -73,24 +73,24 @@ impl Keymap {
         if let (Some(digit @ b'1'..=b'9'), 1) = (key.bytes().next(), key.len()) {
             return Some(SessionMessage::Act(ActMessage::Choose(digit - b'0')));
         }
-        let plain = lower(key);
+        let plain = normalise_case(key);
         let commands = commands();
-        let with = |wanted: &str| commands.iter().find(|command| self.keys(command).contains(&wanted));
+        let bound_to = |wanted: &str| commands.iter().find(|command| self.keys(command).contains(&wanted));
         let found = if shift {
-            with(&format!("Shift+{plain}")).or_else(|| with(&plain).filter(|_| key.chars().count() == 1))
+            bound_to(&format!("Shift+{plain}")).or_else(|| bound_to(&plain).filter(|_| key.chars().count() == 1))
         } else {
-            with(&plain)
+            bound_to(&plain)
         };
         found.map(|command| command.message.clone())
     }
 
     /// The key of the command that usually has this one.
-    pub fn shown(&self, usual: &str) -> String {
-        let wanted = lower(usual);
+    pub fn key_label(&self, default_key: &str) -> String {
+        let wanted = normalise_case(default_key);
         // A step asks this for every verb that it shows; hardly anybody has keys of their own.
         let command = || commands().into_iter().find(|command| command.keys.contains(&wanted.as_str()));
-        let own = self.has_own().then(command).flatten().and_then(|command| self.own.get(command.name).cloned());
-        key_name(&own.unwrap_or(wanted))
+        let custom = self.has_own().then(command).flatten().and_then(|command| self.custom.get(command.name).cloned());
+        key_name(&custom.unwrap_or(wanted))
     }
 
     /// Reason why this command cannot have this key.
@@ -100,19 +100,20 @@ impl Keymap {
         if digit {
             return Some("The digits 1 to 9 choose from the next-up list.".to_owned());
         }
-        if FIXED.contains(&bare) {
+        if RESERVED_KEYS.contains(&bare) {
             return Some(format!("{} means the same everywhere and cannot be given away.", key_name(bare)));
         }
         let all = commands();
         let other = all.iter().find(|command| {
-            command.name != name && self.keys(command).iter().any(|own| bare_of(own) == bare_of(key))
+            command.name != name
+                && self.keys(command).iter().any(|own| without_implied_shift(own) == without_implied_shift(key))
         })?;
         Some(format!("{} is the key of “{}”; give that another one first.", key_name(key), other.name))
     }
 
     /// Writes the keys as text, a line for each key.
     pub fn write(&self) -> String {
-        self.own.iter().map(|(name, key)| format!("{key}\t{name}\n")).collect()
+        self.custom.iter().map(|(name, key)| format!("{key}\t{name}\n")).collect()
     }
 
     /// Reads what was written, perhaps by an older program: what does not fit is left out.
@@ -121,11 +122,11 @@ impl Keymap {
         let all = commands();
         let mut wanted: Vec<(&'static str, String)> = Vec::new();
         for (key, name) in text.lines().filter_map(|line| line.split_once('\t')) {
-            let name = former::todays_name(name);
+            let name = former::current_name(name);
             let known = all.iter().find(|command| {
                 command.name == name && !matches!(command.message, SessionMessage::Panel(PanelMessage::Close))
             });
-            let fits = !key.is_empty() && key.chars().count() <= LONGEST && !key.chars().any(char::is_control);
+            let fits = !key.is_empty() && key.chars().count() <= MAX_KEY_CHARS && !key.chars().any(char::is_control);
             if let (Some(command), true) = (known, fits) {
                 wanted.push((command.name, key.to_owned()));
             }
@@ -135,7 +136,7 @@ impl Keymap {
             let before = wanted.len();
             for (name, key) in std::mem::take(&mut wanted) {
                 if map.refusal(name, &key).is_none() {
-                    map.own.insert(name, key);
+                    map.custom.insert(name, key);
                 } else {
                     wanted.push((name, key));
                 }
@@ -156,14 +157,15 @@ impl Keymap {
     pub(in crate::session) fn update(&mut self, message: KeymapMessage) -> Response {
         match message {
             KeymapMessage::Await(name) => self.awaits = name,
-            KeymapMessage::Pressed { key, shift } => return self.give_key(&key, shift),
+            KeymapMessage::Pressed { key, shift } => return self.bind_key(&key, shift),
             KeymapMessage::Reset(name) => {
                 let all = commands();
-                let usual = all.iter().find(|command| command.name == name).map_or(&[][..], |command| command.keys);
-                let old = self.own.remove(&name);
-                let taken = usual.iter().find_map(|key| self.refusal(name, key));
+                let default_keys =
+                    all.iter().find(|command| command.name == name).map_or(&[][..], |command| command.keys);
+                let old = self.custom.remove(&name);
+                let taken = default_keys.iter().find_map(|key| self.refusal(name, key));
                 if let (Some(why), Some(old)) = (taken, old) {
-                    self.own.insert(name, old);
+                    self.custom.insert(name, old);
                     return Response::refuse(why);
                 }
             }
@@ -172,13 +174,13 @@ impl Keymap {
         Response::default()
     }
 
-    fn give_key(&mut self, key: &str, shift: bool) -> Response {
-        let Some(name) = self.awaits.filter(|_| !NO_KEYS.contains(&key)) else { return Response::default() };
+    fn bind_key(&mut self, key: &str, shift: bool) -> Response {
+        let Some(name) = self.awaits.filter(|_| !IGNORED_KEYS.contains(&key)) else { return Response::default() };
         if key == "Escape" {
             self.awaits = None;
             return Response::default();
         }
-        let plain = lower(key);
+        let plain = normalise_case(key);
         let letter = plain.chars().count() == 1 && plain.chars().all(char::is_alphabetic);
         // What is typed with Shift anyway is found without it too.
         let key = if shift && (letter || plain.chars().count() > 1) { format!("Shift+{plain}") } else { plain };
@@ -186,7 +188,7 @@ impl Keymap {
             return Response::refuse(why);
         }
         let text = format!("{} is now the key of “{name}”.", key_name(&key));
-        self.own.insert(name, key);
+        self.custom.insert(name, key);
         self.awaits = None;
         Response::notify(text)
     }
@@ -220,14 +222,14 @@ impl Session {
 }
 
 /// Key without Shift, if it is a character that needs Shift anyway, such as `?`.
-fn bare_of(key: &str) -> &str {
+fn without_implied_shift(key: &str) -> &str {
     let bare = key.strip_prefix("Shift+").unwrap_or(key);
     let letter = bare.chars().any(char::is_alphabetic) || bare == " ";
     if letter { key } else { bare }
 }
 
 /// A letter is the same with Shift and without; names of keys stay as they are.
-fn lower(key: &str) -> String {
+fn normalise_case(key: &str) -> String {
     if key.chars().count() == 1 { key.to_ascii_lowercase() } else { key.to_owned() }
 }
 
@@ -295,8 +297,8 @@ mod tests {
         assert!(!said(&session).1, "{}", said(&session).0);
         assert_eq!(session.view.keymap.message("F9", false), Some(SessionMessage::Playback(PlaybackMessage::Step(1))));
         assert_eq!(session.view.keymap.message("ArrowRight", false), None);
-        assert_eq!(session.view.keymap.shown("→").as_str(), "→", "a name is no key");
-        assert_eq!(session.view.keymap.shown("ArrowRight"), "F9");
+        assert_eq!(session.view.keymap.key_label("→").as_str(), "→", "a name is no key");
+        assert_eq!(session.view.keymap.key_label("ArrowRight"), "F9");
         // The key that it gave up can be another's, and then it cannot come back.
         press(&mut session, "Previous event", "ArrowRight", false);
         assert_eq!(

@@ -14,7 +14,8 @@ use crate::session::response::{Response, SessionChange};
 use crate::session::shown::Shown;
 
 /// Drawing that a person finds at first.
-const FIRST_DRAWING: &str = "title: Vector clocks\nA: a1 a2 a3\nB: b1 b2 b3\nC: c1 c2\na2 -> b1\nb2 -> c2\nb3 -> a3\n";
+const STARTER_DRAWING: &str =
+    "title: Vector clocks\nA: a1 a2 a3\nB: b1 b2 b3\nC: c1 c2\na2 -> b1\nb2 -> c2\nb3 -> a3\n";
 /// Number of changes that can be undone.
 const UNDO_DEPTH: usize = 100;
 
@@ -103,7 +104,7 @@ impl Default for DrawingPanel {
 
 impl DrawingPanel {
     /// Takes another text. What cannot be read leaves the picture as it was.
-    fn read(&mut self, text: String) {
+    fn set_text(&mut self, text: String) {
         match read_text(&text) {
             Ok(run) => (self.run, self.refused) = (Rc::new(run), None),
             Err(error) => self.refused = Some(format!("{error}.")),
@@ -112,11 +113,11 @@ impl DrawingPanel {
             self.answers = Map::new();
         }
         self.text = text;
-        self.stay_inside();
+        self.clamp_cursor();
     }
 
     /// Keeps the text that is there for undoing, and takes another one.
-    fn replace(&mut self, text: String) {
+    fn set_text_with_undo(&mut self, text: String) {
         if text == self.text {
             return;
         }
@@ -125,10 +126,10 @@ impl DrawingPanel {
             self.undo_texts.remove(0);
         }
         self.redo_texts.clear();
-        self.read(text);
+        self.set_text(text);
     }
 
-    fn stay_inside(&mut self) {
+    fn clamp_cursor(&mut self) {
         let last = (self.run.processes.len() as u16).saturating_sub(1);
         self.place.0 = ProcessId(self.place.0.0.min(last));
         self.place.1 = self.place.1.min(self.run.lane(self.place.0).len() as u32);
@@ -158,7 +159,7 @@ impl DrawingPanel {
         DrawingOptions {
             stamps: self.rule(),
             blanks: self.blanks,
-            answers: self.marked(),
+            answers: self.graded_answers(),
             letters: self.blanks != Blanks::None,
             cuts: self.cuts,
             judges_cuts: self.blanks == Blanks::None,
@@ -174,8 +175,8 @@ impl DrawingPanel {
         }
     }
 
-    pub fn picture(&self, room: (f32, f32)) -> (DisplayList, DrawingLayout) {
-        drawing(&self.run, &self.options(), &FontTable, room)
+    pub fn picture(&self, available_size: (f32, f32)) -> (DisplayList, DrawingLayout) {
+        drawing(&self.run, &self.options(), &FontTable, available_size)
     }
 
     /// Where the person is, for screen readers.
@@ -184,14 +185,14 @@ impl DrawingPanel {
         let here = match self.chosen() {
             Some(event) => {
                 let known = &self.run.events[event as usize];
-                let words = if known.words.is_empty() { String::new() } else { format!(", {}", known.words) };
+                let text = if known.words.is_empty() { String::new() } else { format!(", {}", known.words) };
                 let message = match (known.receives.is_empty(), known.sends.is_empty()) {
                     (true, true) => "",
                     (false, true) => ", receives",
                     (true, false) => ", sends",
                     (false, false) => ", receives and sends",
                 };
-                format!("{} of {process}{words}{message}", self.run.label(event))
+                format!("{} of {process}{text}{message}", self.run.label(event))
             }
             None => format!("free place at the end of {process}"),
         };
@@ -205,18 +206,18 @@ impl DrawingPanel {
     pub fn relations(&self) -> Option<[Vec<String>; 3]> {
         let chosen = self.chosen()?;
         let vectors = ClockRule::default().stamps(&self.run);
-        let own = &vectors[chosen as usize];
+        let chosen_vector = &vectors[chosen as usize];
         let below = |a: &[u64], b: &[u64]| a.iter().zip(b).all(|(a, b)| a <= b);
         let mut sorted: [Vec<String>; 3] = Default::default();
         for (event, vector) in (0u32..).zip(&vectors).filter(|(event, _)| *event != chosen) {
-            let place = if below(vector, own) {
+            let relation = if below(vector, chosen_vector) {
                 0
-            } else if below(own, vector) {
+            } else if below(chosen_vector, vector) {
                 1
             } else {
                 2
             };
-            sorted[place].push(self.run.label(event));
+            sorted[relation].push(self.run.label(event));
         }
         Some(sorted)
     }
@@ -228,40 +229,40 @@ impl DrawingPanel {
             DrawMessage::Show => {
                 let drawn = shown.recording().plan().recorded.as_ref().and_then(|recorded| recorded.0.text.clone());
                 if let Some(text) = drawn {
-                    self.replace(text);
+                    self.set_text_with_undo(text);
                 }
                 if self.text.is_empty() {
-                    self.read(FIRST_DRAWING.to_owned());
+                    self.set_text(STARTER_DRAWING.to_owned());
                 }
-                return Response::of([SessionChange::Panel(Panel::Draw)]);
+                return Response::with_changes([SessionChange::ShowPanel(Panel::Draw)]);
             }
             DrawMessage::FromRun => return self.draw_run(shown),
             DrawMessage::New => {
-                self.replace("A:\nB:\n".to_owned());
+                self.set_text_with_undo("A:\nB:\n".to_owned());
                 (self.place, self.begun) = ((ProcessId(0), 0), None);
             }
-            DrawMessage::Type(text) => self.replace(text),
+            DrawMessage::Type(text) => self.set_text_with_undo(text),
             DrawMessage::Do(edit) => return self.edit(&edit),
             DrawMessage::Undo => {
                 if let Some(text) = self.undo_texts.pop() {
                     self.redo_texts.push(self.text.clone());
-                    self.read(text);
+                    self.set_text(text);
                 }
             }
             DrawMessage::Redo => {
                 if let Some(text) = self.redo_texts.pop() {
                     self.undo_texts.push(self.text.clone());
-                    self.read(text);
+                    self.set_text(text);
                 }
             }
-            DrawMessage::Choose(process, place) => {
-                self.place = (process, place);
-                self.stay_inside();
+            DrawMessage::Choose(process, index) => {
+                self.place = (process, index);
+                self.clamp_cursor();
             }
             DrawMessage::Move { along, across } => {
                 let process = self.place.0.0.saturating_add_signed(across as i16);
                 self.place = (ProcessId(process), self.place.1.saturating_add_signed(along));
-                self.stay_inside();
+                self.clamp_cursor();
             }
             DrawMessage::Add => return self.add_here(),
             DrawMessage::Begin => {
@@ -299,7 +300,7 @@ impl DrawingPanel {
                 let mut response = self.step_through();
                 response
                     .changes
-                    .extend([SessionChange::Density(Density::Tools), SessionChange::Panel(Panel::Exercise)]);
+                    .extend([SessionChange::Density(Density::Tools), SessionChange::ShowPanel(Panel::Exercise)]);
                 return response;
             }
         }
@@ -308,7 +309,7 @@ impl DrawingPanel {
 
     fn edit(&mut self, edit: &Edit) -> Response {
         match apply_edit(&self.run, edit) {
-            Ok(text) => self.replace(text),
+            Ok(text) => self.set_text_with_undo(text),
             Err(why) => return Response::refuse(why),
         }
         Response::default()
@@ -329,7 +330,7 @@ impl DrawingPanel {
         let response = self.edit(&edit);
         if self.run.lane(process).len() > events && matches!(edit, Edit::AddEvent { .. }) {
             self.place.1 += 1;
-            self.stay_inside();
+            self.clamp_cursor();
         }
         response
     }
@@ -340,8 +341,8 @@ impl DrawingPanel {
         let from = to.saturating_sub(crate::scene::drawing::MAX_EVENTS - 1).max(1);
         match record_of(shown.recording(), &shown.run.title, from, to) {
             Ok(run) => {
-                self.replace(crate::recorded::write_text(&run));
-                Response::of([SessionChange::Panel(Panel::Draw)])
+                self.set_text_with_undo(crate::recorded::write_text(&run));
+                Response::with_changes([SessionChange::ShowPanel(Panel::Draw)])
             }
             Err(error) => Response::refuse(format!("Not drawn: {error}.")),
         }
@@ -357,6 +358,6 @@ impl DrawingPanel {
             Some(LogicalClock::Hybrid) => TimestampKind::Hybrid,
             Some(LogicalClock::Matrix) | None => TimestampKind::None,
         };
-        Response::of([SessionChange::Document(self.text.clone()), SessionChange::Timestamps(stamps)])
+        Response::with_changes([SessionChange::OpenDocument(self.text.clone()), SessionChange::Timestamps(stamps)])
     }
 }

@@ -7,12 +7,12 @@ use crate::session::response::Response;
 
 impl DrawingPanel {
     /// The person's answers with their marks.
-    pub(super) fn marked(&self) -> Map<u32, (String, Option<StampGrade>)> {
-        self.answers.iter().map(|(event, text)| (*event, (text.clone(), self.mark(*event)))).collect()
+    pub(super) fn graded_answers(&self) -> Map<u32, (String, Option<StampGrade>)> {
+        self.answers.iter().map(|(event, text)| (*event, (text.clone(), self.grade(*event)))).collect()
     }
 
     /// Mark of the answer at an event.
-    pub fn mark(&self, event: u32) -> Option<StampGrade> {
+    pub fn grade(&self, event: u32) -> Option<StampGrade> {
         let answer = self.answers.get(&event)?;
         Some(self.rule()?.grade(&self.run, event, answer, |other| self.answers.get(&other).cloned()))
     }
@@ -20,7 +20,7 @@ impl DrawingPanel {
     /// What is to be said of the answer at an event.
     pub fn verdict(&self, event: u32) -> Option<String> {
         let name = self.run.label(event);
-        Some(match self.mark(event)? {
+        Some(match self.grade(event)? {
             StampGrade::Right => format!("{name} is right."),
             StampGrade::Follows(cause) => format!("{name} is right after your timestamp at {}.", self.run.label(cause)),
             StampGrade::Wrong(why) => format!("{name}: {why}"),
@@ -32,7 +32,7 @@ impl DrawingPanel {
     /// Number of right answers, and of blanks.
     pub fn score(&self) -> (usize, usize) {
         let blanks = (0..self.run.events.len() as u32).filter(|event| self.blanks.has(&self.run, *event));
-        let right = |event: &u32| matches!(self.mark(*event), Some(StampGrade::Right | StampGrade::Follows(_)));
+        let right = |event: &u32| matches!(self.grade(*event), Some(StampGrade::Right | StampGrade::Follows(_)));
         let blanks: Vec<u32> = blanks.collect();
         (blanks.iter().filter(|event| right(event)).count(), blanks.len())
     }
@@ -55,11 +55,11 @@ impl DrawingPanel {
             return Response::default();
         }
         self.answers.insert(event, text.trim().chars().take(200).collect());
-        let said = self.verdict(event).unwrap_or_default();
-        if !matches!(self.mark(event), Some(StampGrade::Right | StampGrade::Follows(_))) {
-            return Response::refuse(said);
+        let verdict = self.verdict(event).unwrap_or_default();
+        if !matches!(self.grade(event), Some(StampGrade::Right | StampGrade::Follows(_))) {
+            return Response::refuse(verdict);
         }
         self.choose_next_blank(Some(event));
-        Response::notify(said)
+        Response::notify(verdict)
     }
 }

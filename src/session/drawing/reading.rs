@@ -8,12 +8,12 @@ use crate::session::session::Session;
 use crate::session::{HistoryMessage, Panel};
 
 /// Most names of fields that are offered.
-const FIELDS: usize = 40;
+const MAX_FIELD_NAMES: usize = 40;
 
 /// Name of a text that was pasted instead of chosen as a file.
 pub const PASTED: &str = "pasted";
 /// Longest name of a file that becomes a title, in characters.
-const LONGEST_NAME: usize = 80;
+const MAX_TITLE_CHARS: usize = 80;
 
 /// Messages to the panel in which files are opened.
 #[derive(Clone, Debug, PartialEq)]
@@ -39,7 +39,7 @@ pub struct ReadingPanel {
     pub fields: Vec<String>,
     /// Lines of the preview; an error if they cannot be read.
     pub preview: Option<Result<Vec<String>, String>>,
-    opened: Option<(OpenedDocument, Exercise)>,
+    parsed: Option<(OpenedDocument, Exercise)>,
     /// Whether the file holds what clients asked and were told, which is judged instead of stepped through.
     is_history: bool,
 }
@@ -51,14 +51,14 @@ impl ReadingPanel {
     }
 
     fn refresh_preview(&mut self) {
-        (self.opened, self.is_history) = (None, false);
+        (self.parsed, self.is_history) = (None, false);
         let inputs: Vec<_> = self.files.iter().map(|(name, text)| RecordInput::new(Source { name, text })).collect();
         if !self.is_naming {
             // Only lines in JSON have fields whose names somebody has chosen.
             let named =
                 inputs.first().filter(|input| !matches!(input.form(), RecordedForm::Journal | RecordedForm::Spans));
             (self.names, self.fields) =
-                named.map_or_else(Default::default, |input| field_names(input.source.text, FIELDS));
+                named.map_or_else(Default::default, |input| field_names(input.source.text, MAX_FIELD_NAMES));
         }
         let Some(first) = inputs.first() else {
             self.preview = None;
@@ -70,7 +70,7 @@ impl ReadingPanel {
         {
             let title = &own.0.document.title;
             self.preview = Some(Ok(vec![format!("A run of Orrery: {title}.")]));
-            self.opened = Some(own);
+            self.parsed = Some(own);
             return;
         }
         let form = first.form().refine_by_fields(first.source.text, &self.names);
@@ -95,10 +95,10 @@ impl ReadingPanel {
                     && opened.document.title == UNTITLED
                     && name != PASTED
                 {
-                    opened.document.title = name.chars().take(LONGEST_NAME).collect();
+                    opened.document.title = name.chars().take(MAX_TITLE_CHARS).collect();
                 }
                 let lines = summary(form, &opened);
-                self.opened = Some((opened, Exercise::default()));
+                self.parsed = Some((opened, Exercise::default()));
                 Ok(lines)
             }
             Err(error) => Err(format!("This cannot be read as {}: {error}.", form.name())),
@@ -143,7 +143,7 @@ impl Session {
             && is_program(text)
         {
             self.view.panel = Panel::None;
-            return self.open(text);
+            return self.open_text(text);
         }
         let panel = &mut self.workspace.reading;
         match message {
@@ -156,8 +156,8 @@ impl Session {
                 panel.refresh_preview();
                 self.view.panel = Panel::Open;
             }
-            ReadMessage::Field(place, name) => {
-                panel.names.set(place, name);
+            ReadMessage::Field(index, name) => {
+                panel.names.set(index, name);
                 panel.is_naming = true;
                 panel.refresh_preview();
             }
@@ -166,11 +166,11 @@ impl Session {
                 let files = std::mem::take(panel).files;
                 self.view.panel = Panel::History;
                 for (name, text) in files {
-                    self.ask_tool(|tools| tools.histories.update(HistoryMessage::Read { name, text }, &tools.shown));
+                    self.update_tool(|tools| tools.histories.update(HistoryMessage::Read { name, text }, &tools.shown));
                 }
             }
             ReadMessage::Open => {
-                let Some((opened, exercise)) = panel.opened.take() else { return };
+                let Some((opened, exercise)) = panel.parsed.take() else { return };
                 *panel = ReadingPanel::default();
                 self.view.panel = Panel::None;
                 self.begin_document(opened, exercise);

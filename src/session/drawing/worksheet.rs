@@ -69,7 +69,7 @@ impl Session {
             DrawMessage::Blanks(blanks),
         ];
         for message in messages {
-            self.ask_tool(|tools| tools.drawing.update(message, &tools.shown));
+            self.update_tool(|tools| tools.drawing.update(message, &tools.shown));
         }
         self.view.panel = Panel::Draw;
         self.playback.playing = false;

@@ -18,14 +18,14 @@ use crate::trace::Recording;
 const CARDS_IN_ROW: usize = 3;
 
 /// Estimated time to read a question, answer it and see what follows, in seconds.
-const QUESTION_S: usize = 40;
+const SECONDS_PER_QUESTION: usize = 40;
 /// Estimated time to look at an event, in seconds.
-const EVENT_S: usize = 3;
+const SECONDS_PER_EVENT: usize = 3;
 /// Most events that count for the estimate: a reader skips the rest of a long run.
-const MOST_EVENTS: u32 = 40;
+const MAX_EVENTS: u32 = 40;
 
 /// Runs to begin an algorithm with, where that is not the first of its list: ids of algorithm and scenario.
-const BEGINNINGS: [(&str, &str); 1] = [("raft", "cold-start")];
+const STARTER_SCENARIOS: [(&str, &str); 1] = [("raft", "cold-start")];
 
 /// Cards under one heading.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -57,10 +57,10 @@ pub struct CardView {
 
 impl Shown {
     /// Duration of a first walk through a run, in minutes.
-    fn minutes(&self, entry: &CatalogEntry, scenario: &BuiltinScenario) -> usize {
+    fn estimated_minutes(&self, entry: &CatalogEntry, scenario: &BuiltinScenario) -> usize {
         let questions = self.view.questions.of_scenario(entry.card.id, scenario.id).count();
         let end = explore::story(entry.card.id, scenario.id).map_or(scenario.events, |story| story.ends_at);
-        (questions * QUESTION_S + end.min(MOST_EVENTS) as usize * EVENT_S).div_ceil(60)
+        (questions * SECONDS_PER_QUESTION + end.min(MAX_EVENTS) as usize * SECONDS_PER_EVENT).div_ceil(60)
     }
 
     fn question_of<'a>(&'a self, entry: &CatalogEntry, scenario: &'a BuiltinScenario) -> Option<&'a Question> {
@@ -68,7 +68,7 @@ impl Shown {
     }
 
     /// The algorithms whose runs Explore has on its cards, by id; none while it is closed.
-    pub(in crate::session) fn explored(&self) -> Vec<String> {
+    pub(in crate::session) fn algorithms_in_explore(&self) -> Vec<String> {
         match self.view.panel {
             Panel::Explore | Panel::Search => {
                 chapters().flat_map(|chapter| chapter.algorithms).map(|id| (*id).to_owned()).collect()
@@ -84,10 +84,10 @@ impl Session {
         let shelf = |algorithm: &&str| self.shelf_of(algorithm);
         match self.workspace.explore.page {
             ExplorePage::Course => {
-                chapters().enumerate().map(|(place, chapter)| self.selection(place, chapter)).collect()
+                chapters().enumerate().map(|(index, chapter)| self.chapter_shelf(index, chapter)).collect()
             }
-            ExplorePage::Chapter(place) => {
-                let chapter = chapters().nth(place);
+            ExplorePage::Chapter(index) => {
+                let chapter = chapters().nth(index);
                 chapter.map_or_else(Vec::new, |chapter| chapter.algorithms.iter().filter_map(shelf).collect())
             }
             ExplorePage::Algorithm(id) => shelf(&id).into_iter().collect(),
@@ -100,7 +100,7 @@ impl Session {
                 vec![ShelfView { title: concept.name, about: concept.meaning, cards, all: None, also: Vec::new() }]
             }
             ExplorePage::Property(name) => {
-                let runs = self.workspace.explore.unkept(name).into_iter();
+                let runs = self.workspace.explore.scenarios_failing(name).into_iter();
                 let cards = runs.map(|(entry, scenario)| self.card_of(entry, scenario)).collect();
                 vec![ShelfView { title: name, about: "Runs that do not keep it.", cards, all: None, also: Vec::new() }]
             }
@@ -109,33 +109,33 @@ impl Session {
     }
 
     /// A few runs of a chapter: the first of each algorithm, and more of them until the rows are full.
-    fn selection(&self, place: usize, chapter: Chapter) -> ShelfView {
+    fn chapter_shelf(&self, index: usize, chapter: Chapter) -> ShelfView {
         let all: Vec<(&CatalogEntry, &[BuiltinScenario])> =
             chapter.algorithms.iter().filter_map(|id| self.workspace.explore.scenarios(id)).collect();
-        let best = |(_, scenarios): &(&CatalogEntry, &'_ [BuiltinScenario])| {
-            let mut places: Vec<usize> = (0..scenarios.len()).collect();
+        let ranked = |(_, scenarios): &(&CatalogEntry, &'_ [BuiltinScenario])| {
+            let mut indices: Vec<usize> = (0..scenarios.len()).collect();
             // What opens at its beginning waits to be tried, and there is little to see of it yet.
-            places.sort_by_key(|place| *place > 0 && scenarios[*place].open_at <= 2);
-            places
+            indices.sort_by_key(|index| *index > 0 && scenarios[*index].open_at <= 2);
+            indices
         };
-        let best: Vec<Vec<usize>> = all.iter().map(best).collect();
+        let ranked: Vec<Vec<usize>> = all.iter().map(ranked).collect();
         let mut taken = vec![0; all.len()];
-        let most = best.iter().map(Vec::len).max().unwrap_or(0);
-        let turns = (0..most).flat_map(|turn| (0..best.len()).map(move |algorithm| (turn, algorithm)));
-        let there = turns.filter(|(turn, algorithm)| *turn < best[*algorithm].len());
-        for (_, algorithm) in there.take(all.len().next_multiple_of(CARDS_IN_ROW)) {
+        let max_count = ranked.iter().map(Vec::len).max().unwrap_or(0);
+        let round_robin = (0..max_count).flat_map(|round| (0..ranked.len()).map(move |algorithm| (round, algorithm)));
+        let available = round_robin.filter(|(round, algorithm)| *round < ranked[*algorithm].len());
+        for (_, algorithm) in available.take(all.len().next_multiple_of(CARDS_IN_ROW)) {
             taken[algorithm] += 1;
         }
-        let some = all.iter().zip(best.iter().zip(taken)).flat_map(|((entry, scenarios), (best, taken))| {
-            best.iter().take(taken).map(|place| self.card_of(entry, &scenarios[*place]))
+        let cards = all.iter().zip(ranked.iter().zip(taken)).flat_map(|((entry, scenarios), (ranked, taken))| {
+            ranked.iter().take(taken).map(|index| self.card_of(entry, &scenarios[*index]))
         });
         let runs = all.iter().map(|(_, scenarios)| scenarios.len()).sum();
         let name = |id: &&'static str| Some((self.workspace.explore.scenarios(id)?.0.card.name, *id));
         ShelfView {
             title: chapter.title,
             about: "",
-            cards: some.collect(),
-            all: Some((ExplorePage::Chapter(place), runs)),
+            cards: cards.collect(),
+            all: Some((ExplorePage::Chapter(index), runs)),
             also: chapter.also.iter().filter_map(name).collect(),
         }
     }
@@ -158,11 +158,11 @@ impl Session {
 
     fn card_of(&self, entry: &'static CatalogEntry, scenario: &BuiltinScenario) -> CardView {
         let question = self.question_of(entry, scenario);
-        let mut foot = format!("{} · {} min", entry.card.name, self.minutes(entry, scenario));
+        let mut foot = format!("{} · {} min", entry.card.name, self.estimated_minutes(entry, scenario));
         // They stand in the order in which to see them.
         let first = self.workspace.explore.scenarios(entry.card.id).and_then(|(_, all)| all.first());
         let first = first.map(|first| (entry.card.id, first.id));
-        let beginning = BEGINNINGS.into_iter().find(|(algorithm, _)| *algorithm == entry.card.id).or(first);
+        let beginning = STARTER_SCENARIOS.into_iter().find(|(algorithm, _)| *algorithm == entry.card.id).or(first);
         if beginning == Some((entry.card.id, scenario.id)) {
             foot.push_str(" · begin here");
         }

@@ -12,7 +12,7 @@ use crate::session::{ChallengeMessage, LessonMessage};
 use crate::session::{Command, Density, Panel, PanelMessage, QuestionMessage, RunMessage, commands, key_name};
 
 /// Most results that a group shows.
-const MOST_RESULTS: usize = 8;
+const MAX_RESULTS: usize = 8;
 
 /// Number of the first move of a laboratory, beyond all commands, lessons and challenges.
 const FIRST_MOVE: u16 = 10_000;
@@ -39,7 +39,7 @@ pub struct FoundView {
 
 impl Session {
     /// Messages that open a result, in this order.
-    pub fn opening_of(&self, thing: SearchTarget) -> Vec<SessionMessage> {
+    pub fn messages_to_open(&self, thing: SearchTarget) -> Vec<SessionMessage> {
         match thing {
             SearchTarget::Algorithm(id) => vec![ExploreMessage::Show(ExplorePage::Algorithm(id)).into()],
             SearchTarget::Concept(concept) => vec![ExploreMessage::Show(ExplorePage::Concept(concept)).into()],
@@ -57,7 +57,8 @@ impl Session {
             SearchTarget::Command(number @ FIRST_MOVE..) => {
                 let found = self.workspace.explore.moves.get(usize::from(number - FIRST_MOVE));
                 // A move on a page shows that page again; one under a run needs the search out of the way.
-                found.map_or_else(Vec::new, |(_, made)| vec![PanelMessage::Show(Panel::None).into(), made.clone()])
+                found
+                    .map_or_else(Vec::new, |(_, message)| vec![PanelMessage::Show(Panel::None).into(), message.clone()])
             }
             SearchTarget::Command(number) => {
                 let command = commands().into_iter().nth(usize::from(number)).map(|command| command.message);
@@ -86,16 +87,20 @@ impl Session {
                 SearchTarget::Command(number) if usize::from(number) >= commands().len() => "Challenges",
                 SearchTarget::Command(_) => "Commands",
             };
-            let place = groups.iter().position(|group| group.title == title).unwrap_or_else(|| {
+            let index = groups.iter().position(|group| group.title == title).unwrap_or_else(|| {
                 groups.push(FoundGroupView { title, answers: Vec::new(), more: 0 });
                 groups.len() - 1
             });
-            if groups[place].answers.len() == MOST_RESULTS {
-                groups[place].more += 1;
+            if groups[index].answers.len() == MAX_RESULTS {
+                groups[index].more += 1;
             } else {
-                let answer =
-                    FoundView { thing: found.thing, title: found.title, about: self.beside(&found), chosen: false };
-                groups[place].answers.push(answer);
+                let answer = FoundView {
+                    thing: found.thing,
+                    title: found.title,
+                    about: self.result_caption(&found),
+                    chosen: false,
+                };
+                groups[index].answers.push(answer);
             }
         }
         let chosen = groups.iter_mut().flat_map(|group| &mut group.answers).nth(self.workspace.explore.chosen);
@@ -107,7 +112,7 @@ impl Session {
 
     /// Result that Enter opens for the typed text: the chosen one, or the likeliest if the list is still behind the
     /// typing.
-    pub fn chosen(&self, typed: &str) -> Option<SearchTarget> {
+    pub fn chosen_result(&self, typed: &str) -> Option<SearchTarget> {
         if typed != self.workspace.explore.query {
             return self.workspace.explore.search(typed).first().map(|found| found.thing);
         }
@@ -116,7 +121,7 @@ impl Session {
     }
 
     /// Text beside a result.
-    fn beside(&self, found: &SearchHit) -> String {
+    fn result_caption(&self, found: &SearchHit) -> String {
         match found.thing {
             SearchTarget::Scenario(algorithm, id) => {
                 let name = catalog::find(algorithm).map_or(algorithm, |entry| entry.card.name);
@@ -129,7 +134,7 @@ impl Session {
                 self.view.keymap.keys(command).first().map_or_else(String::new, |key| key_name(key))
             }),
             SearchTarget::Property(name) => {
-                let runs = self.workspace.explore.unkept(name);
+                let runs = self.workspace.explore.scenarios_failing(name);
                 let mut algorithms: Vec<&str> = runs.iter().map(|(entry, _)| entry.card.name).collect();
                 algorithms.dedup();
                 let runs = if runs.len() == 1 { "1 run does".to_owned() } else { format!("{} runs do", runs.len()) };
@@ -142,8 +147,8 @@ impl Session {
 
 /// The id of the lesson that has this number: lessons are counted on from the last command.
 fn lesson_at(number: u16) -> Option<&'static str> {
-    let place = usize::from(number).checked_sub(commands().len())?;
-    lesson::LESSON_IDS.get(place).copied()
+    let index = usize::from(number).checked_sub(commands().len())?;
+    lesson::LESSON_IDS.get(index).copied()
 }
 
 /// The place of the challenge that has this number: challenges are counted on from the last lesson.

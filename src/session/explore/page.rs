@@ -11,7 +11,7 @@ use crate::session::{Panel, SessionMessage};
 use crate::sim::BuiltinScenario;
 
 /// Longest text of a search, in characters.
-const LONGEST_QUERY: usize = 200;
+const MAX_QUERY_CHARS: usize = 200;
 
 /// Messages to Explore.
 #[derive(Clone, Debug, PartialEq)]
@@ -52,7 +52,7 @@ pub enum ExplorePage {
 pub struct Explore {
     pub page: ExplorePage,
     /// The page at which it was opened.
-    first: ExplorePage,
+    entry_page: ExplorePage,
     /// Text of the search.
     pub query: String,
     /// The chosen answer, counted from the top.
@@ -65,54 +65,57 @@ pub struct Explore {
     /// Made when somebody searches.
     finder: OnceCell<Finder>,
     /// All scenarios, by algorithm in the order of the course; made when they are looked at.
-    shipped: OnceCell<Vec<(&'static CatalogEntry, Vec<BuiltinScenario>)>>,
+    all_scenarios: OnceCell<Vec<(&'static CatalogEntry, Vec<BuiltinScenario>)>>,
 }
 
 impl Default for Explore {
     fn default() -> Explore {
         Explore {
             page: ExplorePage::default(),
-            first: ExplorePage::default(),
+            entry_page: ExplorePage::default(),
             query: String::new(),
             chosen: 0,
             glossary: Glossary::shipped(),
             goals: None,
             moves: Vec::new(),
             finder: OnceCell::new(),
-            shipped: OnceCell::new(),
+            all_scenarios: OnceCell::new(),
         }
     }
 }
 
 impl Explore {
-    fn shipped(&self) -> &[(&'static CatalogEntry, Vec<BuiltinScenario>)] {
-        self.shipped.get_or_init(|| {
+    fn all_scenarios(&self) -> &[(&'static CatalogEntry, Vec<BuiltinScenario>)] {
+        self.all_scenarios.get_or_init(|| {
             let ids = chapters().flat_map(|chapter| chapter.algorithms);
             ids.filter_map(|id| catalog::find(id)).map(|entry| (entry, (entry.scenarios)())).collect()
         })
     }
 
     /// The scenarios that do not keep this property.
-    pub(in crate::session) fn unkept(&self, property: &str) -> Vec<(&'static CatalogEntry, &BuiltinScenario)> {
-        let all = self.shipped().iter().flat_map(|(entry, all)| all.iter().map(|scenario| (*entry, scenario)));
+    pub(in crate::session) fn scenarios_failing(
+        &self,
+        property: &str,
+    ) -> Vec<(&'static CatalogEntry, &BuiltinScenario)> {
+        let all = self.all_scenarios().iter().flat_map(|(entry, all)| all.iter().map(|scenario| (*entry, scenario)));
         all.filter(|(_, scenario)| scenario.expected.failed_property() == Some(property)).collect()
     }
 
     /// The scenarios of an algorithm, in the order in which to see them.
     pub(in crate::session) fn scenarios(&self, algorithm: &str) -> Option<(&'static CatalogEntry, &[BuiltinScenario])> {
-        self.shipped()
+        self.all_scenarios()
             .iter()
             .find(|(entry, _)| entry.card.id == algorithm)
             .map(|(entry, scenarios)| (*entry, &scenarios[..]))
     }
 
     /// Search results for these words, the likeliest first.
-    pub(in crate::session) fn search(&self, words: &str) -> Vec<SearchHit> {
+    pub(in crate::session) fn search(&self, query: &str) -> Vec<SearchHit> {
         let goals = || match &self.goals {
             Some(goals) => goals,
             None => shipped_goals(),
         };
-        self.finder.get_or_init(|| Finder::new(self.glossary, command_names(goals(), &self.moves))).search(words)
+        self.finder.get_or_init(|| Finder::new(self.glossary, command_names(goals(), &self.moves))).search(query)
     }
 
     /// Are the texts here that the first download leaves out?
@@ -126,12 +129,12 @@ impl Explore {
     }
 
     /// From now on these are the texts.
-    pub(in crate::session) fn learn(&mut self, glossary: Glossary) {
+    pub(in crate::session) fn set_glossary(&mut self, glossary: Glossary) {
         (self.glossary, self.finder) = (glossary, OnceCell::new());
     }
 
     /// From now on challenges are found by these goals.
-    pub(in crate::session) fn learn_goals(&mut self, goals: Vec<&'static str>) {
+    pub(in crate::session) fn set_challenge_goals(&mut self, goals: Vec<&'static str>) {
         (self.goals, self.finder) = (Some(goals), OnceCell::new());
     }
 
@@ -146,7 +149,7 @@ impl Explore {
         if self.page == ExplorePage::Commands {
             self.page = ExplorePage::Course;
         }
-        self.first = self.page;
+        self.entry_page = self.page;
     }
 
     /// Takes back what was done last: the search, or the way to another page. Was there anything?
@@ -155,7 +158,7 @@ impl Explore {
             self.query.clear();
             return true;
         }
-        std::mem::replace(&mut self.page, self.first) != self.first
+        std::mem::replace(&mut self.page, self.entry_page) != self.entry_page
     }
 }
 
@@ -185,12 +188,12 @@ impl Session {
             ExploreMessage::Show(page) => {
                 (self.workspace.explore.page, self.workspace.explore.query) = (page, String::new());
                 if !matches!(self.view.panel, Panel::Explore | Panel::Search) {
-                    self.workspace.explore.first = page;
+                    self.workspace.explore.entry_page = page;
                     (self.view.panel, self.playback.playing) = (Panel::Explore, false);
                 }
             }
             ExploreMessage::Search(text) => {
-                self.workspace.explore.query = text.chars().take(LONGEST_QUERY).collect();
+                self.workspace.explore.query = text.chars().take(MAX_QUERY_CHARS).collect();
                 self.workspace.explore.chosen = 0;
             }
             ExploreMessage::Type(letter) => {
@@ -203,7 +206,7 @@ impl Session {
                 self.workspace.explore.chosen = chosen.rem_euclid(answers as i64) as usize;
             }
             ExploreMessage::Learn(glossary) => {
-                self.workspace.explore.learn(glossary);
+                self.workspace.explore.set_glossary(glossary);
                 self.view.glossary = glossary;
             }
         }

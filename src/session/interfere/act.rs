@@ -5,7 +5,7 @@ use crate::scene::words::sentence;
 use crate::session::interfere::fault_form::FormAction;
 use crate::session::interfere::quick_action::QuickAction;
 use crate::session::interfere::split::SplitMessage;
-use crate::session::run::branches::{TOO_MANY_FORKS, fork_name};
+use crate::session::run::branches::{TOO_MANY_FORKS, clean_fork_name};
 use crate::session::run::document::fork_length;
 use crate::session::session::Session;
 use crate::sim::Action;
@@ -51,7 +51,7 @@ impl Session {
                     None => self.refuse(format!("There is no row {number} that can happen.")),
                 }
             }
-            ActMessage::Primary => self.primary(),
+            ActMessage::Primary => self.apply_primary_action(),
         }
     }
 
@@ -63,7 +63,7 @@ impl Session {
         let is_early = self.is_in_challenge() && matches!(action, Action::Deliver { .. } | Action::Fire { .. });
         if !is_early && self.recording().happens_next(self.playback.event, action) {
             self.step(1);
-            self.note_act(before);
+            self.push_act_undo(before);
             return Ok(());
         }
         let in_the_past = self.playback.event < self.recording().last();
@@ -77,17 +77,17 @@ impl Session {
             self.playback.event
         );
         let (length, earlier) = (self.recording().len(), (!in_the_past).then(|| self.recording().clone()));
-        let (own, event) = (self.run.branch, self.playback.event);
-        match self.run.branches.act(own, event, action, fork_name(&name)) {
+        let (old_branch, event) = (self.run.branch, self.playback.event);
+        match self.run.branches.act(old_branch, event, action, clean_fork_name(&name)) {
             Ok(branch) => {
                 if branch != self.run.branch {
-                    self.note_ghost(self.run.branch);
+                    self.show_abandoned_future(self.run.branch);
                 }
                 self.run.branch = branch;
                 self.playback.event += 1;
                 match earlier {
-                    None => self.note_act(before),
-                    Some(earlier) => self.note_future(before, before.1, earlier),
+                    None => self.push_act_undo(before),
+                    Some(earlier) => self.push_future_undo(before, before.1, earlier),
                 }
                 self.record_to(fork_length(self.playback.event, length));
                 Ok(())
@@ -99,7 +99,7 @@ impl Session {
         }
     }
 
-    fn primary(&mut self) {
+    fn apply_primary_action(&mut self) {
         match self.selection.selection {
             Selection::Message(_) | Selection::Process(_) => match self.action_for(crate::session::QuickAction::Now) {
                 Ok(action) => _ = self.act(&action),
@@ -110,7 +110,7 @@ impl Session {
                 let first = self.choices().into_iter().find(|row| row.possible);
                 match first {
                     Some(row) => _ = self.act(&row.action),
-                    None => self.say_end(),
+                    None => self.notify_end(),
                 }
             }
         }

@@ -5,18 +5,20 @@ use crate::links::CutPolicy;
 use crate::model::{MILLISECOND, Map, ProcessId, Set};
 use crate::scene::input::scene_input::Selection;
 use crate::scene::words::sentence;
-use crate::session::field::{FieldControl, FieldId, FieldView, GroupView, MICROS, choice, names, number, words};
+use crate::session::field::{
+    FieldControl, FieldId, FieldView, GroupView, MS_DECIMALS, choice_field, number_field, process_names, to_strings,
+};
 use crate::session::message::SessionMessage;
-use crate::session::run::setup::{IN_TRANSIT, in_transit};
+use crate::session::run::setup::{CUT_POLICY_LABELS, cut_policy_at};
 use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::session::{ActMessage, QuickActionView};
 use crate::sim::{Action, World};
 
 /// Most processes that have a field of their own.
-const MOST_LISTED: u16 = 24;
+const MAX_LISTED_PROCESSES: u16 = 24;
 /// Most processes whose messages are offered for a replay.
-const MOST_REPLAYED: u16 = 12;
+const MAX_REPLAY_TARGETS: u16 = 12;
 /// The names of the groups of a partition; the first place is no group.
 const SIDES: [&str; 5] = ["–", "α", "β", "γ", "δ"];
 
@@ -61,16 +63,16 @@ pub const FORM_ACTIONS: [(FormAction, &str); 14] = [
 #[derive(Clone, Debug, PartialEq)]
 pub struct FaultForm {
     /// Of a thousand messages, how many are omitted.
-    share: u16,
+    omitted_per_mille: u16,
     strategy: ByzantineStrategy,
     /// To whom; none stands for all.
-    to: Set<ProcessId>,
-    kind: Option<u16>,
-    jump: i64,
-    ppm: i32,
+    receivers: Set<ProcessId>,
+    message_kind: Option<u16>,
+    clock_step_us: i64,
+    drift_ppm: i32,
     /// Place in the list of crash points.
-    point: usize,
-    count: u32,
+    crash_point: usize,
+    crash_after: u32,
     in_transit: CutPolicy,
     one_way: bool,
     /// The groups of a partition, from 1.
@@ -80,14 +82,14 @@ pub struct FaultForm {
 impl Default for FaultForm {
     fn default() -> FaultForm {
         FaultForm {
-            share: 1000,
+            omitted_per_mille: 1000,
             strategy: ByzantineStrategy::Silent,
-            to: Set::new(),
-            kind: None,
-            jump: 100 * MILLISECOND as i64,
-            ppm: 100_000,
-            point: 0,
-            count: 1,
+            receivers: Set::new(),
+            message_kind: None,
+            clock_step_us: 100 * MILLISECOND as i64,
+            drift_ppm: 100_000,
+            crash_point: 0,
+            crash_after: 1,
             in_transit: CutPolicy::Lose,
             one_way: false,
             sides: Map::new(),
@@ -131,10 +133,10 @@ impl Shown {
         ];
         let forgeries = recording.algorithm().forgeries().iter();
         all.extend(
-            (0..).zip(forgeries).map(|(place, name)| (format!("forges: {name}"), ByzantineStrategy::Forge(place))),
+            (0..).zip(forgeries).map(|(index, name)| (format!("forges: {name}"), ByzantineStrategy::Forge(index))),
         );
         let replay = |of: ProcessId| (format!("replays what it last sent to {of}"), ByzantineStrategy::Replay(of));
-        all.extend(ProcessId::all(recording.plan().processes.min(MOST_REPLAYED)).map(replay));
+        all.extend(ProcessId::all(recording.plan().processes.min(MAX_REPLAY_TARGETS)).map(replay));
         all
     }
 
@@ -155,7 +157,7 @@ impl Shown {
         }
         let process = self.target_process().ok_or("Choose a process or a link first.")?;
         let omit = |send, receive| Fault::Omit { process, send, receive };
-        let lie = |to: Vec<ProcessId>, kind, strategy| Fault::Byzantine {
+        let byzantine = |to: Vec<ProcessId>, kind, strategy| Fault::Byzantine {
             processes: self.colluders(process),
             to,
             kind,
@@ -167,22 +169,22 @@ impl Shown {
             in_transit => Fault::Partition { groups: vec![vec![from], vec![to]], one_way: !both, in_transit },
         };
         Ok(match action {
-            FormAction::OmitSending => omit(draft.share, 0),
-            FormAction::OmitReceiving => omit(0, draft.share),
-            FormAction::OmitBoth => omit(draft.share, draft.share),
+            FormAction::OmitSending => omit(draft.omitted_per_mille, 0),
+            FormAction::OmitReceiving => omit(0, draft.omitted_per_mille),
+            FormAction::OmitBoth => omit(draft.omitted_per_mille, draft.omitted_per_mille),
             FormAction::CureOmission => omit(0, 0),
-            FormAction::Lie => lie(draft.to.iter().copied().collect(), draft.kind, draft.strategy),
-            FormAction::BeHonest => lie(Vec::new(), None, ByzantineStrategy::Honest),
-            FormAction::ClockForward => Fault::StepClock { process, micros: draft.jump },
-            FormAction::ClockBack => Fault::StepClock { process, micros: draft.jump.saturating_neg() },
-            FormAction::ClockRate => Fault::SlewClock { process, ppm: draft.ppm },
+            FormAction::Lie => byzantine(draft.receivers.iter().copied().collect(), draft.message_kind, draft.strategy),
+            FormAction::BeHonest => byzantine(Vec::new(), None, ByzantineStrategy::Honest),
+            FormAction::ClockForward => Fault::StepClock { process, micros: draft.clock_step_us },
+            FormAction::ClockBack => Fault::StepClock { process, micros: draft.clock_step_us.saturating_neg() },
+            FormAction::ClockRate => Fault::SlewClock { process, ppm: draft.drift_ppm },
             FormAction::CrashPoint => {
                 let all = [EffectFilter::All, EffectFilter::Sends, EffectFilter::Stores, EffectFilter::Indications];
-                match all.get(draft.point) {
-                    Some(&of) => Fault::CrashAfterEffects { process, count: draft.count, of },
+                match all.get(draft.crash_point) {
+                    Some(&of) => Fault::CrashAfterEffects { process, count: draft.crash_after, of },
                     None => {
-                        let kind = Some((draft.point - all.len()) as u16);
-                        Fault::CrashAfterSends { process, sends: draft.count, kind }
+                        let kind = Some((draft.crash_point - all.len()) as u16);
+                        Fault::CrashAfterSends { process, sends: draft.crash_after, kind }
                     }
                 }
             }
@@ -224,7 +226,13 @@ impl Shown {
                 String::new()
             },
             hint: "The process loses a share of what it sends or receives, and does not notice.",
-            fields: vec![number("messages", "of 1000, 0 to 1000", FieldId::Share, i64::from(draft.share), 0)],
+            fields: vec![number_field(
+                "messages",
+                "of 1000, 0 to 1000",
+                FieldId::Share,
+                i64::from(draft.omitted_per_mille),
+                0,
+            )],
             acts: vec![
                 self.form_button(world, FormAction::OmitSending, "Omit to send".into()),
                 self.form_button(world, FormAction::OmitReceiving, "Omit to receive".into()),
@@ -240,9 +248,11 @@ impl Shown {
         let byzantine = host.is_some_and(|host| host.is_byzantine());
         let strategies = self.strategies();
         let chosen = strategies.iter().position(|(_, strategy)| *strategy == draft.strategy).unwrap_or(0);
-        let many = |name: &str, meaning, field_id, on: &dyn Fn(ProcessId) -> bool| {
+        let process_set_field = |name: &str, meaning, field_id, on: &dyn Fn(ProcessId) -> bool| {
             let control = FieldControl::Many(
-                ProcessId::all(world.plan().processes.min(MOST_LISTED)).map(|process| (process, on(process))).collect(),
+                ProcessId::all(world.plan().processes.min(MAX_LISTED_PROCESSES))
+                    .map(|process| (process, on(process)))
+                    .collect(),
             );
             FieldView { name: name.to_owned(), meaning, knob: field_id, control }
         };
@@ -255,10 +265,16 @@ impl Shown {
             state: if byzantine { format!("{process} is Byzantine") } else { String::new() },
             hint: "Its messages are changed as they leave it. It counts as Byzantine from then on, also when it follows the algorithm again.",
             fields: vec![
-                many("processes", "they collude", FieldId::Liar, &|process| colluders.contains(&process)),
-                many("to", "none: to all", FieldId::To, &|process| draft.to.contains(&process)),
-                choice("strategy", "what it does instead", FieldId::Strategy, strategies, chosen),
-                choice("kind", "of message", FieldId::Kind, kinds, draft.kind.map_or(0, |kind| usize::from(kind) + 1)),
+                process_set_field("processes", "they collude", FieldId::Liar, &|process| colluders.contains(&process)),
+                process_set_field("to", "none: to all", FieldId::To, &|process| draft.receivers.contains(&process)),
+                choice_field("strategy", "what it does instead", FieldId::Strategy, strategies, chosen),
+                choice_field(
+                    "kind",
+                    "of message",
+                    FieldId::Kind,
+                    kinds,
+                    draft.message_kind.map_or(0, |kind| usize::from(kind) + 1),
+                ),
             ],
             acts: vec![
                 self.form_button(world, FormAction::Lie, format!("Make {} Byzantine", sentence::names(&colluders))),
@@ -275,8 +291,14 @@ impl Shown {
             state: host.map_or(String::new(), |host| format!("shows {}", host.clock(world.true_time()))),
             hint: "",
             fields: vec![
-                number("by", "ms, up to an hour", FieldId::Jump, draft.jump, MICROS),
-                number("rate", "ppm too fast, slow when negative; to 500000", FieldId::Rate, i64::from(draft.ppm), 0),
+                number_field("by", "ms, up to an hour", FieldId::Jump, draft.clock_step_us, MS_DECIMALS),
+                number_field(
+                    "rate",
+                    "ppm too fast, slow when negative; to 500000",
+                    FieldId::Rate,
+                    i64::from(draft.drift_ppm),
+                    0,
+                ),
             ],
             acts: vec![
                 self.form_button(world, FormAction::ClockForward, "Step forward".into()),
@@ -289,7 +311,7 @@ impl Shown {
     fn crash_point_group(&self, world: &World, process: ProcessId) -> GroupView {
         let draft = &self.selection.draft;
         let host = world.host(process);
-        let mut points = words(&["effect", "send", "write to stable storage", "indication"]);
+        let mut points = to_strings(&["effect", "send", "write to stable storage", "indication"]);
         points.extend(self.message_kinds().into_iter().map(|kind| format!("send of {kind}")));
         GroupView {
             name: "Crash at an exact point",
@@ -302,8 +324,8 @@ impl Shown {
             }),
             hint: "Right after the k-th, in the middle of a step; 0: in its next step, before anything of it happens.",
             fields: vec![
-                number("k", "0, 1, 2 …", FieldId::Count, i64::from(draft.count), 0),
-                choice("counted", "what is counted", FieldId::Point, points, draft.point),
+                number_field("k", "0, 1, 2 …", FieldId::Count, i64::from(draft.crash_after), 0),
+                choice_field("counted", "what is counted", FieldId::Point, points, draft.crash_point),
             ],
             acts: vec![self.form_button(world, FormAction::CrashPoint, format!("Crash {process} there"))],
         }
@@ -317,7 +339,7 @@ impl Shown {
             state: format!("{from} to {to}"),
             hint: "",
             fields: vec![
-                choice("to", "the other end", FieldId::Peer, names(count), to.index()),
+                choice_field("to", "the other end", FieldId::Peer, process_names(count), to.index()),
                 self.in_transit_field(),
             ],
             acts: vec![
@@ -330,15 +352,15 @@ impl Shown {
 
     fn partition_group(&self, world: &World) -> GroupView {
         let draft = &self.selection.draft;
-        let sides: Vec<FieldView> = ProcessId::all(world.plan().processes.min(MOST_LISTED))
+        let sides: Vec<FieldView> = ProcessId::all(world.plan().processes.min(MAX_LISTED_PROCESSES))
             .map(|process| {
                 let side = draft.sides.get(&process).copied().unwrap_or(0);
-                choice(&process.to_string(), "", FieldId::Side(process), words(&SIDES), side)
+                choice_field(&process.to_string(), "", FieldId::Side(process), to_strings(&SIDES), side)
             })
             .collect();
         let mut fields = vec![self.in_transit_field()];
-        let ways = words(&["both ways", "from earlier to later groups only"]);
-        fields.push(choice("cut", "between the groups", FieldId::OneWay, ways, draft.one_way.into()));
+        let directions = to_strings(&["both ways", "from earlier to later groups only"]);
+        fields.push(choice_field("cut", "between the groups", FieldId::OneWay, directions, draft.one_way.into()));
         fields.extend(sides);
         GroupView {
             name: "Split the network",
@@ -360,15 +382,21 @@ impl Shown {
 
     fn in_transit_field(&self) -> FieldView {
         let chosen = self.selection.draft.in_transit as usize;
-        choice("at a cut", "what is in flight or sent", FieldId::InTransit, words(&IN_TRANSIT), chosen)
+        choice_field(
+            "at a cut",
+            "what is in flight or sent",
+            FieldId::InTransit,
+            to_strings(&CUT_POLICY_LABELS),
+            chosen,
+        )
     }
 
     /// The process that is interfered with, as a field.
     pub fn target_field(&self) -> FieldView {
         let mut options = vec!["–".to_owned()];
-        options.extend(names(self.recording().plan().processes));
+        options.extend(process_names(self.recording().plan().processes));
         let chosen = self.target_process().map_or(0, |process| process.index() + 1);
-        choice("Process", "that the fault strikes", FieldId::Process, options, chosen)
+        choice_field("Process", "that the fault strikes", FieldId::Process, options, chosen)
     }
 }
 
@@ -387,37 +415,39 @@ impl Session {
 
     /// Sets a field of the fault form. Returns whether the form has this field.
     pub(in crate::session) fn set_form_field(&mut self, field_id: FieldId, value: i64) -> bool {
-        let place = usize::try_from(value).unwrap_or(usize::MAX);
-        let share = u16::try_from(value).unwrap_or(u16::MAX);
-        let strategy = self.strategies().into_iter().nth(place).map(|(_, strategy)| strategy);
+        let index = usize::try_from(value).unwrap_or(usize::MAX);
+        let value_u16 = u16::try_from(value).unwrap_or(u16::MAX);
+        let strategy = self.strategies().into_iter().nth(index).map(|(_, strategy)| strategy);
         let kinds = self.message_kinds().len();
         let draft = &mut self.selection.draft;
         match field_id {
             FieldId::Process => {
-                let process = share.checked_sub(1).map(ProcessId);
+                let process = value_u16.checked_sub(1).map(ProcessId);
                 self.selection.selection = process.map_or(Selection::Nothing, Selection::Process);
             }
             FieldId::Peer => {
                 if let Some(from) = self.target_process() {
-                    self.selection.selection = Selection::Link(from, ProcessId(share));
+                    self.selection.selection = Selection::Link(from, ProcessId(value_u16));
                 }
             }
-            FieldId::Share => draft.share = share,
+            FieldId::Share => draft.omitted_per_mille = value_u16,
             FieldId::Strategy => draft.strategy = strategy.unwrap_or(ByzantineStrategy::Silent),
             FieldId::Receiver(process) => {
-                if !draft.to.remove(&process) {
-                    draft.to.insert(process);
+                if !draft.receivers.remove(&process) {
+                    draft.receivers.insert(process);
                 }
             }
-            FieldId::Kind => draft.kind = place.checked_sub(1).filter(|kind| *kind < kinds).map(|kind| kind as u16),
-            FieldId::Jump => draft.jump = value,
-            FieldId::Rate => draft.ppm = i32::try_from(value).unwrap_or(i32::MAX),
-            FieldId::Point => draft.point = place.min(kinds + 3),
-            FieldId::Count => draft.count = u32::try_from(value).unwrap_or(0),
-            FieldId::InTransit => draft.in_transit = in_transit(value).unwrap_or_default(),
+            FieldId::Kind => {
+                draft.message_kind = index.checked_sub(1).filter(|kind| *kind < kinds).map(|kind| kind as u16)
+            }
+            FieldId::Jump => draft.clock_step_us = value,
+            FieldId::Rate => draft.drift_ppm = i32::try_from(value).unwrap_or(i32::MAX),
+            FieldId::Point => draft.crash_point = index.min(kinds + 3),
+            FieldId::Count => draft.crash_after = u32::try_from(value).unwrap_or(0),
+            FieldId::InTransit => draft.in_transit = cut_policy_at(value).unwrap_or_default(),
             FieldId::OneWay => draft.one_way = value == 1,
             FieldId::Side(process) => {
-                draft.sides.insert(process, place.min(SIDES.len() - 1));
+                draft.sides.insert(process, index.min(SIDES.len() - 1));
             }
             _ => return false,
         }

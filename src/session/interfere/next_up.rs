@@ -30,31 +30,32 @@ pub struct NextUpRow {
 }
 
 /// Most rows: a person reads no more, and hundreds of processes have thousands.
-const ROWS: usize = 24;
+const MAX_ROWS: usize = 24;
 /// Most requests in the list.
-const REQUESTS: usize = 12;
+const MAX_REQUESTS: usize = 12;
 
 impl Shown {
     /// Next actions that one process knows of: its timers and requests. It knows nothing of messages on their way and
     /// of other processes.
-    fn own_choices(&self, world: &World, own: ProcessId) -> Vec<NextUpRow> {
-        let timers = world.host(own).map(|host| host.timers.clone()).unwrap_or_default();
-        let fire = |armed: crate::sim::ArmedTimer| (Action::Fire { process: own, timer: armed.timer }, Some(armed.due));
+    fn choices_known_to(&self, world: &World, viewer: ProcessId) -> Vec<NextUpRow> {
+        let timers = world.host(viewer).map(|host| host.timers.clone()).unwrap_or_default();
+        let fire =
+            |armed: crate::sim::ArmedTimer| (Action::Fire { process: viewer, timer: armed.timer }, Some(armed.due));
         let mut timers: Vec<_> = timers.into_iter().map(fire).collect();
         let ask = |(offer, kind): (u8, &crate::sim::RequestKind<&str>)| {
             let argument = kind.argument.map_or(0, |argument| argument.default);
-            (Action::Request { process: own, offer, argument }, None)
+            (Action::Request { process: viewer, offer, argument }, None)
         };
-        timers.extend(world.offers_at(own).map(ask));
-        let rows = timers.into_iter().take(ROWS).map(|(action, due)| {
+        timers.extend(world.offers_at(viewer).map(ask));
+        let rows = timers.into_iter().take(MAX_ROWS).map(|(action, due)| {
             let refused = world.refusal(&action);
-            self.row(world, NextAction { action, due, refused })
+            self.next_up_row(world, NextAction { action, due, refused })
         });
         let (possible, refused): (Vec<_>, Vec<_>) = rows.partition(|row| row.possible);
         possible.into_iter().chain(refused).collect()
     }
 
-    fn row(&self, world: &World, choice: NextAction) -> NextUpRow {
+    fn next_up_row(&self, world: &World, choice: NextAction) -> NextUpRow {
         let algorithm = world.algorithm().clone();
         let possible = choice.refused.is_none();
         let note = match (&choice.refused, choice.due) {
@@ -63,7 +64,7 @@ impl Shown {
             (None, Some(due)) => format!("in {}", crate::model::Time(due.since(world.now()))),
             (None, None) => "when you send it".to_owned(),
         };
-        let action = self.numbered(choice.action);
+        let action = self.with_fresh_argument(choice.action);
         let (kind, text, message) = match &action {
             Action::Deliver { message } => {
                 let flight = world.message(*message);
@@ -99,25 +100,26 @@ impl Shown {
     /// Possible rows first, in the order in which the clock would take them; then what cannot happen, with the reason.
     pub fn choices(&self) -> Vec<NextUpRow> {
         let world = self.world();
-        if let Some(own) = self.lens.process {
-            return self.own_choices(&world, own);
+        if let Some(viewer) = self.lens.process {
+            return self.choices_known_to(&world, viewer);
         }
         let (mut possible, mut refused): (Vec<_>, Vec<_>) =
-            world.next_up(ROWS, REQUESTS).into_iter().partition(|choice| choice.refused.is_none());
-        let (asked, unasked): (Vec<_>, Vec<_>) =
-            world.requests_up_to(REQUESTS, REQUESTS).into_iter().partition(|choice| choice.refused.is_none());
-        possible.extend(asked);
-        refused.extend(unasked);
-        refused.truncate(REQUESTS);
+            world.next_up(MAX_ROWS, MAX_REQUESTS).into_iter().partition(|choice| choice.refused.is_none());
+        let (possible_requests, refused_requests): (Vec<_>, Vec<_>) =
+            world.requests_up_to(MAX_REQUESTS, MAX_REQUESTS).into_iter().partition(|choice| choice.refused.is_none());
+        possible.extend(possible_requests);
+        refused.extend(refused_requests);
+        refused.truncate(MAX_REQUESTS);
         if self.hides_future() {
             // Neither their order nor their times tell what happens next.
             possible.iter_mut().for_each(|choice| choice.due = None);
-            let mut rows: Vec<NextUpRow> = possible.into_iter().map(|choice| self.row(&world, choice)).collect();
+            let mut rows: Vec<NextUpRow> =
+                possible.into_iter().map(|choice| self.next_up_row(&world, choice)).collect();
             rows.sort_by(|one, other| one.text.cmp(&other.text));
-            rows.extend(refused.into_iter().map(|choice| self.row(&world, choice)));
+            rows.extend(refused.into_iter().map(|choice| self.next_up_row(&world, choice)));
             return rows;
         }
         possible.extend(refused);
-        possible.into_iter().map(|choice| self.row(&world, choice)).collect()
+        possible.into_iter().map(|choice| self.next_up_row(&world, choice)).collect()
     }
 }

@@ -31,13 +31,13 @@ pub enum QuickAction {
 }
 
 /// Delay that one press adds to a message, µs.
-pub const DELAY: u64 = 20 * MILLISECOND;
+pub const DELAY_STEP_US: u64 = 20 * MILLISECOND;
 
 impl Shown {
     /// The action that this verb means now, or why it means none.
     pub fn action_for(&self, verb: QuickAction) -> Result<Action, String> {
         let fault = |fault| Ok(Action::Fault(fault));
-        match (verb, self.target()) {
+        match (verb, self.action_target()) {
             (QuickAction::HealAll, _) => fault(Fault::HealAll),
             (QuickAction::Isolate, target) => {
                 let mut group = self.selection.group.clone();
@@ -53,7 +53,7 @@ impl Shown {
             (QuickAction::Kill, Target::Process(process)) => fault(Fault::Crash { process }),
             (QuickAction::Kill, Target::Link(from, to)) => fault(Fault::Cut { from, to, both: true }),
             (QuickAction::Revive, Target::Message(message)) => fault(Fault::Release { message }),
-            (QuickAction::Revive, Target::Process(process)) => match self.status(process) {
+            (QuickAction::Revive, Target::Process(process)) => match self.process_status(process) {
                 Some(ProcessStatus::Paused) => fault(Fault::Resume { process }),
                 _ => fault(Fault::Recover { process }),
             },
@@ -64,11 +64,11 @@ impl Shown {
                 let held = self.world().message(message).is_some_and(|message| message.held);
                 fault(if held { Fault::Release { message } } else { Fault::Hold { message } })
             }
-            (QuickAction::Hold, Target::Process(process)) => match self.status(process) {
+            (QuickAction::Hold, Target::Process(process)) => match self.process_status(process) {
                 Some(ProcessStatus::Paused) => fault(Fault::Resume { process }),
                 _ => fault(Fault::Pause { process }),
             },
-            (QuickAction::Slow, Target::Message(message)) => fault(Fault::Delay { message, micros: DELAY }),
+            (QuickAction::Slow, Target::Message(message)) => fault(Fault::Delay { message, micros: DELAY_STEP_US }),
             (QuickAction::Slow, Target::Process(process)) => {
                 let slow = self.world().host(process).is_some_and(|host| host.percent != 100);
                 fault(Fault::Slow { process, percent: if slow { 100 } else { 200 } })
@@ -85,19 +85,20 @@ impl Shown {
             }
             (QuickAction::Request, target) => {
                 let requests = self.world().requests();
-                let at = |action: &Action| match (action, &target) {
+                let is_at_target = |action: &Action| match (action, &target) {
                     (Action::Request { process, .. }, Target::Process(chosen)) => process == chosen,
                     _ => true,
                 };
-                let mut here = requests.into_iter().filter(|choice| at(&choice.action)).peekable();
-                let refused = here.peek().and_then(|choice| choice.refused.clone());
-                here.find(|choice| choice.refused.is_none()).map(|choice| self.numbered(choice.action)).ok_or_else(
-                    || {
+                let mut candidates = requests.into_iter().filter(|choice| is_at_target(&choice.action)).peekable();
+                let refused = candidates.peek().and_then(|choice| choice.refused.clone());
+                candidates
+                    .find(|choice| choice.refused.is_none())
+                    .map(|choice| self.with_fresh_argument(choice.action))
+                    .ok_or_else(|| {
                         refused.map_or("This algorithm takes no requests from clients.".to_owned(), |why| {
                             format!("Not now: {why}.")
                         })
-                    },
-                )
+                    })
             }
             (QuickAction::Hold, Target::Link(..)) => {
                 Err("A link can be cut, not held; hold its messages instead.".to_owned())
@@ -111,7 +112,7 @@ impl Shown {
     }
 
     /// A request's number counts up, so that two writes differ.
-    pub fn numbered(&self, action: Action) -> Action {
+    pub fn with_fresh_argument(&self, action: Action) -> Action {
         let Action::Request { process, offer, argument } = action else { return action };
         let offers = self.recording().algorithm().offers();
         let Some(range) = offers.get(usize::from(offer)).and_then(|kind| kind.argument) else {
@@ -125,12 +126,12 @@ impl Shown {
         Action::Request { process, offer, argument }
     }
 
-    fn status(&self, process: ProcessId) -> Option<ProcessStatus> {
+    fn process_status(&self, process: ProcessId) -> Option<ProcessStatus> {
         self.world().host(process).map(|host| host.status())
     }
 
     /// Target of a verb.
-    fn target(&self) -> Target {
+    fn action_target(&self) -> Target {
         match self.selection.selection {
             Selection::Nothing => Target::Nothing,
             Selection::Process(process) => Target::Process(process),

@@ -24,7 +24,7 @@ pub enum SelectionMessage {
     /// Shows what this fault would hit, or no longer.
     Preview(Option<Fault>),
     /// Sets the value of a request at the selected process, by the place of its kind among those on offer.
-    Value(u8, u32),
+    RequestValue(u8, u32),
 }
 
 /// Selection and everything that is prepared for the next act.
@@ -40,7 +40,7 @@ pub struct SelectionState {
     /// Fault that the pointer or the keyboard is on.
     pub preview: Option<Fault>,
     /// Kind of request for which a value was typed, and that value.
-    pub value: Option<(u8, u32)>,
+    pub request_value: Option<(u8, u32)>,
     /// Network split that is being prepared.
     pub split: Split,
     /// Fault form that is being filled in.
@@ -50,11 +50,11 @@ pub struct SelectionState {
 impl Session {
     pub(in crate::session) fn update_selection(&mut self, message: SelectionMessage) {
         if matches!(message, SelectionMessage::Select(_) | SelectionMessage::Next(_)) {
-            (self.selection.preview, self.selection.value) = (None, None);
+            (self.selection.preview, self.selection.request_value) = (None, None);
         }
         match message {
             SelectionMessage::Preview(fault) => self.selection.preview = fault,
-            SelectionMessage::Value(offer, value) => self.selection.value = Some((offer, value)),
+            SelectionMessage::RequestValue(offer, value) => self.selection.request_value = Some((offer, value)),
             SelectionMessage::Select(selection) => self.selection.selection = selection,
             SelectionMessage::Next(by) => self.select_next(by),
             SelectionMessage::Term(name) => {
@@ -78,18 +78,18 @@ impl Session {
     /// list of messages, so there the round goes through both.
     fn select_next(&mut self, by: i32) {
         let world = self.world();
-        let flying = messages_in_flight(&world).rev().map(|message| Selection::Message(message.serial));
-        let (flying, selected) = (flying.collect::<Vec<_>>(), self.selection.selection);
-        let mut round: Vec<Selection> = ProcessId::all(world.plan().processes).map(Selection::Process).collect();
+        let in_flight = messages_in_flight(&world).rev().map(|message| Selection::Message(message.serial));
+        let (in_flight, selected) = (in_flight.collect::<Vec<_>>(), self.selection.selection);
+        let mut cycle: Vec<Selection> = ProcessId::all(world.plan().processes).map(Selection::Process).collect();
         if self.is_watched() {
-            round.extend(flying);
-        } else if flying.contains(&selected) {
-            round = flying;
+            cycle.extend(in_flight);
+        } else if in_flight.contains(&selected) {
+            cycle = in_flight;
         }
-        let next = match round.iter().position(|other| *other == selected) {
-            Some(place) => round.get((place as i32 + by).rem_euclid(round.len() as i32) as usize),
-            None if by < 0 => round.last(),
-            None => round.first(),
+        let next = match cycle.iter().position(|other| *other == selected) {
+            Some(index) => cycle.get((index as i32 + by).rem_euclid(cycle.len() as i32) as usize),
+            None if by < 0 => cycle.last(),
+            None => cycle.first(),
         };
         self.selection.selection = next.copied().unwrap_or_default();
     }

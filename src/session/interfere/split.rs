@@ -10,7 +10,7 @@ use crate::session::shown::Shown;
 use crate::sim::Action;
 
 /// Most processes that have a box to tick. Further ones are chosen in the arena.
-const MOST_TICK_BOXES: u16 = 12;
+const MAX_TICK_BOXES: u16 = 12;
 
 /// Messages that choose the sides of a network split.
 #[derive(Clone, Debug, PartialEq)]
@@ -51,10 +51,10 @@ impl Shown {
             return None;
         }
         let ticks =
-            ProcessId::all(count.min(MOST_TICK_BOXES)).map(|process| (process, group.contains(&process))).collect();
+            ProcessId::all(count.min(MAX_TICK_BOXES)).map(|process| (process, group.contains(&process))).collect();
         let group: Vec<ProcessId> = group.iter().copied().collect();
-        let parted = !group.is_empty() && group.len() < usize::from(count);
-        let name = parted.then(|| sentence::capital(&sentence::split(&group, count)));
+        let has_two_sides = !group.is_empty() && group.len() < usize::from(count);
+        let name = has_two_sides.then(|| sentence::capital(&sentence::split(&group, count)));
         Some(SplitView { ticks, name })
     }
 }
@@ -69,19 +69,19 @@ impl Session {
                 {
                     self.selection.group.insert(process);
                 }
-                self.say_sides();
+                self.announce_sides();
             }
             SplitMessage::Tick(process) => {
                 if !self.selection.group.remove(&process) {
                     self.selection.group.insert(process);
                 }
                 self.selection.split = Split { open: true, line: None };
-                self.say_sides();
+                self.announce_sides();
             }
             SplitMessage::Line(line, group) => {
                 self.selection.group = group.into_iter().collect();
                 self.selection.split = Split { open: true, line: Some(line) };
-                self.say_sides();
+                self.announce_sides();
             }
             SplitMessage::Apply => {
                 let group: Vec<ProcessId> = self.selection.group.iter().copied().collect();
@@ -97,7 +97,7 @@ impl Session {
         (self.selection.split, self.selection.group) = (Split::default(), Set::new());
     }
 
-    fn say_sides(&mut self) {
+    fn announce_sides(&mut self) {
         let name = self.split().and_then(|view| view.name);
         self.feedback.spoken = name.unwrap_or_else(|| "Each side of a split network needs a process.".to_owned());
     }

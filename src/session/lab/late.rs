@@ -23,34 +23,34 @@ const EXAMPLE_EVENTS: u32 = 30;
 
 /// Messages to “When was it too late?”.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum LateMessage {
+pub enum TooLateMessage {
     /// Opens a run that was made for the question, and asks it.
-    Example,
+    OpenExample,
     /// Asks it of the shown run.
     Ask,
     /// Shows the curve, after a guess at the step or without one.
-    Tell(Option<u32>),
+    ShowCurve(Option<u32>),
     /// Asks it of a run of the same script that goes wrong although its delays vary.
     VaryDelays,
     Close,
 }
 
-impl From<LateMessage> for SessionMessage {
-    fn from(message: LateMessage) -> SessionMessage {
-        LabMessage::Late(message).into()
+impl From<TooLateMessage> for SessionMessage {
+    fn from(message: TooLateMessage) -> SessionMessage {
+        LabMessage::TooLate(message).into()
     }
 }
 
 /// The open question, with what names its run.
-pub(in crate::session) struct LateQuestion {
-    opened: u32,
+pub(in crate::session) struct TooLateQuestion {
+    run_serial: u32,
     branch: usize,
     plan: Rc<Plan>,
     property: u8,
     /// Event of the violation; `None` once a change has prevented it.
     violation: Option<u32>,
     /// Last event of the curve.
-    last: u32,
+    last_event: u32,
     guess: Option<u32>,
     /// `None` while the learner is asked.
     curve: Option<TooLateCurve>,
@@ -58,29 +58,29 @@ pub(in crate::session) struct LateQuestion {
 
 /// When it was too late.
 #[derive(Clone, Debug, PartialEq)]
-pub struct LateView {
+pub struct TooLateView {
     pub sentence: String,
     /// The event from which on it was likely.
-    pub event: Option<u32>,
+    pub too_late_event: Option<u32>,
     /// For each event that was tried how many of a hundred runs end like this one. Empty while the learner is asked.
-    pub shares: Vec<(u32, u32)>,
+    pub violation_percents: Vec<(u32, u32)>,
     /// First and last event of the curve.
-    pub span: (u32, u32),
+    pub event_range: (u32, u32),
     /// The playhead, and what the curve says there.
-    pub now: u32,
-    pub reading: String,
+    pub playhead: u32,
+    pub playhead_caption: String,
     /// What can be done next, by name.
     pub choices: Vec<(String, SessionMessage)>,
-    pub is_understood: bool,
+    pub is_solved: bool,
 }
 
 /// Event at which a property is violated, if it is still recorded.
-fn violation(recording: &Recording, property: u8) -> Option<u32> {
+fn violation_event(recording: &Recording, property: u8) -> Option<u32> {
     let broken = recording.head().violations().iter().find(|broken| broken.property == property)?;
     Some(broken.event).filter(|event| *event >= recording.first())
 }
 
-fn example() -> Option<Shown> {
+fn example_run() -> Option<Shown> {
     let entry = catalog::find("lease-lock")?;
     let plan = (entry.scenarios)().into_iter().find(|scenario| scenario.id == "in-turn")?.plan;
     let plan = plan.variant("no-fencing").set("lease", EXAMPLE_LEASE_MS).network(Network::preset("reordering")?);
@@ -89,7 +89,7 @@ fn example() -> Option<Shown> {
     Some(shown)
 }
 
-impl LateQuestion {
+impl TooLateQuestion {
     fn is_flat(&self) -> bool {
         self.violation.is_none() && self.curve.as_ref().is_some_and(TooLateCurve::is_flat)
     }
@@ -114,40 +114,44 @@ impl LateQuestion {
 }
 
 impl Session {
-    pub(super) fn update_late(&mut self, message: LateMessage) {
+    pub(super) fn update_too_late(&mut self, message: TooLateMessage) {
         match message {
-            LateMessage::Example => {
-                let Some(example) = example() else { return };
+            TooLateMessage::OpenExample => {
+                let Some(example) = example_run() else { return };
                 self.open_run(example);
                 self.ask_when_too_late();
             }
-            LateMessage::Ask => self.ask_when_too_late(),
-            LateMessage::Tell(guess) => {
+            TooLateMessage::Ask => self.ask_when_too_late(),
+            TooLateMessage::ShowCurve(guess) => {
                 let tools = &mut self.workspace;
-                let Some(question) = &mut tools.labs.late else { return };
+                let Some(question) = &mut tools.labs.too_late else { return };
                 let run = tools.shown.recording();
-                let curve =
-                    TooLateCurve::sample(|event| run.world_at(event), question.property, run.first(), question.last);
+                let curve = TooLateCurve::sample(
+                    |event| run.world_at(event),
+                    question.property,
+                    run.first(),
+                    question.last_event,
+                );
                 (question.guess, question.curve) = (guess, Some(curve));
                 if question.is_flat() {
-                    tools.labs.marks |= TOO_LATE_BADGE;
+                    tools.labs.badges |= TOO_LATE_BADGE;
                 }
             }
-            LateMessage::VaryDelays => match self.plan_with_varying_delays() {
+            TooLateMessage::VaryDelays => match self.plan_with_varying_delays() {
                 Some(plan) => {
-                    self.start_with(plan);
+                    self.restart_with_plan(plan);
                     self.ask_when_too_late();
                 }
                 None => self.refuse(format!(
                     "None of {SEEDS_TRIED} runs with varying delays ends like this: it needs the timing of this run."
                 )),
             },
-            LateMessage::Close => self.workspace.labs.late = None,
+            TooLateMessage::Close => self.workspace.labs.too_late = None,
         }
     }
 
     fn ask_when_too_late(&mut self) {
-        if self.limit().is_some() || self.is_in_lesson() {
+        if self.reveal_limit().is_some() || self.is_in_lesson() {
             return self.refuse("Finish the question or the lesson first.".to_owned());
         }
         let recording = self.recording();
@@ -157,66 +161,68 @@ impl Session {
             return self.refuse("Nothing is violated in this run: leave out a rule, or add a fault.".to_owned());
         };
         let last = broken.event;
-        self.workspace.labs.late = Some(LateQuestion {
-            opened: self.run.opened,
+        self.workspace.labs.too_late = Some(TooLateQuestion {
+            run_serial: self.run.opened,
             branch: self.run.branch,
             plan: recording.plan().clone(),
             property: broken.property,
             violation: Some(last),
-            last,
+            last_event: last,
             guess: None,
             curve: None,
         });
-        (self.view.density, self.view.panel, self.questions.asked) = (Density::Simple, Panel::None, None);
+        (self.view.density, self.view.panel, self.questions.active) = (Density::Simple, Panel::None, None);
         self.seek(last);
     }
 
     fn plan_with_varying_delays(&self) -> Option<Plan> {
-        let question = self.workspace.labs.late.as_ref()?;
+        let question = self.workspace.labs.too_late.as_ref()?;
         let DelayDistribution::Constant { micros } = question.plan.network.delay else { return None };
         // Round the same mean, so that the faults of the script still meet what they were timed for.
         let delay = DelayDistribution::Uniform { min: micros / 2, max: micros.saturating_add(micros / 2) };
         let network = Network { delay, ..question.plan.network };
         (1..=SEEDS_TRIED).map(|seed| Plan::clone(&question.plan).network(network).seed(seed)).find(|plan| {
-            let tried = Shown::with_plan(self.run.entry, plan.clone(), TooLateCurve::event_limit(question.last), 0);
-            violation(tried.recording(), question.property).is_some()
+            let tried =
+                Shown::with_plan(self.run.entry, plan.clone(), TooLateCurve::event_limit(question.last_event), 0);
+            violation_event(tried.recording(), question.property).is_some()
         })
     }
 
     /// After a message: a changed run gets its own curve, and another run or program ends the question.
-    pub(in crate::session) fn follow_late(&mut self) {
-        let Some(question) = self.workspace.labs.late.take() else { return };
+    pub(in crate::session) fn refresh_too_late(&mut self) {
+        let Some(question) = self.workspace.labs.too_late.take() else { return };
         let (recording, branch) = (self.recording(), self.run.branch);
-        let (plan, violation) = (recording.plan().clone(), violation(recording, question.property));
-        if question.opened != self.run.opened || question.plan.program != plan.program {
+        let (plan, violation) = (recording.plan().clone(), violation_event(recording, question.property));
+        if question.run_serial != self.run.opened || question.plan.program != plan.program {
             return;
         }
         if !self.is_watched() || (question.branch, question.violation, &question.plan) == (branch, violation, &plan) {
-            self.workspace.labs.late = Some(question);
+            self.workspace.labs.too_late = Some(question);
         } else if question.curve.is_some() {
-            let last = violation.unwrap_or(question.last.clamp(recording.first(), recording.last()));
-            self.workspace.labs.late = Some(LateQuestion { branch, plan, violation, last, ..question });
-            self.update_late(LateMessage::Tell(None));
+            let last = violation.unwrap_or(question.last_event.clamp(recording.first(), recording.last()));
+            self.workspace.labs.too_late =
+                Some(TooLateQuestion { branch, plan, violation, last_event: last, ..question });
+            self.update_too_late(TooLateMessage::ShowCurve(None));
         }
     }
 
     /// When it was too late, if somebody has asked that of the shown run. No single process can know it.
-    pub fn late_view(&self) -> Option<LateView> {
-        let question = self.workspace.labs.late.as_ref().filter(|_| self.lens.process.is_none())?;
-        let (recording, now) = (self.recording(), self.playback.event.min(question.last));
+    pub fn too_late_view(&self) -> Option<TooLateView> {
+        let question = self.workspace.labs.too_late.as_ref().filter(|_| self.lens.process.is_none())?;
+        let (recording, playhead) = (self.recording(), self.playback.event.min(question.last_event));
         let property = &recording.algorithm().properties().get(usize::from(question.property))?.name;
-        let asking = LateView {
+        let asking = TooLateView {
             sentence: format!("Violated: “{property}”. Go back to the step from which on that was likely."),
-            event: None,
-            shares: Vec::new(),
-            span: (recording.first().min(question.last), question.last),
-            now,
-            reading: format!("Step {now} of {}", question.last),
+            too_late_event: None,
+            violation_percents: Vec::new(),
+            event_range: (recording.first().min(question.last_event), question.last_event),
+            playhead,
+            playhead_caption: format!("Step {playhead} of {}", question.last_event),
             choices: vec![
-                ("From this step on".to_owned(), LateMessage::Tell(Some(now)).into()),
-                ("Just show me".to_owned(), LateMessage::Tell(None).into()),
+                ("From this step on".to_owned(), TooLateMessage::ShowCurve(Some(playhead)).into()),
+                ("Just show me".to_owned(), TooLateMessage::ShowCurve(None).into()),
             ],
-            is_understood: question.is_flat(),
+            is_solved: question.is_flat(),
         };
         let Some(curve) = &question.curve else { return Some(asking) };
         let (event, verdict) = question.verdict(curve, recording);
@@ -225,27 +231,36 @@ impl Session {
             Some(guess) => format!("You said step {guess}. {verdict}"),
             None => verdict,
         };
-        let shares: Vec<_> = curve.points.iter().map(|point| (point.event, curve.percent(point.violations))).collect();
-        let (step, share) = shares.iter().rfind(|(event, _)| *event <= now).or(shares.first())?;
-        let reading = format!("From step {step} on, {share} of 100 runs go wrong.");
-        Some(LateView { sentence, event, shares, reading, choices: self.ways_from_curve(question, event), ..asking })
+        let violation_percents: Vec<_> =
+            curve.points.iter().map(|point| (point.event, curve.percent(point.violations))).collect();
+        let (step, percent) =
+            violation_percents.iter().rfind(|(event, _)| *event <= playhead).or(violation_percents.first())?;
+        let playhead_caption = format!("From step {step} on, {percent} of 100 runs go wrong.");
+        Some(TooLateView {
+            sentence,
+            too_late_event: event,
+            violation_percents,
+            playhead_caption,
+            choices: self.choices_after_curve(question, event),
+            ..asking
+        })
     }
 
-    fn ways_from_curve(&self, question: &LateQuestion, too_late: Option<u32>) -> Vec<(String, SessionMessage)> {
+    fn choices_after_curve(&self, question: &TooLateQuestion, too_late: Option<u32>) -> Vec<(String, SessionMessage)> {
         if question.is_flat() {
-            return vec![("Back to the run".to_owned(), LateMessage::Close.into())];
+            return vec![("Back to the run".to_owned(), TooLateMessage::Close.into())];
         }
-        let mut ways = Vec::new();
+        let mut choices = Vec::new();
         if let Some(event) = too_late.filter(|event| *event != self.playback.event) {
-            ways.push(("Go there".to_owned(), PlaybackMessage::Seek(event).into()));
+            choices.push(("Go there".to_owned(), PlaybackMessage::Seek(event).into()));
         }
         if let Some(rule) = question.plan.broken_rules().next() {
             let mend = RunMessage::Configure(SetupMessage::Variant(rule.to_owned(), false));
-            ways.push(("With the rule".to_owned(), mend.into()));
+            choices.push(("With the rule".to_owned(), mend.into()));
         }
         if question.branch == 0 && matches!(question.plan.network.delay, DelayDistribution::Constant { .. }) {
-            ways.push(("Let delays vary".to_owned(), LateMessage::VaryDelays.into()));
+            choices.push(("Let delays vary".to_owned(), TooLateMessage::VaryDelays.into()));
         }
-        ways
+        choices
     }
 }

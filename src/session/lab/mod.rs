@@ -2,7 +2,7 @@
 
 mod late;
 
-pub use late::{LateMessage, LateView};
+pub use late::{TooLateMessage, TooLateView};
 
 use crate::lab::{Badges, Lab, LabKind, Move, TOO_LATE_LINK};
 use crate::session::session::Session;
@@ -22,7 +22,7 @@ pub enum LabMessage {
     /// Opens the search, which finds these moves by their names as long as it is open.
     Search(Vec<(String, SessionMessage)>),
     /// To the laboratory that stands under a run instead of over it.
-    Late(LateMessage),
+    TooLate(TooLateMessage),
 }
 
 /// Laboratories of a session.
@@ -30,18 +30,20 @@ pub enum LabMessage {
 pub struct Labs {
     pub open: Option<Lab>,
     /// Marks that were earned in this session.
-    pub marks: Badges,
+    pub badges: Badges,
     /// Address of the open one. It is kept so that the code which writes it stays out of the first download.
     link: String,
-    pub(in crate::session) late: Option<late::LateQuestion>,
+    pub(in crate::session) too_late: Option<late::TooLateQuestion>,
 }
 
 impl Session {
     pub(in crate::session) fn update_lab(&mut self, message: LabMessage) {
         let labs = &mut self.workspace.labs;
         match (message, &mut labs.open) {
-            (LabMessage::Late(message), _) => return self.update_late(message),
-            (LabMessage::Open(link), _) if link == TOO_LATE_LINK => return self.update_late(LateMessage::Example),
+            (LabMessage::TooLate(message), _) => return self.update_too_late(message),
+            (LabMessage::Open(link), _) if link == TOO_LATE_LINK => {
+                return self.update_too_late(TooLateMessage::OpenExample);
+            }
             (LabMessage::Search(moves), _) => return self.search_with_moves(moves),
             (LabMessage::Show(kind), Some(lab)) if lab.kind == kind => {}
             (LabMessage::Show(kind), open) => *open = Some(Lab::new(kind)),
@@ -50,7 +52,7 @@ impl Session {
                 None => return self.refuse("This link to a laboratory is damaged: choose one under Learn.".to_owned()),
             },
             (_, None) => return,
-            (LabMessage::Play(made), Some(lab)) => labs.marks |= lab.play(made),
+            (LabMessage::Play(lab_move), Some(lab)) => labs.badges |= lab.play(lab_move),
             (LabMessage::Undo, Some(lab)) => lab.undo(),
             (LabMessage::Present, _) => self.update_presentation(PresentMessage::Toggle),
         }

@@ -14,41 +14,41 @@ pub enum LectureMessage {
     /// The lectures that ship have arrived. Without a text they could not be had.
     Loaded(Option<String>),
     /// Lectures of the person's own, as the browser has kept them.
-    Recall(String),
+    RestoreSaved(String),
     /// A lecture that somebody has sent, as a link or as the text of a file.
-    Receive(String),
+    Import(String),
     /// Shows the steps of a lecture, or no longer.
-    Look(Option<LectureName>),
+    Select(Option<LectureId>),
     /// Gives it to a room from its beginning.
-    Give(LectureName),
+    Present(LectureId),
     /// Goes on where the last lecture was left.
-    GoOn,
+    Resume,
     /// A new one, with what is shown as its first step.
     New,
     /// Makes one that ships the person's own.
-    Copy(LectureName),
+    Copy(LectureId),
     /// Deletes one of the person's own, by its place.
     Delete(u16),
     /// Restores the lecture that was deleted last.
-    PutBack,
+    UndoDelete,
     /// Adds what is shown to the lecture that is looked at, else to the newest; without any, it begins one.
     Add,
     /// Adds the drawing of *Draw* to the same lecture as `Add` would.
     AddDrawing,
     /// Takes a step out of it, by its place.
-    Remove(u16),
+    RemoveStep(u16),
     /// Moves the step at this place by a number of places.
-    Move(u16, i8),
-    Write(LectureField, String),
+    MoveStep(u16, i8),
+    SetField(LectureField, String),
     /// Adds a number of votes to the answer at this place, in the last round of voting.
-    Count(u16, i16),
+    AddVotes(u16, i16),
     /// The room votes again.
     VoteAgain,
 }
 
 /// Which lecture is meant, by its place in its list.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum LectureName {
+pub enum LectureId {
     Shipped(u16),
     Own(u16),
     /// The parts of a lesson, by its id.
@@ -60,22 +60,22 @@ pub enum LectureName {
 pub(in crate::session) struct OpenLecture {
     pub lecture: Rc<Lecture>,
     /// 0: the question; then the steps, from 1.
-    pub at: usize,
+    pub step_number: usize,
 }
 
 /// Lectures of the person, and those that ship.
 #[derive(Default)]
-pub struct LectureDesk {
+pub struct LectureLibrary {
     pub(in crate::session) shipped: Vec<Lecture>,
     /// Their file could not be had.
-    pub(in crate::session) is_missing: bool,
+    pub(in crate::session) has_load_failed: bool,
     pub(in crate::session) own: Vec<Lecture>,
     /// Number of changes, by which the page knows when to store them.
-    pub noted: u32,
-    pub(in crate::session) selected: Option<LectureName>,
+    pub revision: u32,
+    pub(in crate::session) selected: Option<LectureId>,
     pub(in crate::session) open: Option<OpenLecture>,
     /// Lecture that was left before its end.
-    pub(in crate::session) left: Option<OpenLecture>,
+    pub(in crate::session) interrupted: Option<OpenLecture>,
     pub(in crate::session) deleted: Option<(usize, Lecture)>,
     pub(in crate::session) votes: Votes,
 }
@@ -85,14 +85,14 @@ pub struct LectureDesk {
 static BUILT_IN: std::sync::LazyLock<Vec<Lecture>> =
     std::sync::LazyLock::new(|| Lecture::read_all(include_str!("../../lesson/lectures.json")));
 
-impl LectureDesk {
+impl LectureLibrary {
     /// The person's own lectures, for the browser to keep.
-    pub fn write(&self) -> String {
+    pub fn own_to_json(&self) -> String {
         serde_json::to_string(&self.own).unwrap_or_default()
     }
 
-    pub(in crate::session) fn change(&mut self) {
-        self.noted += 1;
+    pub(in crate::session) fn bump_revision(&mut self) {
+        self.revision += 1;
     }
 
     /// Lectures that ship, as far as they are here.
@@ -110,49 +110,49 @@ impl Session {
         match message {
             LectureMessage::Loaded(text) => {
                 let all = text.map(|text| Lecture::read_all(&text)).unwrap_or_default();
-                self.workspace.lectures.is_missing = all.is_empty();
+                self.workspace.lectures.has_load_failed = all.is_empty();
                 self.workspace.lectures.shipped = all;
             }
-            LectureMessage::Recall(text) => self.workspace.lectures.own = Lecture::read_all(&text),
-            LectureMessage::Receive(text) => self.receive_lecture(&text),
-            LectureMessage::Look(name) => {
+            LectureMessage::RestoreSaved(text) => self.workspace.lectures.own = Lecture::read_all(&text),
+            LectureMessage::Import(text) => self.import_lecture(&text),
+            LectureMessage::Select(name) => {
                 self.workspace.lectures.selected = name;
                 self.view.panel = Panel::Learn;
             }
-            LectureMessage::Give(name) => match self.lecture(&name) {
-                Some(lecture) => self.give(OpenLecture { lecture: Rc::new(lecture), at: 0 }),
+            LectureMessage::Present(name) => match self.lecture(&name) {
+                Some(lecture) => self.present_lecture(OpenLecture { lecture: Rc::new(lecture), step_number: 0 }),
                 None => self.refuse("This lecture is not here. Learn lists those that are.".to_owned()),
             },
-            LectureMessage::GoOn => match self.workspace.lectures.left.take() {
-                Some(left) => self.give(left),
+            LectureMessage::Resume => match self.workspace.lectures.interrupted.take() {
+                Some(left) => self.present_lecture(left),
                 None => self.refuse("No lecture was left before its end.".to_owned()),
             },
-            LectureMessage::Count(answer, by) => self.count_votes(answer, by),
+            LectureMessage::AddVotes(answer, by) => self.count_votes(answer, by),
             LectureMessage::VoteAgain => self.vote_again(),
             message => self.edit_lecture(message),
         }
     }
 
-    pub(in crate::session) fn lecture(&self, name: &LectureName) -> Option<Lecture> {
-        let desk = &self.workspace.lectures;
+    pub(in crate::session) fn lecture(&self, name: &LectureId) -> Option<Lecture> {
+        let library = &self.workspace.lectures;
         match name {
-            LectureName::Shipped(place) => desk.shipped().get(usize::from(*place)).cloned(),
-            LectureName::Own(place) => desk.own.get(usize::from(*place)).cloned(),
-            LectureName::Lesson(id) => self.workspace.learning.lessons().get(id).map(Lecture::of_lesson),
+            LectureId::Shipped(index) => library.shipped().get(usize::from(*index)).cloned(),
+            LectureId::Own(index) => library.own.get(usize::from(*index)).cloned(),
+            LectureId::Lesson(id) => self.workspace.learning.lessons().get(id).map(Lecture::of_lesson),
         }
     }
 
     /// Whether the page is to fetch the lectures that ship.
     pub fn wants_lectures(&self) -> bool {
-        let desk = &self.workspace.lectures;
-        self.view.panel == Panel::Learn && desk.shipped.is_empty() && !desk.is_missing
+        let library = &self.workspace.lectures;
+        self.view.panel == Panel::Learn && library.shipped.is_empty() && !library.has_load_failed
     }
 
-    fn receive_lecture(&mut self, text: &str) {
+    fn import_lecture(&mut self, text: &str) {
         let read = if Lecture::is_link(text) { Lecture::from_link(text) } else { Lecture::read(text) };
         match read {
             Ok(lecture) => {
-                self.keep_lecture(lecture);
+                self.add_own_lecture(lecture);
                 self.notify("The lecture is among yours now.".to_owned());
             }
             Err(error) => self.refuse(format!("Not opened: {error}.")),
@@ -160,23 +160,23 @@ impl Session {
     }
 
     /// Puts a lecture at the beginning of the person's own, and shows its steps.
-    pub(in crate::session) fn keep_lecture(&mut self, lecture: Lecture) {
-        let desk = &mut self.workspace.lectures;
-        desk.own.retain(|own| *own != lecture);
-        desk.own.insert(0, lecture);
-        desk.selected = Some(LectureName::Own(0));
-        desk.change();
+    pub(in crate::session) fn add_own_lecture(&mut self, lecture: Lecture) {
+        let library = &mut self.workspace.lectures;
+        library.own.retain(|own| *own != lecture);
+        library.own.insert(0, lecture);
+        library.selected = Some(LectureId::Own(0));
+        library.bump_revision();
         self.view.panel = Panel::Learn;
         self.playback.playing = false;
     }
 
-    fn give(&mut self, open: OpenLecture) {
-        let at = open.at;
+    fn present_lecture(&mut self, open: OpenLecture) {
+        let step_number = open.step_number;
         if self.view.presenting.is_none() {
             self.update_presentation(PresentMessage::Toggle);
         }
         (self.view.panel, self.view.density) = (Panel::None, Density::Simple);
         self.workspace.lectures.open = Some(open);
-        self.go_to_step(at);
+        self.go_to_lecture_step(step_number);
     }
 }

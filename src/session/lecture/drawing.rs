@@ -8,7 +8,7 @@ use crate::session::DrawingPanel;
 use crate::session::session::Session;
 
 /// Room in which a drawing is laid out, px. Enlarged from there to the smallest projector, its words are 22 px high.
-const WALL: (f32, f32) = (580.0, 340.0);
+const SLIDE_SIZE: (f32, f32) = (580.0, 340.0);
 
 impl Session {
     /// The fragment that opens the drawing on the wall.
@@ -24,7 +24,7 @@ impl Session {
         let (stamps, blanks) = (panel.sheet(false).stamps, panel.blanks);
         let options =
             DrawingOptions { stamps, blanks, letters: blanks != Blanks::None, cuts: true, ..DrawingOptions::default() };
-        Some((title, drawing(&panel.run, &options, &FontTable, WALL).0))
+        Some((title, drawing(&panel.run, &options, &FontTable, SLIDE_SIZE).0))
     }
 
     /// What stands in *Draw*, as it is shown in a lecture, or why that cannot be.

@@ -1,66 +1,66 @@
 //! Putting a lecture together: its steps, their order, and what the speaker writes beside them.
 
 use crate::lesson::{Lecture, LectureItem, LectureStep, RunExcerpt};
-use crate::session::lecture::desk::{LectureMessage, LectureName};
+use crate::session::lecture::desk::{LectureId, LectureMessage};
 use crate::session::session::Session;
 
 /// Longest text that is written into a field, in characters.
-const LONGEST: usize = 1_000;
+const MAX_FIELD_CHARS: usize = 1_000;
 /// Title of a lecture that has none yet.
-const UNNAMED: &str = "A lecture of my own";
+const DEFAULT_TITLE: &str = "A lecture of my own";
 
 /// Field of a lecture that can be written into. Steps are counted from 0.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LectureField {
     Title,
-    Ask,
-    Remember,
+    Question,
+    Takeaway,
     /// What is said beside a step.
     Note(u16),
     /// What is asked before a run plays.
-    StepAsk(u16),
+    StepQuestion(u16),
     Minutes(u16),
 }
 
 impl Session {
     pub(in crate::session) fn edit_lecture(&mut self, message: LectureMessage) {
         match message {
-            LectureMessage::New => self.add_step(self.shown_item(), true),
+            LectureMessage::New => self.add_lecture_step(self.current_lecture_item(), true),
             LectureMessage::Copy(name) => {
                 if let Some(lecture) = self.lecture(&name) {
-                    self.keep_lecture(lecture);
+                    self.add_own_lecture(lecture);
                 }
             }
-            LectureMessage::Delete(place) => {
-                let desk = &mut self.workspace.lectures;
-                let place = usize::from(place);
-                if place < desk.own.len() {
-                    let removed = desk.own.remove(place);
+            LectureMessage::Delete(index) => {
+                let library = &mut self.workspace.lectures;
+                let index = usize::from(index);
+                if index < library.own.len() {
+                    let removed = library.own.remove(index);
                     let text = format!("“{}” is deleted.", removed.title);
-                    (desk.deleted, desk.selected) = (Some((place, removed)), None);
-                    desk.change();
+                    (library.deleted, library.selected) = (Some((index, removed)), None);
+                    library.bump_revision();
                     self.notify(text);
                 }
             }
-            LectureMessage::PutBack => {
-                let desk = &mut self.workspace.lectures;
-                if let Some((place, lecture)) = desk.deleted.take() {
-                    desk.own.insert(place.min(desk.own.len()), lecture);
-                    desk.change();
+            LectureMessage::UndoDelete => {
+                let library = &mut self.workspace.lectures;
+                if let Some((index, lecture)) = library.deleted.take() {
+                    library.own.insert(index.min(library.own.len()), lecture);
+                    library.bump_revision();
                 }
             }
-            LectureMessage::Add => self.add_step(self.shown_item(), false),
-            LectureMessage::AddDrawing => self.add_step(self.drawing_item(), false),
-            LectureMessage::Remove(place) => {
+            LectureMessage::Add => self.add_lecture_step(self.current_lecture_item(), false),
+            LectureMessage::AddDrawing => self.add_lecture_step(self.drawing_item(), false),
+            LectureMessage::RemoveStep(index) => {
                 _ = self.with_selected_lecture(|lecture| {
-                    if usize::from(place) < lecture.steps.len() && lecture.steps.len() > 1 {
-                        lecture.steps.remove(usize::from(place));
+                    if usize::from(index) < lecture.steps.len() && lecture.steps.len() > 1 {
+                        lecture.steps.remove(usize::from(index));
                     }
                 })
             }
-            LectureMessage::Move(place, by) => {
+            LectureMessage::MoveStep(index, by) => {
                 _ = self.with_selected_lecture(|lecture| {
-                    let from = usize::from(place);
+                    let from = usize::from(index);
                     let to = from.saturating_add_signed(isize::from(by)).min(lecture.steps.len().saturating_sub(1));
                     if from < lecture.steps.len() {
                         let step = lecture.steps.remove(from);
@@ -68,8 +68,8 @@ impl Session {
                     }
                 })
             }
-            LectureMessage::Write(field, text) => {
-                _ = self.with_selected_lecture(|lecture| write(lecture, field, &text))
+            LectureMessage::SetField(field, text) => {
+                _ = self.with_selected_lecture(|lecture| set_field(lecture, field, &text))
             }
             _ => {}
         }
@@ -77,28 +77,32 @@ impl Session {
 
     /// Changes the selected lecture. Returns whether the person has one of their own to change.
     fn with_selected_lecture(&mut self, change: impl FnOnce(&mut Lecture)) -> bool {
-        let desk = &mut self.workspace.lectures;
-        let own = match desk.selected {
-            Some(LectureName::Own(place)) => desk.own.get_mut(usize::from(place)),
-            _ => desk.own.first_mut(),
+        let library = &mut self.workspace.lectures;
+        let own = match library.selected {
+            Some(LectureId::Own(index)) => library.own.get_mut(usize::from(index)),
+            _ => library.own.first_mut(),
         };
         let Some(lecture) = own else {
             self.refuse("There is no lecture of your own yet: Learn begins one.".to_owned());
             return false;
         };
         change(lecture);
-        desk.change();
+        library.bump_revision();
         true
     }
 
     /// Puts a step at the end of a lecture, or at the beginning of a new one.
-    fn add_step(&mut self, show: Result<LectureItem, &'static str>, begins: bool) {
+    fn add_lecture_step(&mut self, show: Result<LectureItem, &'static str>, is_new_lecture: bool) {
         let step = match show {
             Ok(show) => LectureStep { show, ask: String::new(), minutes: 2, note: String::new() },
             Err(why) => return self.refuse(why.to_owned()),
         };
-        if begins || self.workspace.lectures.own.is_empty() {
-            return self.keep_lecture(Lecture { title: UNNAMED.to_owned(), steps: vec![step], ..Lecture::default() });
+        if is_new_lecture || self.workspace.lectures.own.is_empty() {
+            return self.add_own_lecture(Lecture {
+                title: DEFAULT_TITLE.to_owned(),
+                steps: vec![step],
+                ..Lecture::default()
+            });
         }
         let title = self.step_title(&step);
         let mut added = None;
@@ -117,12 +121,15 @@ impl Session {
     }
 
     /// What is shown, as a lecture names it, or why it cannot be a step.
-    fn shown_item(&self) -> Result<LectureItem, &'static str> {
-        if let Some((id, place)) = self.lesson_place() {
+    fn current_lecture_item(&self) -> Result<LectureItem, &'static str> {
+        if let Some((id, place)) = self.lesson_and_beat() {
             return Ok(LectureItem::Lesson(format!("{id}/{}", place + 1)));
         }
-        if let Some(asked) =
-            self.questions.asked.as_ref().filter(|asked| asked.turned.is_some() && !asked.question.scenario.is_empty())
+        if let Some(asked) = self
+            .questions
+            .active
+            .as_ref()
+            .filter(|asked| asked.turn_result.is_some() && !asked.question.scenario.is_empty())
         {
             let (algorithm, scenario) = (self.run.entry.card.id, &asked.question.scenario);
             return Ok(LectureItem::Change(format!("{algorithm}/{scenario}/{}", asked.index + 1)));
@@ -138,7 +145,7 @@ impl Session {
                 let from = Some(self.playback.event).filter(|event| *event < self.story_end()).unwrap_or(0);
                 return Ok(LectureItem::Run(RunExcerpt { of, from, to: None }));
             }
-            (None, _) => (self.run.title.clone(), self.given_fragment()),
+            (None, _) => (self.run.title.clone(), self.fragment_to_share()),
         };
         match link.is_empty() {
             true => Err("This run is too large for a lecture. Save it as a file, and open it beside."),
@@ -147,20 +154,20 @@ impl Session {
     }
 }
 
-fn write(lecture: &mut Lecture, field: LectureField, text: &str) {
-    let text: String = text.chars().take(LONGEST).collect();
-    let place = match field {
+fn set_field(lecture: &mut Lecture, field: LectureField, text: &str) {
+    let text: String = text.chars().take(MAX_FIELD_CHARS).collect();
+    let index = match field {
         LectureField::Title => return lecture.title = text,
-        LectureField::Ask => return lecture.ask = text,
-        LectureField::Remember => return lecture.remember = text,
-        LectureField::Note(place) | LectureField::StepAsk(place) | LectureField::Minutes(place) => place,
+        LectureField::Question => return lecture.ask = text,
+        LectureField::Takeaway => return lecture.remember = text,
+        LectureField::Note(index) | LectureField::StepQuestion(index) | LectureField::Minutes(index) => index,
     };
-    let Some(step) = lecture.steps.get_mut(usize::from(place)) else { return };
+    let Some(step) = lecture.steps.get_mut(usize::from(index)) else { return };
     match field {
         LectureField::Note(_) => step.note = text,
-        LectureField::StepAsk(_) => step.ask = text,
+        LectureField::StepQuestion(_) => step.ask = text,
         // What is no number leaves the field as it was.
         LectureField::Minutes(_) => step.minutes = text.trim().parse().unwrap_or(step.minutes).min(600),
-        LectureField::Title | LectureField::Ask | LectureField::Remember => {}
+        LectureField::Title | LectureField::Question | LectureField::Takeaway => {}
     }
 }

@@ -20,24 +20,24 @@ impl Session {
     /// The step that is shown; none before the first and after the last one.
     pub(in crate::session) fn lecture_step(&self) -> Option<&LectureStep> {
         let open = self.workspace.lectures.open.as_ref()?;
-        open.lecture.steps.get(open.at.checked_sub(1)?)
+        open.lecture.steps.get(open.step_number.checked_sub(1)?)
     }
 
     /// Number of the step that is shown, from 1, and of all; `None` while no lecture is given.
-    pub fn lecture_place(&self) -> Option<(usize, usize)> {
+    pub fn lecture_progress(&self) -> Option<(usize, usize)> {
         let open = self.workspace.lectures.open.as_ref()?;
         let all = open.lecture.steps.len();
-        Some((open.at.min(all), all))
+        Some((open.step_number.min(all), all))
     }
 
     /// What stands alone on the wall.
-    pub fn slide(&self) -> Option<SlideView> {
+    pub fn lecture_slide(&self) -> Option<SlideView> {
         let open = self.workspace.lectures.open.as_ref().filter(|_| self.view.presenting.is_some())?;
         let lecture = &open.lecture;
-        let (title, sentence) = match open.at {
+        let (title, sentence) = match open.step_number {
             0 if lecture.ask.is_empty() => ("", &lecture.title),
             0 => (lecture.title.as_str(), &lecture.ask),
-            at if at > lecture.steps.len() => ("To remember", &lecture.remember),
+            step_number if step_number > lecture.steps.len() => ("To remember", &lecture.remember),
             _ => return None,
         };
         Some(SlideView { title: title.to_owned(), sentence: sentence.clone() })
@@ -51,49 +51,49 @@ impl Session {
     }
 
     /// Shows a step of the lecture that is given.
-    pub(in crate::session) fn go_to_step(&mut self, at: usize) {
+    pub(in crate::session) fn go_to_lecture_step(&mut self, step_number: usize) {
         let Some(open) = &self.workspace.lectures.open else { return };
         let lecture = Rc::clone(&open.lecture);
-        if at > lecture.steps.len() + usize::from(!lecture.remember.is_empty()) {
+        if step_number > lecture.steps.len() + usize::from(!lecture.remember.is_empty()) {
             return self.notify("This is the end of the lecture.".to_owned());
         }
-        let step = at.checked_sub(1).and_then(|place| lecture.steps.get(place));
+        let step = step_number.checked_sub(1).and_then(|index| lecture.steps.get(index));
         if let Some(step) = step
-            && !self.show_step(step)
+            && !self.show_lecture_step(step)
         {
             return;
         }
         if let Some(open) = &mut self.workspace.lectures.open {
-            open.at = at;
+            open.step_number = step_number;
         }
         if let Some(presenting) = &mut self.view.presenting {
             // What lay over the last step would hide this one.
-            (presenting.framed, presenting.code, presenting.votes) = (false, false, false);
+            (presenting.framed, presenting.code, presenting.counts_votes) = (false, false, false);
         }
     }
 
     /// Whether the step could be shown. If not, it is said why.
-    fn show_step(&mut self, step: &LectureStep) -> bool {
+    fn show_lecture_step(&mut self, step: &LectureStep) -> bool {
         self.view.density = Density::Simple;
         match &step.show {
-            LectureItem::Question(place) => self.with_question(place, Session::open_question),
-            LectureItem::Change(place) => self.with_question(place, Session::show_change),
+            LectureItem::Question(name) => self.with_question(name, Session::open_question),
+            LectureItem::Change(name) => self.with_question(name, Session::show_change),
             LectureItem::Run(stretch) => self.show_stretch(stretch),
-            LectureItem::Lesson(place) => {
-                let (id, part) = parse_lesson_step(place);
+            LectureItem::Lesson(name) => {
+                let (id, part) = parse_lesson_step(name);
                 self.update_lesson(LessonMessage::OpenAt(id.to_owned(), part));
                 true
             }
             LectureItem::Own { link, .. } if DrawingPanel::is_link(link) => {
                 // It covers the run, whose question no digit may answer.
-                (self.questions.asked, self.playback.playing) = (None, false);
+                (self.questions.active, self.playback.playing) = (None, false);
                 if DrawingPanel::from_link(link).is_none() {
                     self.refuse("The drawing of this step is damaged: add it to the lecture again.".to_owned());
                 }
                 true
             }
             LectureItem::Own { link, .. } => {
-                self.open(link);
+                self.open_text(link);
                 self.record_ahead();
                 self.view.density = Density::Simple;
                 true
@@ -101,9 +101,9 @@ impl Session {
         }
     }
 
-    fn with_question(&mut self, place: &str, show: fn(&mut Session, QuestionRef)) -> bool {
-        let Some(next) = QuestionRef::parse(place) else {
-            self.refuse(format!("There is no question “{place}”."));
+    fn with_question(&mut self, name: &str, show: fn(&mut Session, QuestionRef)) -> bool {
+        let Some(next) = QuestionRef::parse(name) else {
+            self.refuse(format!("There is no question “{name}”."));
             return false;
         };
         if next.algorithm.as_deref().is_some_and(|algorithm| !self.view.questions.has(algorithm)) {
@@ -115,23 +115,23 @@ impl Session {
     }
 
     /// Makes the change that a question names. If it is not open, the run first goes to where it is answered.
-    fn show_change(&mut self, place: QuestionRef) {
-        let is_open = self.question_view().and_then(|asked| asked.place).as_ref() == Some(&place);
-        if !is_open || self.questions.asked.as_ref().is_some_and(|asked| asked.turned.is_some()) {
-            self.open_question(place);
+    fn show_change(&mut self, question_id: QuestionRef) {
+        let is_open = self.question_view().and_then(|asked| asked.place).as_ref() == Some(&question_id);
+        if !is_open || self.questions.active.as_ref().is_some_and(|asked| asked.turn_result.is_some()) {
+            self.open_question(question_id);
         }
         self.play_on_without_answer();
-        self.go_to_limit();
-        if let Some(asked) = &mut self.questions.asked {
+        self.skip_playback();
+        if let Some(asked) = &mut self.questions.active {
             asked.phase = Phase::Told;
         }
         self.turn_outcome(false);
     }
 
     fn show_stretch(&mut self, stretch: &RunExcerpt) -> bool {
-        let place = QuestionRef::parse(&stretch.of);
-        let entry = place.as_ref().and_then(|place| catalog::find(place.algorithm.as_deref()?));
-        let shipped = entry.zip(place).and_then(|(entry, place)| Some((entry, entry.scenario(&place.scenario)?)));
+        let target = QuestionRef::parse(&stretch.of);
+        let entry = target.as_ref().and_then(|target| catalog::find(target.algorithm.as_deref()?));
+        let shipped = entry.zip(target).and_then(|(entry, target)| Some((entry, entry.scenario(&target.scenario)?)));
         let Some((entry, shipped)) = shipped else {
             self.refuse(format!("There is no run “{}”.", stretch.of));
             return false;
@@ -144,42 +144,46 @@ impl Session {
     }
 
     /// Goes on in the lecture. Returns false if none is given, or if the run has steps left before its question.
-    pub(in crate::session) fn go_on_in_lecture(&mut self) -> bool {
-        let Some(at) = self.workspace.lectures.open.as_ref().map(|open| open.at) else { return false };
+    pub(in crate::session) fn advance_lecture(&mut self) -> bool {
+        let Some(step_number) = self.workspace.lectures.open.as_ref().map(|open| open.step_number) else {
+            return false;
+        };
         let event = self.playback.event;
         let Some(step) = self.lecture_step().filter(|_| self.lecture_drawing_link().is_none()) else {
-            self.go_to_step(at + 1);
+            self.go_to_lecture_step(step_number + 1);
             return true;
         };
         let end = match &step.show {
             LectureItem::Run(RunExcerpt { to: Some(to), .. }) => *to,
             _ => self.story_end(),
         };
-        let asked = self.questions.asked.as_ref().map(|asked| (asked.phase, asked.stop));
+        let asked = self.questions.active.as_ref().map(|asked| (asked.phase, asked.stop_event));
         let is_framed = self.view.presenting.is_some_and(|presenting| presenting.framed);
         match asked {
-            Some((Phase::Coming | Phase::Running, _)) => self.go_to_limit(),
+            Some((Phase::Coming | Phase::Running, _)) => self.skip_playback(),
             // The steps before the question are told one by one.
             Some((Phase::Open, stop)) if event < stop => return false,
             Some((Phase::Open, _)) if !is_framed => self.frame_answers(true),
             None if event < end => {
-                let next = self.steps().into_iter().find(|step| *step > event && *step <= end);
+                let next = self.remote_stops().into_iter().find(|step| *step > event && *step <= end);
                 self.recording_mut().record_to(end.saturating_add(1));
                 self.seek(next.unwrap_or(end));
             }
-            _ => self.go_to_step(at + 1),
+            _ => self.go_to_lecture_step(step_number + 1),
         }
         true
     }
 
     /// Goes back in the lecture. Returns false if none is given, or if its question is to be asked again.
     pub(in crate::session) fn go_back_in_lecture(&mut self) -> bool {
-        let Some(at) = self.workspace.lectures.open.as_ref().map(|open| open.at) else { return false };
+        let Some(step_number) = self.workspace.lectures.open.as_ref().map(|open| open.step_number) else {
+            return false;
+        };
         let from = match self.lecture_step().map(|step| &step.show) {
             Some(LectureItem::Run(stretch)) => stretch.from,
             Some(_) if self.lecture_drawing_link().is_some() => self.playback.event,
             Some(LectureItem::Change(_)) => self.playback.event,
-            Some(_) => match &self.questions.asked {
+            Some(_) => match &self.questions.active {
                 // Back before the answer, the question is open again.
                 Some(asked) if asked.phase == Phase::Open => self.playback.event,
                 Some(_) => return false,
@@ -188,17 +192,18 @@ impl Session {
             None => self.playback.event,
         };
         if self.playback.event > from {
-            let earlier = self.steps().into_iter().rfind(|step| *step < self.playback.event).unwrap_or(0);
+            let earlier = self.remote_stops().into_iter().rfind(|step| *step < self.playback.event).unwrap_or(0);
             self.seek(earlier.max(from));
-        } else if at > 0 {
-            self.go_to_step(at - 1);
+        } else if step_number > 0 {
+            self.go_to_lecture_step(step_number - 1);
         }
         true
     }
 
     /// The presentation has ended: the lecture can go on later.
     pub(in crate::session) fn leave_lecture(&mut self) {
-        let desk = &mut self.workspace.lectures;
-        desk.left = desk.open.take().filter(|open| (1..=open.lecture.steps.len()).contains(&open.at));
+        let library = &mut self.workspace.lectures;
+        library.interrupted =
+            library.open.take().filter(|open| (1..=open.lecture.steps.len()).contains(&open.step_number));
     }
 }

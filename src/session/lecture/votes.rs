@@ -4,7 +4,7 @@ use crate::model::Map;
 use crate::session::session::Session;
 
 /// Most votes for one answer.
-const MOST_VOTES: u16 = 999;
+const MAX_VOTES: u16 = 999;
 
 /// For each question, by its words: the votes, and in each vote the hands for each answer.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -16,43 +16,43 @@ pub struct VotesView {
     /// For each answer its text, and its hands in each vote.
     pub answers: Vec<(String, Vec<u16>)>,
     /// Greatest number of all hands in one vote.
-    pub most: u16,
+    pub max_total: u16,
 }
 
 impl Session {
     /// Votes on the question that is shown, if the speaker wants to count them.
     pub fn votes_view(&self) -> Option<VotesView> {
-        self.view.presenting.filter(|presenting| presenting.votes)?;
+        self.view.presenting.filter(|presenting| presenting.counts_votes)?;
         let question = self.question_view()?;
         let votes = self.workspace.lectures.votes.0.get(&question.ask);
-        let hands = |place: usize| -> Vec<u16> {
-            let counted = |vote: &Vec<u16>| vote.get(place).copied().unwrap_or(0);
+        let hands = |index: usize| -> Vec<u16> {
+            let counted = |vote: &Vec<u16>| vote.get(index).copied().unwrap_or(0);
             votes.map_or_else(|| vec![0], |votes| votes.iter().map(counted).collect())
         };
-        let all = |vote: &Vec<u16>| vote.iter().fold(0u16, |sum, hands| sum.saturating_add(*hands));
-        let most = votes.into_iter().flatten().map(all).max().unwrap_or(0).max(1);
-        let answers = question.answers.iter().enumerate().map(|(place, answer)| (answer.text.clone(), hands(place)));
-        Some(VotesView { answers: answers.collect(), most })
+        let total = |vote: &Vec<u16>| vote.iter().fold(0u16, |sum, hands| sum.saturating_add(*hands));
+        let max_total = votes.into_iter().flatten().map(total).max().unwrap_or(0).max(1);
+        let answers = question.answers.iter().enumerate().map(|(index, answer)| (answer.text.clone(), hands(index)));
+        Some(VotesView { answers: answers.collect(), max_total })
     }
 
     /// The votes on the question that is shown, and the number of its answers.
-    fn votes_here(&mut self) -> Option<(&mut Vec<Vec<u16>>, usize)> {
+    fn current_votes_mut(&mut self) -> Option<(&mut Vec<Vec<u16>>, usize)> {
         let (ask, answers) = self.question_view().map(|question| (question.ask, question.answers.len()))?;
         let votes = self.workspace.lectures.votes.0.get_or_insert_with(ask, || vec![vec![0; answers]]);
         Some((votes, answers))
     }
 
     pub(in crate::session) fn count_votes(&mut self, answer: u16, by: i16) {
-        let Some((votes, _)) = self.votes_here() else {
+        let Some((votes, _)) = self.current_votes_mut() else {
             return self.refuse("There is no question to vote on.".to_owned());
         };
         if let Some(hands) = votes.last_mut().and_then(|vote| vote.get_mut(usize::from(answer))) {
-            *hands = hands.saturating_add_signed(by).min(MOST_VOTES);
+            *hands = hands.saturating_add_signed(by).min(MAX_VOTES);
         }
     }
 
     pub(in crate::session) fn vote_again(&mut self) {
-        let Some((votes, answers)) = self.votes_here() else {
+        let Some((votes, answers)) = self.current_votes_mut() else {
             return self.refuse("There is no question to vote on.".to_owned());
         };
         if votes.len() > 1 {

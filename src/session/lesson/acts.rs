@@ -9,9 +9,9 @@ use crate::session::shown::Shown;
 use crate::sim::{Action, PendingEvent, World};
 
 /// Delay that is added to a message, µs.
-const DELAY: u64 = 100 * MILLISECOND;
+const DELAY_US: u64 = 100 * MILLISECOND;
 /// Most acts of one kind that are offered.
-const MOST_OFFERED: usize = 16;
+const MAX_OFFERED: usize = 16;
 
 /// Possible acts of one verb.
 #[derive(Clone, Debug, PartialEq)]
@@ -26,23 +26,23 @@ impl Shown {
     pub(in crate::session) fn acts_for(&self, verbs: &[ActionKind]) -> Vec<ActGroup> {
         let world = self.world();
         let group = |verb: &ActionKind| {
-            let acts = offered(&world, *verb).into_iter().filter(|(_, action)| world.refusal(action).is_none());
-            ActGroup { verb: *verb, acts: acts.take(MOST_OFFERED).collect() }
+            let acts = candidate_acts(&world, *verb).into_iter().filter(|(_, action)| world.refusal(action).is_none());
+            ActGroup { verb: *verb, acts: acts.take(MAX_OFFERED).collect() }
         };
         verbs.iter().map(group).filter(|group| !group.acts.is_empty()).collect()
     }
 }
 
-fn offered(world: &World, verb: ActionKind) -> Vec<(String, Action)> {
+fn candidate_acts(world: &World, verb: ActionKind) -> Vec<(String, Action)> {
     let processes = || ProcessId::all(world.plan().processes);
-    let each = |fault: fn(ProcessId) -> Fault| {
+    let for_each_process = |fault: fn(ProcessId) -> Fault| {
         processes().map(|process| (process.to_string(), Action::Fault(fault(process)))).collect()
     };
     match verb {
-        ActionKind::Crash => each(|process| Fault::Crash { process }),
-        ActionKind::Recover => each(|process| Fault::Recover { process }),
-        ActionKind::Pause => each(|process| Fault::Pause { process }),
-        ActionKind::Resume => each(|process| Fault::Resume { process }),
+        ActionKind::Crash => for_each_process(|process| Fault::Crash { process }),
+        ActionKind::Recover => for_each_process(|process| Fault::Recover { process }),
+        ActionKind::Pause => for_each_process(|process| Fault::Pause { process }),
+        ActionKind::Resume => for_each_process(|process| Fault::Resume { process }),
         ActionKind::Isolate => {
             let all: Vec<ProcessId> = processes().collect();
             let alone = all.iter().map(|process| vec![*process]);
@@ -59,7 +59,7 @@ fn offered(world: &World, verb: ActionKind) -> Vec<(String, Action)> {
             links.map(cut).collect()
         }
         ActionKind::Request => {
-            let requests = world.requests_up_to(MOST_OFFERED, 0).into_iter();
+            let requests = world.requests_up_to(MAX_OFFERED, 0).into_iter();
             requests.map(|choice| (sentence::action(&**world.algorithm(), &choice.action), choice.action)).collect()
         }
         ActionKind::Fire => {
@@ -78,7 +78,7 @@ fn offered(world: &World, verb: ActionKind) -> Vec<(String, Action)> {
                 let id = message.id;
                 let action = match verb {
                     ActionKind::Deliver => Action::Deliver { message: id },
-                    ActionKind::Delay => Action::Fault(Fault::Delay { message: id, micros: DELAY }),
+                    ActionKind::Delay => Action::Fault(Fault::Delay { message: id, micros: DELAY_US }),
                     _ => Action::Fault(Fault::Drop { message: id }),
                 };
                 (format!("{kind} {}→{}", id.from, id.to), action)

@@ -11,7 +11,7 @@ use crate::session::shown::Shown;
 
 impl Shown {
     /// Reason why a cut is not the requested one.
-    fn why_no_cut(&self, cut: &Frontier) -> String {
+    fn wrong_cut_reason(&self, cut: &Frontier) -> String {
         let torn = self.recording().causal_order().inconsistency(cut);
         match torn {
             Some((sent, received)) => format!(
@@ -25,22 +25,22 @@ impl Shown {
 
 impl Session {
     /// Marks the open beat again after a message.
-    pub(in crate::session) fn follow_lesson(&mut self, message: &SessionMessage) {
+    pub(in crate::session) fn regrade_lesson(&mut self, message: &SessionMessage) {
         if matches!(message, SessionMessage::Lesson(_)) || self.workspace.learning.open.is_none() {
             return;
         }
         self.with_beat(|session, open| {
-            session.note_answer(open);
+            session.record_answer(open);
             if message.changes_run() && open.phase == Phase::Open {
                 session.judge_task(open);
             }
             session.arrive_at_outcome(open);
-            session.note_events(open);
+            session.refresh_beat_notes(open);
         });
     }
 
     /// Writes beside the events a beat's notes, and the timestamps of which it speaks unless they are its answers.
-    pub(super) fn note_events(&mut self, open: &OpenBeat) {
+    pub(super) fn refresh_beat_notes(&mut self, open: &OpenBeat) {
         let run = self.recording();
         let Some(beat) = self.lesson_of(open).and_then(|lesson| lesson.beats.get(open.beat)) else { return };
         let mut notes = match beat.exercise() {
@@ -52,19 +52,19 @@ impl Session {
             }
             _ => Vec::new(),
         };
-        let mut worded = notes_in(&beat.notes, run);
-        worded.retain(|(event, _)| notes.iter().all(|(stamped, _)| stamped != event));
-        notes.append(&mut worded);
+        let mut text_notes = notes_in(&beat.notes, run);
+        text_notes.retain(|(event, _)| notes.iter().all(|(stamped, _)| stamped != event));
+        notes.append(&mut text_notes);
         if self.questions.exercise.notes.is_empty() {
             self.questions.notes = notes;
         }
     }
 
     /// The last event up to which the run plays, once a task is done.
-    pub(in crate::session) fn outcome(&self) -> Option<u32> {
+    pub(in crate::session) fn task_outcome_event(&self) -> Option<u32> {
         let open = self.workspace.learning.open.as_ref()?;
-        let is_running = open.phase == Phase::Running && open.opened == self.run.opened;
-        open.shown.as_ref().filter(|_| is_running)?.event
+        let is_running = open.phase == Phase::Running && open.run_serial == self.run.opened;
+        open.evidence.as_ref().filter(|_| is_running)?.event
     }
 
     fn lesson_of(&self, open: &OpenBeat) -> Option<&Lesson> {
@@ -72,15 +72,15 @@ impl Session {
     }
 
     /// An answer counts when it is given, if nothing was done to the run before: nobody has to wait until the run has decided.
-    fn note_answer(&mut self, open: &mut OpenBeat) {
-        let Some(asked) = self.questions.asked.as_ref().filter(|asked| asked.turned.is_none()) else { return };
-        let (phase, given) = (asked.phase, asked.given.clone());
+    fn record_answer(&mut self, open: &mut OpenBeat) {
+        let Some(asked) = self.questions.active.as_ref().filter(|asked| asked.turn_result.is_none()) else { return };
+        let (phase, given) = (asked.phase, asked.given_answer.clone());
         let Some(given) = given.filter(|_| matches!(phase, Phase::Running | Phase::Told)) else { return };
         if open.phase == Phase::Open
             && self.recording().decisions().is_empty()
             && **self.recording().plan() == *open.plan
         {
-            self.workspace.learning.note(open, Work::Answer(given));
+            self.workspace.learning.record_work(open, Work::Answer(given));
         }
         open.phase = phase;
     }
@@ -93,24 +93,24 @@ impl Session {
         match task.judge(self.recording(), &open.plan, open.start) {
             TaskStatus::Open => {}
             TaskStatus::Beside(why) => open.remark = Some(why),
-            TaskStatus::Done(mut shown) => {
+            TaskStatus::Done(mut evidence) => {
                 let last = task.horizon(open.start);
-                self.recording_mut().record_to(shown.event.unwrap_or(last).saturating_add(1));
-                let event = shown.event.unwrap_or(last).min(self.recording().last()).max(self.playback.event);
-                shown.event = Some(event);
-                (open.shown, open.phase) = (Some(shown), Phase::Running);
+                self.recording_mut().record_to(evidence.event.unwrap_or(last).saturating_add(1));
+                let event = evidence.event.unwrap_or(last).min(self.recording().last()).max(self.playback.event);
+                evidence.event = Some(event);
+                (open.evidence, open.phase) = (Some(evidence), Phase::Running);
                 // What is told of the act itself would stand beside the outcome.
                 self.feedback.notice = None;
                 self.playback.playing = self.playback.event < event;
                 let acts = self.recording().decisions().to_vec();
-                self.workspace.learning.note(open, Work::Acts(acts));
+                self.workspace.learning.record_work(open, Work::Acts(acts));
             }
         }
     }
 
     /// The run stops where it shows that the task is done.
     fn arrive_at_outcome(&mut self, open: &mut OpenBeat) {
-        let until = open.shown.as_ref().and_then(|shown| shown.event);
+        let until = open.evidence.as_ref().and_then(|evidence| evidence.event);
         if let Some(until) = until.filter(|until| open.phase == Phase::Running && self.playback.event >= *until) {
             self.playback.event = until;
             self.playback.playing = false;
@@ -123,14 +123,14 @@ impl Session {
         let Some(beat) = self.lesson_of(open).and_then(|lesson| lesson.beats.get(open.beat)).cloned() else { return };
         match beat.exercise() {
             Some(Exercise::Fill(_, blanks)) => {
-                let marks = blanks.grade(&self.run.branches.get(0).recording, &open.filled);
-                if marks.iter().all(|right| *right) {
+                let grades = blanks.grade(&self.run.branches.get(0).recording, &open.blank_texts);
+                if grades.iter().all(|right| *right) {
                     open.phase = Phase::Told;
-                    let filled = Work::Filled(open.filled.clone());
-                    self.workspace.learning.note(open, filled);
+                    let filled = Work::Filled(open.blank_texts.clone());
+                    self.workspace.learning.record_work(open, filled);
                 }
-                open.marked = Some(marks);
-                self.note_events(open);
+                open.blank_grades = Some(grades);
+                self.refresh_beat_notes(open);
             }
             Some(Exercise::Do(_, task)) => {
                 let Goal::Cut { is, .. } = &task.until else { return };
@@ -141,9 +141,9 @@ impl Session {
                     .unwrap_or_else(|| self.recording().causal_order().frontier_at(open.start));
                 if is.is_met_by(self.recording(), open.start, &cut.0) {
                     (open.phase, open.remark) = (Phase::Told, None);
-                    self.workspace.learning.note(open, Work::Cut(cut.0));
+                    self.workspace.learning.record_work(open, Work::Cut(cut.0));
                 } else {
-                    open.remark = Some(self.why_no_cut(&cut));
+                    open.remark = Some(self.wrong_cut_reason(&cut));
                 }
             }
             _ => {}

@@ -7,7 +7,7 @@ use crate::session::session::Session;
 
 /// One submitted solution, in short.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct HandedView {
+pub struct SubmissionView {
     /// The lesson's title.
     pub title: String,
     /// For each beat what was asked, and how the run marks it. `None` while files are being fetched.
@@ -20,71 +20,74 @@ pub struct ClassView {
     /// Those that are marked.
     pub reports: Vec<SubmissionReport>,
     /// Number of those whose files are still being fetched.
-    pub waiting: usize,
+    pub pending_count: usize,
     /// All of them as comma-separated values.
-    pub table: String,
+    pub csv: String,
 }
 
 impl Session {
     /// The link by which a lesson is handed in, from `#` on. `None`: nothing was done in it, or too much for a link.
-    pub fn handed_link(&self, lesson: &str) -> Option<String> {
+    pub fn submission_link(&self, lesson: &str) -> Option<String> {
         let learning = &self.workspace.learning;
         let work = learning.progress.work_in(lesson).to_vec();
         if work.is_empty() {
             return None;
         }
-        Submission { work: LessonWork { lesson: lesson.to_owned(), work }, name: learning.name.clone() }.to_link()
+        Submission { work: LessonWork { lesson: lesson.to_owned(), work }, name: learning.learner_name.clone() }
+            .to_link()
     }
 
     /// The first solution that was handed in. [`Session::class_view`] has all, with names and answers.
-    pub fn handed_view(&self) -> Option<HandedView> {
+    pub fn handed_view(&self) -> Option<SubmissionView> {
         let learning = &self.workspace.learning;
-        let (handed, report) = learning.handed.first()?;
+        let (handed, report) = learning.submissions.first()?;
         let title = learning.lessons().get(&handed.work.lesson).map_or(String::new(), |lesson| lesson.title.clone());
         let beats =
             report.as_ref().map(|report| report.beats.iter().map(|beat| (beat.ask.clone(), beat.mark)).collect());
-        Some(HandedView { title, beats })
+        Some(SubmissionView { title, beats })
     }
 
     /// All solutions that were handed in.
     pub fn class_view(&self) -> Option<ClassView> {
-        let handed = &self.workspace.learning.handed;
-        if handed.is_empty() {
+        let submissions = &self.workspace.learning.submissions;
+        if submissions.is_empty() {
             return None;
         }
-        let reports: Vec<SubmissionReport> = handed.iter().filter_map(|(_, report)| report.clone()).collect();
-        Some(ClassView { waiting: handed.len() - reports.len(), table: reports_csv(&reports), reports })
+        let reports: Vec<SubmissionReport> = submissions.iter().filter_map(|(_, report)| report.clone()).collect();
+        Some(ClassView { pending_count: submissions.len() - reports.len(), csv: reports_csv(&reports), reports })
     }
 
     /// Takes all links in a text.
-    pub(in crate::session) fn receive(&mut self, text: &str) {
-        let (mut handed, mut problems) = (Vec::new(), Vec::new());
+    pub(in crate::session) fn open_submissions(&mut self, text: &str) {
+        let (mut submissions, mut problems) = (Vec::new(), Vec::new());
         for (number, link) in (1..).zip(submission_links(text)) {
             match Submission::from_link(link) {
-                Ok(one) if crate::lesson::LESSON_IDS.contains(&one.work.lesson.as_str()) => handed.push((one, None)),
+                Ok(submission) if crate::lesson::LESSON_IDS.contains(&submission.work.lesson.as_str()) => {
+                    submissions.push((submission, None))
+                }
                 Ok(_) => problems.push(format!("link {number}: there is no such lesson")),
                 Err(error) => problems.push(format!("link {number}: {error}")),
             }
         }
-        if !problems.is_empty() || handed.is_empty() {
+        if !problems.is_empty() || submissions.is_empty() {
             let first = problems.first().map_or("there is no link to a lesson in it", String::as_str);
             let others = match problems.len() {
                 0 | 1 => String::new(),
-                all => format!("; {all} of the {} links cannot be read", all + handed.len()),
+                all => format!("; {all} of the {} links cannot be read", all + submissions.len()),
             };
             self.refuse(format!("Not opened: {first}{others}."));
         }
-        if !handed.is_empty() {
-            self.workspace.learning.handed = handed;
+        if !submissions.is_empty() {
+            self.workspace.learning.submissions = submissions;
             self.view.panel = Panel::Learn;
             self.playback.playing = false;
-            self.mark_handed();
+            self.grade_submissions();
         }
     }
 
     /// Gives up marking a submission: the files of its lesson could not be loaded.
-    pub(in crate::session) fn give_up_handed(&mut self, lesson: &str) {
-        let handed = &mut self.workspace.learning.handed;
+    pub(in crate::session) fn drop_submissions_of(&mut self, lesson: &str) {
+        let handed = &mut self.workspace.learning.submissions;
         let before = handed.len();
         handed.retain(|(handed, report)| handed.work.lesson != lesson || report.is_some());
         if handed.len() < before {
@@ -93,16 +96,18 @@ impl Session {
     }
 
     /// Marks what was handed in, and a lesson that has ended, as soon as each lesson and its questions are here.
-    pub(in crate::session) fn mark_handed(&mut self) {
-        let is_here =
-            |algorithm: &String| self.view.questions.has(algorithm) || self.workspace.missing.contains(algorithm);
+    pub(in crate::session) fn grade_submissions(&mut self) {
+        let is_fetched = |algorithm: &String| {
+            self.view.questions.has(algorithm) || self.workspace.failed_questions.contains(algorithm)
+        };
         let learning = &self.workspace.learning;
-        let is_marked = learning.handed.iter().chain(&learning.ended).all(|(_, report)| report.is_some());
-        if is_marked || !self.algorithms_of_lessons().iter().all(is_here) {
+        let is_graded =
+            learning.submissions.iter().chain(&learning.finished_lesson).all(|(_, report)| report.is_some());
+        if is_graded || !self.algorithms_of_lessons().iter().all(is_fetched) {
             return;
         }
         let learning = &mut self.workspace.learning;
-        let (mut handed, mut ended) = (std::mem::take(&mut learning.handed), learning.ended.take());
+        let (mut handed, mut ended) = (std::mem::take(&mut learning.submissions), learning.finished_lesson.take());
         let mut lacking = None;
         for (handed, report) in handed.iter_mut().chain(&mut ended).filter(|(_, report)| report.is_none()) {
             let Some(lesson) = self.workspace.learning.lessons().get(&handed.work.lesson) else { continue };
@@ -114,9 +119,9 @@ impl Session {
                 lacking = Some(lesson.id.clone());
             }
         }
-        (self.workspace.learning.handed, self.workspace.learning.ended) = (handed, ended);
+        (self.workspace.learning.submissions, self.workspace.learning.finished_lesson) = (handed, ended);
         if let Some(lesson) = lacking {
-            self.give_up_handed(&lesson);
+            self.drop_submissions_of(&lesson);
         }
     }
 }

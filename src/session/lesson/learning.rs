@@ -49,7 +49,7 @@ pub enum LessonMessage {
     /// Marks what people have handed in: all links in a text.
     Receive(String),
     /// Writes the name under which lessons are handed in.
-    Sign(String),
+    SetLearnerName(String),
     /// Puts away what was handed in.
     PutAway,
 }
@@ -62,20 +62,20 @@ pub struct Learning {
     /// Number of changes to the progress, so that the page knows when to store it.
     pub noted: u32,
     /// Name under which lessons are handed in; empty if nobody asked for one.
-    pub name: String,
+    pub learner_name: String,
     pub(in crate::session) open: Option<OpenBeat>,
     /// The beat that is to begin as soon as its files have arrived.
-    pub(in crate::session) awaited: Option<(String, Option<usize>)>,
+    pub(in crate::session) pending_beat: Option<(String, Option<usize>)>,
     /// Files that could not be had.
-    pub(in crate::session) missing: Set<String>,
+    pub(in crate::session) failed_files: Set<String>,
     /// Submitted solutions, each with its marks as soon as all files are loaded.
-    pub(in crate::session) handed: Vec<MarkedWork>,
+    pub(in crate::session) submissions: Vec<GradedSubmission>,
     /// Lesson that was gone through to its end, and is summed up.
-    pub(in crate::session) ended: Option<MarkedWork>,
+    pub(in crate::session) finished_lesson: Option<GradedSubmission>,
 }
 
 /// Submitted solution, and its marks as soon as all files are loaded.
-pub(in crate::session) type MarkedWork = (Submission, Option<SubmissionReport>);
+pub(in crate::session) type GradedSubmission = (Submission, Option<SubmissionReport>);
 
 /// Refusal when a file could not be loaded.
 pub(in crate::session) const NOT_LOADED: &str = "The lesson could not be loaded. Try again when you are connected.";
@@ -90,7 +90,7 @@ impl Learning {
         self.lessons.get_or_init(|| SHIPPED.with(Rc::clone))
     }
 
-    pub(in crate::session) fn note(&mut self, open: &OpenBeat, work: Work) {
+    pub(in crate::session) fn record_work(&mut self, open: &OpenBeat, work: Work) {
         self.progress.record_work(&open.lesson, open.beat, work);
         self.noted += 1;
     }
@@ -109,17 +109,17 @@ pub(in crate::session) struct OpenBeat {
     pub lesson: String,
     pub beat: usize,
     /// Number of opened runs when the beat began. Another number means that the person looks at another run.
-    pub opened: u32,
+    pub run_serial: u32,
     /// Plan with which the run began, and the event after which the person may act.
     pub plan: Rc<Plan>,
     pub start: u32,
     pub phase: Phase,
     /// The events that show that the task is done.
-    pub shown: Option<question::ConditionResult>,
-    pub hint: bool,
-    pub filled: Vec<String>,
+    pub evidence: Option<question::ConditionResult>,
+    pub shows_hint: bool,
+    pub blank_texts: Vec<String>,
     /// Correctness of each blank, once they were checked.
-    pub marked: Option<Vec<bool>>,
+    pub blank_grades: Option<Vec<bool>>,
     /// Reason why an act does not count, or why the cut is wrong.
     pub remark: Option<String>,
 }
@@ -135,13 +135,13 @@ impl Session {
             LessonMessage::Again => self.go_to_beat(|beat| beat),
             LessonMessage::Leave => {
                 self.workspace.learning.open = None;
-                self.questions.asked = None;
+                self.questions.active = None;
             }
-            LessonMessage::Hint => self.with_beat(|_, open| open.hint = !open.hint),
-            LessonMessage::Fill(place, text) => self.with_beat(|_, open| {
-                if let Some(blank) = open.filled.get_mut(usize::from(place)) {
+            LessonMessage::Hint => self.with_beat(|_, open| open.shows_hint = !open.shows_hint),
+            LessonMessage::Fill(index, text) => self.with_beat(|_, open| {
+                if let Some(blank) = open.blank_texts.get_mut(usize::from(index)) {
                     *blank = text.chars().filter(|letter| !letter.is_control()).take(60).collect();
-                    open.marked = None;
+                    open.blank_grades = None;
                 }
             }),
             LessonMessage::Cut(process, inside) => {
@@ -154,12 +154,12 @@ impl Session {
                 self.workspace.learning.noted += 1;
                 self.notify("What you have done in lessons is forgotten.".to_owned());
             }
-            LessonMessage::Loaded(id, text) => self.learn_lesson(&id, text.as_deref()),
+            LessonMessage::Loaded(id, text) => self.on_lesson_loaded(&id, text.as_deref()),
             LessonMessage::Recall(text) => self.workspace.learning.progress = Progress::read(&text),
-            LessonMessage::Receive(link) => self.receive(&link),
-            LessonMessage::Sign(name) => self.workspace.learning.name = clean_name(&name),
+            LessonMessage::Receive(link) => self.open_submissions(&link),
+            LessonMessage::SetLearnerName(name) => self.workspace.learning.learner_name = clean_name(&name),
             LessonMessage::PutAway => {
-                (self.workspace.learning.handed, self.workspace.learning.ended) = Default::default()
+                (self.workspace.learning.submissions, self.workspace.learning.finished_lesson) = Default::default()
             }
         }
     }
@@ -167,70 +167,73 @@ impl Session {
     /// The lessons whose files the page is to fetch now, by id; [`CHALLENGES_FILE_ID`] is the file of the challenges.
     pub fn wanted_lessons(&self) -> Vec<&'static str> {
         let learning = &self.workspace.learning;
-        let learns = self.view.panel == Panel::Learn || learning.awaited.is_some() || !learning.handed.is_empty();
+        let needs_lessons =
+            self.view.panel == Panel::Learn || learning.pending_beat.is_some() || !learning.submissions.is_empty();
         // The search knows challenges by their goals.
-        let searches = matches!(self.view.panel, Panel::Explore | Panel::Search);
-        let lacks_challenges = (learns || searches) && self.workspace.challenges.list().is_empty();
-        let lessons = LESSON_IDS.into_iter().filter(|id| learns && learning.lessons().get(id).is_none());
+        let is_searching = matches!(self.view.panel, Panel::Explore | Panel::Search);
+        let lacks_challenges = (needs_lessons || is_searching) && self.workspace.challenges.list().is_empty();
+        let lessons = LESSON_IDS.into_iter().filter(|id| needs_lessons && learning.lessons().get(id).is_none());
         let wanted = lessons.chain(lacks_challenges.then_some(CHALLENGES_FILE_ID));
-        wanted.filter(|id| !learning.missing.contains(*id)).collect()
+        wanted.filter(|id| !learning.failed_files.contains(*id)).collect()
     }
 
     /// The algorithms whose questions are needed for a lesson, by id.
     pub(in crate::session) fn algorithms_of_lessons(&self) -> Vec<String> {
         let learning = &self.workspace.learning;
         let lesson = |id: &String| learning.lessons().get(id);
-        let handed = learning.handed.iter().chain(&learning.ended).map(|(handed, _)| &handed.work.lesson);
-        let named = learning.awaited.iter().map(|awaited| &awaited.0).chain(handed);
+        let handed =
+            learning.submissions.iter().chain(&learning.finished_lesson).map(|(handed, _)| &handed.work.lesson);
+        let named = learning.pending_beat.iter().map(|awaited| &awaited.0).chain(handed);
         let beats = named.filter_map(lesson).flat_map(|lesson| &lesson.beats);
         let lectures = &self.workspace.lectures;
         let lecture = lectures.open.iter().flat_map(|open| open.lecture.algorithms());
         beats.filter_map(|beat| beat.ask.as_ref()?.algorithm.clone()).chain(lecture).collect()
     }
 
-    fn learn_lesson(&mut self, id: &str, text: Option<&str>) {
-        let had_failed = self.has_failed();
+    fn on_lesson_loaded(&mut self, id: &str, text: Option<&str>) {
+        let had_failed = self.has_load_failed();
         let is_read = match id {
-            CHALLENGES_FILE_ID => self.learn_challenges(text),
+            CHALLENGES_FILE_ID => self.load_challenges(text),
             _ => text.is_some_and(|text| self.workspace.learning.add(id, text).is_ok()),
         };
         if !is_read {
-            self.workspace.learning.missing.insert(id.to_owned());
-            self.give_up_handed(id);
+            self.workspace.learning.failed_files.insert(id.to_owned());
+            self.drop_submissions_of(id);
         }
-        self.go_on_learning();
-        self.uncover_failure(had_failed);
+        self.resume_pending_lesson();
+        self.reveal_load_failure(had_failed);
     }
 
     /// After a file has arrived.
-    pub(in crate::session) fn go_on_learning(&mut self) {
-        if !self.lacks_lesson()
-            && let Some((lesson, beat)) = self.workspace.learning.awaited.take()
+    pub(in crate::session) fn resume_pending_lesson(&mut self) {
+        if !self.lesson_load_failed()
+            && let Some((lesson, beat)) = self.workspace.learning.pending_beat.take()
         {
             match lesson.as_str() {
-                CHALLENGES_FILE_ID => self.open_awaited_challenge(),
+                CHALLENGES_FILE_ID => self.open_pending_challenge(),
                 _ => self.open_lesson(lesson, beat),
             }
         }
-        self.mark_handed();
+        self.grade_submissions();
     }
 
     /// Whether a file could not be had without which the awaited beat cannot begin.
-    pub(in crate::session) fn lacks_lesson(&self) -> bool {
+    pub(in crate::session) fn lesson_load_failed(&self) -> bool {
         let learning = &self.workspace.learning;
-        let Some((id, beat)) = &learning.awaited else { return false };
+        let Some((id, beat)) = &learning.pending_beat else { return false };
         let beat = beat.and_then(|beat| learning.lessons().get(id)?.beats.get(beat));
-        let asks = beat.and_then(|beat| beat.ask.as_ref()?.algorithm.as_ref());
-        learning.missing.contains(id) || asks.is_some_and(|algorithm| self.workspace.missing.contains(algorithm))
+        let question_algorithm = beat.and_then(|beat| beat.ask.as_ref()?.algorithm.as_ref());
+        learning.failed_files.contains(id)
+            || question_algorithm.is_some_and(|algorithm| self.workspace.failed_questions.contains(algorithm))
     }
 
-    fn go_to_beat(&mut self, place: impl FnOnce(usize) -> usize) {
+    fn go_to_beat(&mut self, new_index: impl FnOnce(usize) -> usize) {
         let Some(open) = &self.workspace.learning.open else {
             return self.refuse("No lesson is open.".to_owned());
         };
         let order = self.workspace.learning.lessons().get(&open.lesson).map(Lesson::beat_order).unwrap_or_default();
         let here = order.iter().position(|beat| *beat == open.beat).unwrap_or(0);
-        let beat = order.get(place(here)).copied().unwrap_or(order.len());
+        let beat = order.get(new_index(here)).copied().unwrap_or(order.len());
         self.open_lesson(open.lesson.clone(), Some(beat));
     }
 
@@ -241,35 +244,35 @@ impl Session {
             if !LESSON_IDS.contains(&id.as_str()) {
                 return self.refuse(format!("There is no lesson “{id}”."));
             }
-            self.workspace.learning.missing.remove(&id);
-            self.workspace.learning.awaited = Some((id, beat));
+            self.workspace.learning.failed_files.remove(&id);
+            self.workspace.learning.pending_beat = Some((id, beat));
             return;
         };
-        let is_open = |place: &usize| learning.progress.work_in(&id).get(*place).is_none_or(Option::is_none);
+        let is_unfinished = |index: &usize| learning.progress.work_in(&id).get(*index).is_none_or(Option::is_none);
         let order = lesson.beat_order();
-        let place = beat.or_else(|| order.iter().copied().find(is_open)).or(order.first().copied()).unwrap_or(0);
-        if place >= lesson.beats.len() {
+        let index = beat.or_else(|| order.iter().copied().find(is_unfinished)).or(order.first().copied()).unwrap_or(0);
+        if index >= lesson.beats.len() {
             let work = LessonWork { work: learning.progress.work_in(&id).to_vec(), lesson: id };
             let ended = (Submission { work, name: String::new() }, None);
-            (self.workspace.learning.open, self.workspace.learning.ended) = (None, Some(ended));
+            (self.workspace.learning.open, self.workspace.learning.finished_lesson) = (None, Some(ended));
             self.view.panel = Panel::Learn;
-            self.mark_handed();
+            self.grade_submissions();
             return;
         }
-        let asks = lesson.beats[place].ask.as_ref().and_then(|next| next.algorithm.clone());
-        if let Some(algorithm) = asks.filter(|algorithm| !self.view.questions.has(algorithm)) {
-            self.workspace.missing.remove(&algorithm);
-            self.workspace.learning.awaited = Some((id, Some(place)));
+        let question_algorithm = lesson.beats[index].ask.as_ref().and_then(|next| next.algorithm.clone());
+        if let Some(algorithm) = question_algorithm.filter(|algorithm| !self.view.questions.has(algorithm)) {
+            self.workspace.failed_questions.remove(&algorithm);
+            self.workspace.learning.pending_beat = Some((id, Some(index)));
             return;
         }
         let lesson = lesson.clone();
-        if let Err(problem) = self.begin_beat(&lesson, place) {
+        if let Err(problem) = self.begin_beat(&lesson, index) {
             self.refuse(format!("This part of the lesson cannot begin: {problem}."));
         }
     }
 
-    fn begin_beat(&mut self, lesson: &Lesson, place: usize) -> Result<(), String> {
-        let beat = &lesson.beats[place];
+    fn begin_beat(&mut self, lesson: &Lesson, index: usize) -> Result<(), String> {
+        let beat = &lesson.beats[index];
         let questions = self.view.questions.clone();
         let question = beat.question(&questions).map(|(setup, question)| (setup, question.clone()));
         let (setup, start, blanks) = match beat.exercise() {
@@ -289,49 +292,49 @@ impl Session {
         next.run.title.clone_from(&lesson.title);
         next.run.shipped = shipped.filter(|shipped| shipped.plan == *plan);
         self.open_run(next);
-        self.workspace.learning.ended = None;
+        self.workspace.learning.finished_lesson = None;
         if blanks > 0 {
             // The stamps would be the answers.
             self.view.looks.stamp = TimestampKind::None;
         }
         self.workspace.learning.open = Some(OpenBeat {
             lesson: lesson.id.clone(),
-            beat: place,
-            opened: self.run.opened,
+            beat: index,
+            run_serial: self.run.opened,
             plan,
             start,
             phase: Phase::Open,
-            shown: None,
-            hint: false,
-            filled: vec![String::new(); blanks],
-            marked: None,
+            evidence: None,
+            shows_hint: false,
+            blank_texts: vec![String::new(); blanks],
+            blank_grades: None,
             remark: None,
         });
         if let Some((_, question)) = question {
             self.ask_question(Rc::<Question>::new(question), 0);
         }
-        self.with_beat(|session, open| session.note_events(open));
+        self.with_beat(|session, open| session.refresh_beat_notes(open));
         Ok(())
     }
 
     /// The lesson whose run is shown, or that is to begin as soon as its files are here: its id, and the beat from 0.
-    pub fn lesson_place(&self) -> Option<(&str, usize)> {
+    pub fn lesson_and_beat(&self) -> Option<(&str, usize)> {
         let learning = &self.workspace.learning;
-        let awaited = learning.awaited.as_ref().and_then(|(id, beat)| Some((id.as_str(), (*beat)?)));
-        let open = learning.open.as_ref().filter(|open| open.opened == self.run.opened);
+        let awaited = learning.pending_beat.as_ref().and_then(|(id, beat)| Some((id.as_str(), (*beat)?)));
+        let open = learning.open.as_ref().filter(|open| open.run_serial == self.run.opened);
         awaited.or_else(|| open.map(|open| (open.lesson.as_str(), open.beat)))
     }
 
     /// Is the run that is shown that of a lesson?
     pub(in crate::session) fn is_in_lesson(&self) -> bool {
-        self.workspace.learning.open.as_ref().is_some_and(|open| open.opened == self.run.opened)
+        self.workspace.learning.open.as_ref().is_some_and(|open| open.run_serial == self.run.opened)
     }
 
     /// Does something with the beat whose run is shown.
     pub(in crate::session) fn with_beat(&mut self, change: impl FnOnce(&mut Session, &mut OpenBeat)) {
         let opened = self.run.opened;
         let Some(mut open) = self.workspace.learning.open.take() else { return };
-        if open.opened == opened {
+        if open.run_serial == opened {
             change(self, &mut open);
         }
         // What was done may have opened another one.

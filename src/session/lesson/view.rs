@@ -24,10 +24,10 @@ pub struct LessonRow {
 
 /// Lesson after its last part: what is to be remembered, and what was wrong.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct EndView {
+pub struct LessonEndView {
     pub lesson: String,
     pub title: String,
-    pub learns: Vec<String>,
+    pub takeaways: Vec<String>,
     pub report: SubmissionReport,
     /// The lesson that follows: its id and title.
     pub next: Option<(String, String)>,
@@ -97,7 +97,7 @@ pub struct BlankView {
 
 impl Shown {
     /// Question of a beat, if the questions of its algorithm are loaded.
-    pub(in crate::session) fn asked_in(&self, beat: &Beat) -> String {
+    pub(in crate::session) fn beat_prompt(&self, beat: &Beat) -> String {
         match beat.exercise() {
             Some(Exercise::Do(_, task)) => task.ask.clone(),
             Some(Exercise::Fill(_, blanks)) => blanks.ask.clone(),
@@ -117,9 +117,9 @@ impl Shown {
         let whole = recording.causal_order().frontier_at(open.start);
         let cut = self.causality.cut.clone().unwrap_or_else(|| whole.clone());
         let tallied = tally.as_ref().map(|tally| (tally, tally.count(recording, &cut)));
-        let history = recording.causal_order();
+        let order = recording.causal_order();
         let row = |process: ProcessId| {
-            let last = last_in_cut(&history, &cut, process);
+            let last = last_in_cut(&order, &cut, process);
             let count = tallied.as_ref().and_then(|(_, tallied)| tallied.processes.get(process.index()).copied());
             let last = sentence::event(recording, last);
             CutRow { process, inside: cut.of(process), of: whole.of(process), last, count }
@@ -132,15 +132,15 @@ impl Shown {
 
 impl Session {
     /// The lesson that has just ended.
-    pub fn lesson_end(&self) -> Option<EndView> {
+    pub fn lesson_end(&self) -> Option<LessonEndView> {
         let learning = &self.workspace.learning;
-        let (ended, report) = learning.ended.as_ref()?;
+        let (ended, report) = learning.finished_lesson.as_ref()?;
         let lesson = learning.lessons().get(&ended.work.lesson)?;
         let next = learning.lessons().iter().skip_while(|other| other.id != lesson.id).nth(1);
-        Some(EndView {
+        Some(LessonEndView {
             lesson: lesson.id.clone(),
             title: lesson.title.clone(),
-            learns: lesson.summary().to_vec(),
+            takeaways: lesson.summary().to_vec(),
             report: report.clone()?,
             next: next.map(|next| (next.id.clone(), next.title.clone())),
         })
@@ -173,18 +173,18 @@ impl Session {
             lesson: lesson.id.clone(),
             title: lesson.title.clone(),
             place: order.iter().position(|beat| *beat == open.beat)?,
-            done: order.iter().map(|place| work.get(*place).is_some_and(Option::is_some)).collect(),
-            is_elsewhere: open.opened != self.run.opened,
+            done: order.iter().map(|index| work.get(*index).is_some_and(Option::is_some)).collect(),
+            is_elsewhere: open.run_serial != self.run.opened,
             phase: open.phase,
             situation: String::new(),
-            ask: self.asked_in(beat),
+            ask: self.beat_prompt(beat),
             told: None,
             remark: open.remark.clone(),
             hint: None,
             exercise: ExerciseView::Answer,
         };
         let told = |told: &String| (open.phase == Phase::Told).then(|| told.clone());
-        let hint = |hint: &String| (open.phase == Phase::Open).then(|| open.hint.then(|| hint.clone()));
+        let hint = |hint: &String| (open.phase == Phase::Open).then(|| open.shows_hint.then(|| hint.clone()));
         match beat.exercise()? {
             Exercise::Do(_, task) => {
                 (view.situation, view.told, view.hint) = (task.situation.clone(), told(&task.told), hint(&task.hint));
@@ -193,11 +193,11 @@ impl Session {
             Exercise::Fill(_, blanks) => {
                 (view.situation, view.told, view.hint) =
                     (blanks.situation.clone(), told(&blanks.told), hint(&blanks.hint));
-                let blank = |(place, blank): (usize, &crate::lesson::Blank)| {
-                    let is_right = open.marked.as_ref().and_then(|marked| marked.get(place).copied());
-                    let text = open.filled.get(place).cloned().unwrap_or_default();
+                let blank = |(index, blank): (usize, &crate::lesson::Blank)| {
+                    let is_right = open.blank_grades.as_ref().and_then(|marked| marked.get(index).copied());
+                    let text = open.blank_texts.get(index).cloned().unwrap_or_default();
                     let rule = (is_right == Some(false)).then(|| blank.rule.clone());
-                    BlankView { label: blanks.label(place), text, is_right, rule }
+                    BlankView { label: blanks.label(index), text, is_right, rule }
                 };
                 view.exercise = ExerciseView::Fill(blanks.blanks.iter().enumerate().map(blank).collect());
             }
@@ -217,15 +217,15 @@ impl Session {
         let open = self.workspace.learning.open.as_ref().filter(|_| self.is_in_lesson())?;
         let task = self.workspace.learning.lessons().get(&open.lesson)?.beats.get(open.beat)?.task.as_ref()?;
         let Goal::Cut { .. } = task.until else { return None };
-        let history = self.recording().causal_order();
-        let cut = self.causality.cut.clone().unwrap_or_else(|| history.frontier_at(open.start));
-        let last = |process| last_in_cut(&history, &cut, process);
-        Some((ProcessId::all(cut.0.len() as u16).map(last).collect(), history.is_consistent(&cut)))
+        let order = self.recording().causal_order();
+        let cut = self.causality.cut.clone().unwrap_or_else(|| order.frontier_at(open.start));
+        let last = |process| last_in_cut(&order, &cut, process);
+        Some((ProcessId::all(cut.0.len() as u16).map(last).collect(), order.is_consistent(&cut)))
     }
 
     /// The events that show that the open beat's task is done.
-    pub fn beat_lit(&self) -> &[u32] {
+    pub fn beat_highlights(&self) -> &[u32] {
         let open = self.workspace.learning.open.as_ref().filter(|_| self.is_in_lesson());
-        open.and_then(|open| open.shown.as_ref()).map_or(&[], |shown| &shown.lit)
+        open.and_then(|open| open.evidence.as_ref()).map_or(&[], |shown| &shown.lit)
     }
 }

@@ -39,13 +39,13 @@ pub enum QuestionMessage {
     /// The question that follows.
     Next,
     /// What is to be remembered of the algorithm.
-    SumUp,
+    ShowSummary,
     /// Shows the run without its question.
     Leave,
     /// Asks again for the files that could not be had.
-    TryAgain,
+    RetryLoading,
     /// Does not wait any longer for what could not be had.
-    DoWithout,
+    SkipLoading,
     /// Hides what comes after the playhead, in every run, or shows it again.
     HideFuture,
     SetDensity(Density),
@@ -71,7 +71,7 @@ pub enum Phase {
 /// Questions of the shown run.
 #[derive(Clone, Default)]
 pub struct QuestionState {
-    pub(in crate::session) asked: Option<Asked>,
+    pub(in crate::session) active: Option<ActiveQuestion>,
     /// Questions and notes that are shared with this run.
     pub(in crate::session) exercise: Exercise,
     /// The question that somebody is writing.
@@ -79,53 +79,65 @@ pub struct QuestionState {
     /// Words of the person's own beside events.
     pub(in crate::session) notes: Vec<(u32, String)>,
     /// Whether only the past is shown.
-    pub(in crate::session) is_past: bool,
+    pub(in crate::session) is_past_only: bool,
 }
 
 /// A question in a run.
 #[derive(Clone, Debug)]
-pub(in crate::session) struct Asked {
+pub(in crate::session) struct ActiveQuestion {
     pub question: Rc<Question>,
     /// Place of the question in its scenario, from 0.
     pub index: u16,
     /// The event after which the run stops for it.
-    pub stop: u32,
+    pub stop_event: u32,
     pub phase: Phase,
-    pub given: Option<GivenAnswer>,
+    pub given_answer: Option<GivenAnswer>,
     /// Answer that was held up, by its place.
     pub vote: Option<u16>,
-    pub judged: Option<GradedAnswer>,
+    pub judgement: Option<GradedAnswer>,
     /// Result of the run after the change that turned its outcome.
-    pub turned: Option<String>,
+    pub turn_result: Option<String>,
     /// Words beside events.
     pub notes: Vec<(u32, String)>,
     /// Things in the picture that the answers stand for.
-    pub things: Vec<Option<AnswerTarget>>,
+    pub answer_targets: Vec<Option<AnswerTarget>>,
     /// The cut that the person draws, once it was moved.
     pub cut: Option<Frontier>,
 }
 
-impl Asked {
-    pub fn new(question: Rc<Question>, index: u16, stop: u32) -> Asked {
+impl ActiveQuestion {
+    pub fn new(question: Rc<Question>, index: u16, stop: u32) -> ActiveQuestion {
         let (given, vote, judged, turned, notes, things, cut) = (None, None, None, None, Vec::new(), Vec::new(), None);
-        Asked { question, index, stop, phase: Phase::Open, given, vote, judged, turned, notes, things, cut }
+        ActiveQuestion {
+            question,
+            index,
+            stop_event: stop,
+            phase: Phase::Open,
+            given_answer: given,
+            vote,
+            judgement: judged,
+            turn_result: turned,
+            notes,
+            answer_targets: things,
+            cut,
+        }
     }
 
     /// Events get the numbers that they have in another view of the run, in which `last` is the newest.
-    pub fn seen_at(&mut self, place: impl Fn(u32) -> Option<u32>, last: u32) {
-        self.stop = place(self.stop).unwrap_or(last);
-        self.things.clear();
-        self.notes = self.notes.drain(..).filter_map(|(event, text)| Some((place(event)?, text))).collect();
-        if let Some(judged) = &mut self.judged {
-            judged.decides = place(judged.decides).unwrap_or(last);
-            judged.lit = judged.lit.iter().copied().filter_map(&place).collect();
+    pub fn renumber_events(&mut self, new_number: impl Fn(u32) -> Option<u32>, last: u32) {
+        self.stop_event = new_number(self.stop_event).unwrap_or(last);
+        self.answer_targets.clear();
+        self.notes = self.notes.drain(..).filter_map(|(event, text)| Some((new_number(event)?, text))).collect();
+        if let Some(judged) = &mut self.judgement {
+            judged.decides = new_number(judged.decides).unwrap_or(last);
+            judged.lit = judged.lit.iter().copied().filter_map(&new_number).collect();
         }
     }
 
     /// The last event that may be shown by now.
-    pub fn limit(&self) -> Option<u32> {
-        match (self.phase, &self.judged) {
-            (Phase::Coming | Phase::Open, _) => Some(self.stop),
+    pub fn reveal_limit(&self) -> Option<u32> {
+        match (self.phase, &self.judgement) {
+            (Phase::Coming | Phase::Open, _) => Some(self.stop_event),
             (Phase::Running, Some(judged)) => Some(judged.decides),
             (Phase::Running | Phase::Told, _) => None,
         }
@@ -145,7 +157,7 @@ impl Shown {
     /// The question that follows the one that is asked: the one that it names, else the next of its algorithm that was not
     /// answered yet.
     pub(in crate::session) fn next_question(&self) -> Option<QuestionRef> {
-        let asked = self.questions.asked.as_ref()?;
+        let asked = self.questions.active.as_ref()?;
         let id = self.run.entry.card.id;
         // Who has begun with an algorithm stays with it.
         let is_new = |next: &QuestionRef| {
@@ -160,8 +172,8 @@ impl Shown {
             return is_there.then(|| QuestionRef { algorithm: None, scenario: String::new(), index: next });
         }
         let all = self.view.questions.of_algorithm(id);
-        let own = all.iter().position(|question| *question == *asked.question)?;
-        let others = (own + 1..all.len()).chain(0..own).map(|place| {
+        let current = all.iter().position(|question| *question == *asked.question)?;
+        let others = (current + 1..all.len()).chain(0..current).map(|place| {
             let scenario = all[place].scenario.clone();
             let index = all[..place].iter().filter(|question| question.scenario == scenario).count();
             QuestionRef { algorithm: None, scenario, index: index as u16 }
@@ -174,20 +186,20 @@ impl Session {
     pub(in crate::session) fn update_question(&mut self, message: QuestionMessage) {
         match message {
             QuestionMessage::Open(next) => self.open_question(next),
-            QuestionMessage::Ask => self.ask_shown(),
+            QuestionMessage::Ask => self.ask_first_question(),
             QuestionMessage::Answer(given) => {
                 // Whoever was shown the answer goes on alone.
-                self.view.votes = false;
+                self.view.is_voting = false;
                 self.answer(given);
             }
             QuestionMessage::Vote(answer) => {
-                if let Some(asked) = self.questions.asked.as_mut().filter(|asked| asked.phase == Phase::Open) {
+                if let Some(asked) = self.questions.active.as_mut().filter(|asked| asked.phase == Phase::Open) {
                     asked.vote = answer;
                 }
             }
             QuestionMessage::MoveCut(process, events) => self.move_cut(process, events),
-            QuestionMessage::Arrive => self.go_to_limit(),
-            QuestionMessage::Again if self.is_in_challenge() => tools::apply(self, ChallengeMessage::Again.into()),
+            QuestionMessage::Arrive => self.skip_playback(),
+            QuestionMessage::Again if self.is_in_challenge() => tools::apply(self, ChallengeMessage::Restart.into()),
             QuestionMessage::Again => self.ask_again(),
             QuestionMessage::Turn => self.turn_outcome(true),
             // Lessons and challenges come with the tools.
@@ -195,13 +207,15 @@ impl Session {
             QuestionMessage::Next if self.is_in_challenge() => tools::apply(self, ChallengeMessage::Next.into()),
             QuestionMessage::Next => match self.next_question() {
                 Some(next) => self.go_to_question(next),
-                None if self.run.shipped.is_some() && self.questions.exercise.questions.is_empty() => self.sum_up(),
+                None if self.run.shipped.is_some() && self.questions.exercise.questions.is_empty() => {
+                    self.show_summary()
+                }
                 None => self.notify("That was the last question here. Explore has more.".to_owned()),
             },
-            QuestionMessage::SumUp => self.sum_up(),
-            QuestionMessage::Leave => self.questions.asked = None,
-            QuestionMessage::TryAgain => self.try_again(),
-            QuestionMessage::DoWithout => self.do_without(),
+            QuestionMessage::ShowSummary => self.show_summary(),
+            QuestionMessage::Leave => self.questions.active = None,
+            QuestionMessage::RetryLoading => self.retry_loading(),
+            QuestionMessage::SkipLoading => self.skip_loading(),
             QuestionMessage::HideFuture => {
                 self.view.hides_future = !self.view.hides_future;
                 let text = match self.view.hides_future {
@@ -217,7 +231,7 @@ impl Session {
                     Density::Tools => Density::Simple,
                 };
             }
-            QuestionMessage::Loaded(algorithm, text) => self.learn_questions(&algorithm, text.as_deref()),
+            QuestionMessage::Loaded(algorithm, text) => self.on_questions_loaded(&algorithm, text.as_deref()),
         }
     }
 
@@ -225,25 +239,25 @@ impl Session {
     pub fn wanted_questions(&self) -> Vec<String> {
         let awaited = self.workspace.awaited.as_ref().and_then(|next| next.algorithm.clone());
         let shown = self.run.shipped.as_ref().map(|_| self.run.entry.card.id.to_owned());
-        let others = self.explored().into_iter().chain(self.algorithms_of_lessons());
+        let others = self.algorithms_in_explore().into_iter().chain(self.algorithms_of_lessons());
         let mut wanted: Vec<String> = awaited.into_iter().chain(shown).chain(others).collect();
-        let (questions, missing) = (&self.view.questions, &self.workspace.missing);
+        let (questions, missing) = (&self.view.questions, &self.workspace.failed_questions);
         wanted.retain(|algorithm| !questions.has(algorithm) && !missing.contains(algorithm));
         wanted.sort_unstable();
         wanted.dedup();
         wanted
     }
 
-    fn learn_questions(&mut self, algorithm: &str, text: Option<&str>) {
-        let had_failed = self.has_failed();
+    fn on_questions_loaded(&mut self, algorithm: &str, text: Option<&str>) {
+        let had_failed = self.has_load_failed();
         let questions = Rc::make_mut(&mut self.view.questions);
         if text.is_none_or(|text| questions.add(algorithm, text).is_err()) {
-            self.workspace.missing.insert(algorithm.to_owned());
+            self.workspace.failed_questions.insert(algorithm.to_owned());
         } else if let Some(next) = self.workspace.awaited.take_if(|next| next.algorithm.as_deref() == Some(algorithm)) {
-            self.open_awaited(next);
+            self.open_pending_question(next);
         }
-        self.go_on_learning();
-        self.uncover_failure(had_failed);
+        self.resume_pending_lesson();
+        self.reveal_load_failure(had_failed);
     }
 
     /// Opens the scenario of a question anew.
@@ -256,7 +270,7 @@ impl Session {
             return self.refuse(format!("{} has no such scenario.", entry.card.name));
         };
         if !self.view.questions.has(&id) {
-            self.workspace.missing.remove(&id);
+            self.workspace.failed_questions.remove(&id);
             self.workspace.awaited = Some(QuestionRef { algorithm: Some(id), ..next });
             return;
         }
@@ -285,7 +299,7 @@ impl Session {
         if let Some(question) = question {
             if !is_reached {
                 // It is asked in the run that an earlier one has turned.
-                self.turn_by(earlier.iter().rev().filter_map(|earlier| earlier.turn.as_ref()), question);
+                self.apply_turn_reaching(earlier.iter().rev().filter_map(|earlier| earlier.turn.as_ref()), question);
             }
             let question = Rc::new(question.clone());
             self.ask_question(question, next.index);
@@ -295,35 +309,35 @@ impl Session {
     /// The question that follows, in the run as it is where it can be asked there.
     pub(in crate::session) fn go_to_question(&mut self, next: QuestionRef) {
         if next.scenario.is_empty() {
-            return self.go_to_own(next.index);
+            return self.go_to_own_question(next.index);
         }
         match self.question_ahead(&next) {
-            Some(asked) => self.come_to(asked),
+            Some(asked) => self.play_to_question(asked),
             None => self.open_question(next),
         }
     }
 
     /// A question that can still be asked in the run as it is: it is one of its scenario, its stop is not past, and the run has an
     /// answer to it.
-    pub(in crate::session) fn question_ahead(&mut self, next: &QuestionRef) -> Option<Asked> {
+    pub(in crate::session) fn question_ahead(&mut self, next: &QuestionRef) -> Option<ActiveQuestion> {
         if !self.is_of_this_run(next) {
             return None;
         }
         let question = self.view.questions.next(self.run.entry.card.id, next)?.clone();
         let stop = question.reach(self.recording_mut()).filter(|stop| *stop >= self.playback.event)?;
-        let is_marked = question.judge(self.recording(), stop, &GivenAnswer::Choice(0)).is_right.is_some();
-        is_marked.then(|| Asked::new(Rc::new(question), next.index, stop))
+        let is_gradable = question.judge(self.recording(), stop, &GivenAnswer::Choice(0)).is_right.is_some();
+        is_gradable.then(|| ActiveQuestion::new(Rc::new(question), next.index, stop))
     }
 
     /// Plays on to a question.
-    pub(in crate::session) fn come_to(&mut self, asked: Asked) {
-        self.playback.playing = self.playback.event < asked.stop;
+    pub(in crate::session) fn play_to_question(&mut self, asked: ActiveQuestion) {
+        self.playback.playing = self.playback.event < asked.stop_event;
         let phase = if self.playback.playing { Phase::Coming } else { Phase::Open };
-        self.questions.asked = Some(Asked { phase, ..asked });
-        self.note_beside_events();
+        self.questions.active = Some(ActiveQuestion { phase, ..asked });
+        self.refresh_notes();
     }
 
-    fn ask_shown(&mut self) {
+    fn ask_first_question(&mut self) {
         if let Some(question) = self.questions.exercise.questions.first().cloned() {
             return self.ask_question(Rc::new(question), 0);
         }
@@ -345,99 +359,100 @@ impl Session {
             self.see_as(question.eyes);
             self.feedback.notice = None;
         }
-        self.questions.asked = Some(Asked::new(question, index, stop));
+        self.questions.active = Some(ActiveQuestion::new(question, index, stop));
         self.frame_answers(false);
-        self.note_beside_events();
+        self.refresh_notes();
     }
 
     fn ask_again(&mut self) {
-        let Some(asked) = &self.questions.asked else { return self.ask_shown() };
+        let Some(asked) = &self.questions.active else { return self.ask_first_question() };
         let (question, index) = (asked.question.clone(), asked.index);
         self.ask_question(question, index);
     }
 
     fn answer(&mut self, given: GivenAnswer) {
-        let Some(asked) = self.questions.asked.as_ref().filter(|asked| asked.phase == Phase::Open) else {
+        let Some(asked) = self.questions.active.as_ref().filter(|asked| asked.phase == Phase::Open) else {
             return self.refuse("There is no open question.".to_owned());
         };
-        if matches!(given, GivenAnswer::Choice(place) if usize::from(place) >= asked.question.answers.len().min(MAX_ANSWERS))
+        if matches!(given, GivenAnswer::Choice(index) if usize::from(index) >= asked.question.answers.len().min(MAX_ANSWERS))
         {
             return self.refuse(format!("There are {} answers.", asked.question.answers.len()));
         }
         let mut asked = asked.clone();
-        let judged = asked.question.judge(self.recording(), asked.stop, &given);
-        (asked.given, asked.vote, asked.phase) = (Some(given), None, Phase::Running);
-        self.run_to(Asked { judged: Some(judged), ..asked });
+        let judged = asked.question.judge(self.recording(), asked.stop_event, &given);
+        (asked.given_answer, asked.vote, asked.phase) = (Some(given), None, Phase::Running);
+        self.play_to_decision(ActiveQuestion { judgement: Some(judged), ..asked });
     }
 
     /// Plays on to the event that decides, though nobody has answered.
     pub(in crate::session) fn play_on_without_answer(&mut self) {
-        let open = self.questions.asked.clone().filter(|asked| asked.phase == Phase::Open);
+        let open = self.questions.active.clone().filter(|asked| asked.phase == Phase::Open);
         let Some(asked) = open else { return };
         let nothing = GivenAnswer::Choice(u16::MAX);
-        let judged = GradedAnswer { is_right: None, ..asked.question.judge(self.recording(), asked.stop, &nothing) };
-        self.run_to(Asked { phase: Phase::Running, judged: Some(judged), ..asked });
+        let judged =
+            GradedAnswer { is_right: None, ..asked.question.judge(self.recording(), asked.stop_event, &nothing) };
+        self.play_to_decision(ActiveQuestion { phase: Phase::Running, judgement: Some(judged), ..asked });
     }
 
     /// Goes at once to where the run is to play on to.
-    pub(in crate::session) fn go_to_limit(&mut self) {
-        if let Some(limit) = self.limit() {
+    pub(in crate::session) fn skip_playback(&mut self) {
+        if let Some(limit) = self.reveal_limit() {
             self.recording_mut().record_to(limit + 1);
             self.seek(limit);
-        } else if let Some(outcome) = self.outcome() {
+        } else if let Some(outcome) = self.task_outcome_event() {
             self.seek(outcome);
         }
     }
 
     /// Plays on to the event that decides.
-    pub(in crate::session) fn run_to(&mut self, asked: Asked) {
-        let decides = asked.judged.as_ref().map_or(asked.stop, |judged| judged.decides);
-        self.recording_mut().record_to(decides + 1);
-        self.playback.event = self.playback.event.max(asked.stop.min(decides));
-        self.playback.playing = self.playback.event < decides;
-        self.questions.asked = Some(asked);
+    pub(in crate::session) fn play_to_decision(&mut self, asked: ActiveQuestion) {
+        let deciding_event = asked.judgement.as_ref().map_or(asked.stop_event, |judged| judged.decides);
+        self.recording_mut().record_to(deciding_event + 1);
+        self.playback.event = self.playback.event.max(asked.stop_event.min(deciding_event));
+        self.playback.playing = self.playback.event < deciding_event;
+        self.questions.active = Some(asked);
         self.frame_answers(false);
-        self.note_beside_events();
+        self.refresh_notes();
     }
 
     /// Finds the events beside which there are words: the person's own, and the question's.
-    pub(in crate::session) fn note_beside_events(&mut self) {
+    pub(in crate::session) fn refresh_notes(&mut self) {
         self.questions.notes = notes_in(&self.questions.exercise.notes, self.recording());
-        let Some(mut asked) = self.questions.asked.take() else { return };
+        let Some(mut asked) = self.questions.active.take() else { return };
         let notes = asked.question.notes_in(self.recording());
         asked.notes = notes.into_iter().chain(self.questions.notes.iter().cloned()).collect();
-        asked.things = asked.question.answer_targets(self.recording(), asked.stop);
-        self.questions.asked = Some(asked);
+        asked.answer_targets = asked.question.answer_targets(self.recording(), asked.stop_event);
+        self.questions.active = Some(asked);
     }
 
     /// After an act of the person, which may have made another run of it, or have moved the playhead.
-    pub(in crate::session) fn follow_question(&mut self, message: &SessionMessage) {
-        let acts = matches!(message, SessionMessage::Act(_));
-        let changes = message.changes_run();
-        let Some(mut asked) = self.questions.asked.take() else {
-            if changes && !self.questions.exercise.notes.is_empty() {
-                self.note_beside_events();
+    pub(in crate::session) fn refresh_question(&mut self, message: &SessionMessage) {
+        let is_act = matches!(message, SessionMessage::Act(_));
+        let changes_run = message.changes_run();
+        let Some(mut asked) = self.questions.active.take() else {
+            if changes_run && !self.questions.exercise.notes.is_empty() {
+                self.refresh_notes();
             }
             return;
         };
-        if changes && matches!(asked.phase, Phase::Coming | Phase::Open) {
+        if changes_run && matches!(asked.phase, Phase::Coming | Phase::Open) {
             let Some(stop) = asked.question.reach(self.recording_mut()) else {
                 return self.notify("In the run as it is now, the question does not come up.".to_owned());
             };
             // What was done after the stop belongs to the past of the answer.
-            asked.stop = if acts { stop.max(self.playback.event) } else { stop };
-            self.playback.event = self.playback.event.min(asked.stop);
+            asked.stop_event = if is_act { stop.max(self.playback.event) } else { stop };
+            self.playback.event = self.playback.event.min(asked.stop_event);
         }
-        if asked.limit().is_some_and(|limit| self.playback.event >= limit) {
+        if asked.reveal_limit().is_some_and(|limit| self.playback.event >= limit) {
             self.playback.playing = false;
             asked.phase = match asked.phase {
                 Phase::Coming | Phase::Open => Phase::Open,
                 Phase::Running | Phase::Told => Phase::Told,
             };
         }
-        self.questions.asked = Some(asked);
-        if changes {
-            self.note_beside_events();
+        self.questions.active = Some(asked);
+        if changes_run {
+            self.refresh_notes();
         }
     }
 }

@@ -8,9 +8,9 @@ use crate::session::session::Session;
 
 /// What is to be shown as soon as its files are here.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ComingView {
+pub struct LoadingView {
     /// The algorithm, or that it is a lesson.
-    pub line: String,
+    pub category: String,
     pub title: String,
     /// A file could not be had.
     pub has_failed: bool,
@@ -20,45 +20,50 @@ pub struct ComingView {
 
 impl Session {
     /// Is there nothing to show but what is on its way?
-    pub fn is_coming(&self) -> bool {
-        let is_awaited = self.workspace.awaited.is_some() || self.workspace.learning.awaited.is_some();
-        (self.run.is_stand_in && (is_awaited || self.run.opening.is_some())) || self.has_failed()
+    pub fn shows_loading(&self) -> bool {
+        let is_awaited = self.workspace.awaited.is_some() || self.workspace.learning.pending_beat.is_some();
+        (self.run.is_placeholder && (is_awaited || self.run.opening.is_some())) || self.has_load_failed()
     }
 
     /// Whether a file could not be had for which something waits.
-    pub(in crate::session) fn has_failed(&self) -> bool {
-        self.lacks_question() || self.lacks_lesson()
+    pub(in crate::session) fn has_load_failed(&self) -> bool {
+        self.question_load_failed() || self.lesson_load_failed()
     }
 
     /// After a file should have come: what the page says of a failure must not lie under a panel.
-    pub(in crate::session) fn uncover_failure(&mut self, had_failed: bool) {
-        if !had_failed && self.has_failed() {
+    pub(in crate::session) fn reveal_load_failure(&mut self, had_failed: bool) {
+        if !had_failed && self.has_load_failed() {
             self.view.panel = Panel::None;
         }
     }
 
-    pub fn coming(&self) -> Option<ComingView> {
-        if !self.is_coming() {
+    pub fn loading_view(&self) -> Option<LoadingView> {
+        if !self.shows_loading() {
             return None;
         }
         if let Some(next) = &self.workspace.awaited {
             let entry = next.algorithm.as_deref().and_then(catalog::find)?;
             let title = entry.scenario(&next.scenario).map_or(entry.card.name, |shipped| shipped.title);
             let (line, title) = (entry.card.name.to_owned(), title.to_owned());
-            return Some(ComingView { line, title, has_failed: self.lacks_question(), has_run: true });
+            return Some(LoadingView { category: line, title, has_failed: self.question_load_failed(), has_run: true });
         }
-        let Some((id, _)) = &self.workspace.learning.awaited else {
+        let Some((id, _)) = &self.workspace.learning.pending_beat else {
             let (line, title) = (String::new(), "Opening a run".to_owned());
-            return Some(ComingView { line, title, has_failed: false, has_run: false });
+            return Some(LoadingView { category: line, title, has_failed: false, has_run: false });
         };
         if id == CHALLENGES_FILE_ID {
             let (line, title) = ("Challenge".to_owned(), "Opening a challenge".to_owned());
-            return Some(ComingView { line, title, has_failed: self.lacks_lesson(), has_run: false });
+            return Some(LoadingView { category: line, title, has_failed: self.lesson_load_failed(), has_run: false });
         }
         // Until its file is here, a lesson has only the name of that.
         let named = || id.replace('-', " ");
         let title = self.workspace.learning.lessons().get(id).map_or_else(named, |lesson| lesson.title.clone());
-        Some(ComingView { line: "Lesson".to_owned(), title, has_failed: self.lacks_lesson(), has_run: false })
+        Some(LoadingView {
+            category: "Lesson".to_owned(),
+            title,
+            has_failed: self.lesson_load_failed(),
+            has_run: false,
+        })
     }
 
     /// The question that is awaited with its run.
@@ -67,24 +72,24 @@ impl Session {
     }
 
     /// Whether the file could not be had for which a question waits.
-    fn lacks_question(&self) -> bool {
+    fn question_load_failed(&self) -> bool {
         let awaited = self.workspace.awaited.as_ref().and_then(|next| next.algorithm.as_ref());
-        awaited.is_some_and(|algorithm| self.workspace.missing.contains(algorithm))
+        awaited.is_some_and(|algorithm| self.workspace.failed_questions.contains(algorithm))
     }
 
     /// Asks once more for the files that could not be had.
-    pub(in crate::session) fn try_again(&mut self) {
-        self.workspace.missing.clear();
-        self.workspace.learning.missing.clear();
+    pub(in crate::session) fn retry_loading(&mut self) {
+        self.workspace.failed_questions.clear();
+        self.workspace.learning.failed_files.clear();
     }
 
     /// Gives up what is awaited: the run is shown without its question.
-    pub(in crate::session) fn do_without(&mut self) {
-        self.workspace.learning.awaited = None;
+    pub(in crate::session) fn skip_loading(&mut self) {
+        self.workspace.learning.pending_beat = None;
         let Some(next) = self.workspace.awaited.take() else { return };
         // The run may be here already, and wait for its question alone.
-        let is_here = self.questions.exercise.asks.take().is_some();
-        let entry = next.algorithm.as_deref().and_then(catalog::find).filter(|_| !is_here);
+        let is_run_open = self.questions.exercise.asks.take().is_some();
+        let entry = next.algorithm.as_deref().and_then(catalog::find).filter(|_| !is_run_open);
         if let Some((entry, shipped)) = entry.and_then(|entry| Some((entry, entry.scenario(&next.scenario)?))) {
             self.begin_question(entry, shipped, &next);
         }

@@ -11,9 +11,9 @@ use crate::session::shown::Shown;
 use crate::sim::PropertyKind;
 
 /// Most answers that the form takes.
-pub const MOST_DRAFTED: usize = 4;
+pub const MAX_DRAFT_ANSWERS: usize = 4;
 /// Most processes that the form offers, from the first on. A file may speak of all.
-const MOST_PROCESSES: usize = 8;
+const MAX_PROCESSES: usize = 8;
 
 /// Condition under which an answer is right.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -28,7 +28,7 @@ pub enum Claim {
     /// State of a property at the end of the run.
     Property(String, ExpectedStatus),
     /// Right whatever the run does: for a question about a concept.
-    Marked,
+    AlwaysRight,
 }
 
 impl Claim {
@@ -38,10 +38,10 @@ impl Claim {
     }
 
     /// Condition in words, as it stands before the word: “B says”.
-    fn words(&self) -> String {
+    fn label(&self) -> String {
         match self {
             Claim::Otherwise => "no other answer is right".to_owned(),
-            Claim::Marked => "I say so: this is the right one".to_owned(),
+            Claim::AlwaysRight => "I say so: this is the right one".to_owned(),
             Claim::Says(process) => format!("{process} says"),
             Claim::Variable(process, name) => format!("{process}'s variable “{name}” has a value after its next step"),
             Claim::Property(name, is) => {
@@ -77,7 +77,7 @@ pub struct QuestionDraft {
     /// Text after the run has decided. Empty: the right answer itself.
     pub consequence: String,
     /// Places of the answers that the run marks as right.
-    pub(in crate::session) right: Vec<u16>,
+    pub(in crate::session) right_answers: Vec<u16>,
 }
 
 /// Condition on offer.
@@ -116,21 +116,21 @@ impl QuestionDraft {
         self.answers.iter().all(|answer| answer.claim == Claim::Otherwise)
     }
 
-    /// The written question. `right`: the answers that the run marks as right.
-    fn question(&self, shown: &Shown) -> Question {
+    /// The written question. `right_answers`: the answers that the run marks as right.
+    fn to_question(&self, shown: &Shown) -> Question {
         let claims: Vec<Option<Condition>> = self.answers.iter().map(AnswerDraft::condition).collect();
         let others: Vec<Condition> = claims.iter().flatten().cloned().collect();
         let otherwise = || Condition::Not(Box::new(Condition::Any(others.clone())));
-        let right = self.right.first().and_then(|place| self.answers.get(usize::from(*place)));
+        let right = self.right_answers.first().and_then(|index| self.answers.get(usize::from(*index)));
         let right = right.map_or_else(String::new, |answer| match answer.claim {
-            Claim::Marked => format!("The answer is “{}”.", answer.text),
+            Claim::AlwaysRight => format!("The answer is “{}”.", answer.text),
             _ => format!("In this run the answer is “{}”.", answer.text),
         });
-        let answer = |((place, draft), claim): ((u16, &AnswerDraft), Option<Condition>)| Answer {
+        let answer = |((index, draft), claim): ((u16, &AnswerDraft), Option<Condition>)| Answer {
             text: draft.text.clone(),
             condition: Some(claim.unwrap_or_else(otherwise)),
             is: None,
-            why: (!self.right.contains(&place)).then(|| right.clone()).filter(|right| !right.is_empty()),
+            why: (!self.right_answers.contains(&index)).then(|| right.clone()).filter(|right| !right.is_empty()),
         };
         let about = self.answers.iter().find_map(|answer| match answer.claim {
             Claim::Says(process) | Claim::Variable(process, _) => Some(process),
@@ -161,7 +161,7 @@ impl AnswerDraft {
         match &self.claim {
             Claim::Otherwise => None,
             // All of no conditions hold in every run.
-            Claim::Marked => Some(Condition::All(Vec::new())),
+            Claim::AlwaysRight => Some(Condition::All(Vec::new())),
             Claim::Says(process) => {
                 let (process, says) = (Some(*process), Some(word));
                 Some(Condition::Happens(Pattern { process, says, ..Pattern::default() }))
@@ -184,14 +184,14 @@ impl Shown {
         let answers = vec![AnswerDraft::default(), AnswerDraft::default()];
         let situation = if stop == 0 { self.run.title.clone() } else { telling::narrate(self.recording(), stop) };
         let (ask, consequence, right) = Default::default();
-        QuestionDraft { stop, situation, ask, answers, consequence, right }
+        QuestionDraft { stop, situation, ask, answers, consequence, right_answers: right }
     }
 
     /// Conditions that the run can decide about its future.
-    pub(in crate::session) fn claims(&self) -> Vec<Claim> {
+    pub(in crate::session) fn available_claims(&self) -> Vec<Claim> {
         let run = self.recording();
-        let processes = || ProcessId::all(run.plan().processes).take(MOST_PROCESSES);
-        let mut claims = vec![Claim::Otherwise, Claim::Marked];
+        let processes = || ProcessId::all(run.plan().processes).take(MAX_PROCESSES);
+        let mut claims = vec![Claim::Otherwise, Claim::AlwaysRight];
         claims.extend(processes().map(Claim::Says));
         for property in run.algorithm().properties() {
             let ends = match property.kind {
@@ -240,58 +240,58 @@ impl Shown {
     }
 
     /// The question that is being written, if it can be kept.
-    pub(in crate::session) fn drafted(&self, draft: &QuestionDraft) -> Result<Question, String> {
-        let question = draft.question(self);
+    pub(in crate::session) fn validate_draft(&self, draft: &QuestionDraft) -> Result<Question, String> {
+        let question = draft.to_question(self);
         let unsaid = draft.answers.iter().position(|answer| answer.claim.needs_word() && answer.word.trim().is_empty());
-        if let Some(place) = unsaid {
-            return Err(format!("Answer {}: say what must be said, or the value.", place + 1));
+        if let Some(index) = unsaid {
+            return Err(format!("Answer {}: say what must be said, or the value.", index + 1));
         }
         if draft.ask.trim().is_empty() {
             return Err("Write the question itself.".to_owned());
         }
-        if let Some(place) = draft.answers.iter().position(|answer| answer.text.trim().is_empty()) {
-            return Err(format!("Answer {} has no text yet.", place + 1));
+        if let Some(index) = draft.answers.iter().position(|answer| answer.text.trim().is_empty()) {
+            return Err(format!("Answer {} has no text yet.", index + 1));
         }
         if draft.is_undecided() {
             return Err("Choose under “is right when” which answer is right, or what in the run decides it.".to_owned());
         }
-        if draft.right.is_empty() {
+        if draft.right_answers.is_empty() {
             return Err("As the run goes, none of these answers is right. Change one, or add another.".to_owned());
         }
-        question.check().map_err(|fault| format!("{fault}."))?;
+        question.check().map_err(|error| format!("{error}."))?;
         Ok(question)
     }
 
     /// The question that is being written, as a form shows it.
     pub fn draft_view(&self) -> Option<DraftView> {
         let draft = self.questions.draft.clone()?;
-        let mut claims = self.claims();
+        let mut claims = self.available_claims();
         // What an answer says stays on offer, also where the run cannot tell it any more.
         for answer in &draft.answers {
             if !claims.contains(&answer.claim) {
                 claims.push(answer.claim.clone());
             }
         }
-        let answer = |(place, answer): (u16, &AnswerDraft)| AnswerDraftView {
+        let answer = |(index, answer): (u16, &AnswerDraft)| AnswerDraftView {
             draft: answer.clone(),
             claim: claims.iter().position(|claim| *claim == answer.claim).unwrap_or_default(),
-            is_right: draft.right.contains(&place) && !draft.is_undecided(),
+            is_right: draft.right_answers.contains(&index) && !draft.is_undecided(),
         };
         let answers = (0..).zip(&draft.answers).map(answer).collect();
-        let missing = self.drafted(&draft).err();
+        let missing = self.validate_draft(&draft).err();
         let said: Set<&str> = indication_names(self.recording());
         let words = said.iter().map(ToString::to_string).collect();
-        let claims = claims.into_iter().map(|claim| ClaimView { words: claim.words(), claim }).collect();
+        let claims = claims.into_iter().map(|claim| ClaimView { words: claim.label(), claim }).collect();
         Some(DraftView { draft, answers, claims, words, missing })
     }
 }
 
 impl Session {
     /// Has the run mark the question that is being written.
-    pub(in crate::session) fn mark_draft(&mut self) {
+    pub(in crate::session) fn grade_draft(&mut self) {
         let Some(mut draft) = self.questions.draft.take() else { return };
-        let question = draft.question(self);
-        draft.right = question.judge(self.recording(), draft.stop, &GivenAnswer::Choice(0)).right;
+        let question = draft.to_question(self);
+        draft.right_answers = question.judge(self.recording(), draft.stop, &GivenAnswer::Choice(0)).right;
         self.questions.draft = Some(draft);
     }
 }

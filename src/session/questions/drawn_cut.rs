@@ -4,7 +4,7 @@ use crate::causality::Frontier;
 use crate::model::ProcessId;
 use crate::question::{AnswerRule, GivenAnswer};
 use crate::session::lookup::last_in_cut;
-use crate::session::questions::asked::{Asked, Phase};
+use crate::session::questions::asked::{ActiveQuestion, Phase};
 use crate::session::session::Session;
 use crate::session::shown::Shown;
 
@@ -21,7 +21,7 @@ pub struct DrawnCut {
     pub is_consistent: Option<bool>,
 }
 
-impl Asked {
+impl ActiveQuestion {
     /// Is a cut to be drawn?
     fn wants_cut(&self) -> bool {
         matches!(self.question.right, Some(AnswerRule::Cut(_)))
@@ -30,10 +30,10 @@ impl Asked {
 
 impl Shown {
     /// The cut of the question that is asked, if it asks for one. It begins where the run stands.
-    pub(in crate::session) fn drawn_answer(&self, asked: &Asked) -> Option<DrawnCut> {
-        let history = self.recording().causal_order();
-        let all = history.frontier_at(asked.stop);
-        let cut = match &asked.given {
+    pub(in crate::session) fn answer_cut(&self, asked: &ActiveQuestion) -> Option<DrawnCut> {
+        let order = self.recording().causal_order();
+        let all = order.frontier_at(asked.stop_event);
+        let cut = match &asked.given_answer {
             // Under a lens there is no whole run to cut.
             _ if !asked.wants_cut() || self.lens.viewpoint().is_some() => return None,
             Some(GivenAnswer::Cut(lanes)) => Frontier(lanes.clone()),
@@ -41,9 +41,9 @@ impl Shown {
             Some(_) => return None,
             None => asked.cut.clone().unwrap_or_else(|| all.clone()),
         };
-        let last = |process| last_in_cut(&history, &cut, process);
-        let last = ProcessId::all(history.processes()).map(last).collect();
-        let is_consistent = (asked.phase == Phase::Told).then(|| history.is_consistent(&cut));
+        let last = |process| last_in_cut(&order, &cut, process);
+        let last = ProcessId::all(order.processes()).map(last).collect();
+        let is_consistent = (asked.phase == Phase::Told).then(|| order.is_consistent(&cut));
         Some(DrawnCut { lanes: cut.0, most: all.0, last, is_consistent })
     }
 }
@@ -51,16 +51,17 @@ impl Shown {
 impl Session {
     /// Sets the number of this process's events that lie inside the cut, its start included.
     pub(in crate::session) fn move_cut(&mut self, process: ProcessId, events: u32) {
-        let Some(asked) = self.questions.asked.as_ref().filter(|asked| asked.phase == Phase::Open && asked.wants_cut())
+        let Some(asked) =
+            self.questions.active.as_ref().filter(|asked| asked.phase == Phase::Open && asked.wants_cut())
         else {
             return self.refuse("No question asks for a cut now.".to_owned());
         };
-        let all = self.recording().causal_order().frontier_at(asked.stop);
+        let all = self.recording().causal_order().frontier_at(asked.stop_event);
         let mut cut = asked.cut.clone().unwrap_or_else(|| all.clone());
         if let Some(count) = cut.0.get_mut(process.index()) {
             *count = events.clamp(1, all.of(process).max(1));
         }
-        if let Some(asked) = &mut self.questions.asked {
+        if let Some(asked) = &mut self.questions.active {
             asked.cut = Some(cut);
         }
     }

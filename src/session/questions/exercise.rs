@@ -6,13 +6,13 @@ use std::rc::Rc;
 use crate::document::{Density, Exercise, MAX_NAME, MAX_NOTE_CHARS, MAX_NOTES, MAX_TITLE};
 use crate::question::{Event, Note, Question, QuestionRef, notes_in};
 use crate::session::Panel;
-use crate::session::questions::asked::{Asked, Phase};
-use crate::session::questions::draft::{AnswerDraft, MOST_DRAFTED};
+use crate::session::questions::asked::{ActiveQuestion, Phase};
+use crate::session::questions::draft::{AnswerDraft, MAX_DRAFT_ANSWERS};
 use crate::session::session::Session;
 use crate::session::shown::Shown;
 
 /// Longest sentence of a question, in characters.
-const LONGEST: usize = 300;
+const MAX_SENTENCE_CHARS: usize = 300;
 
 /// Messages that edit the exercise.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -67,7 +67,7 @@ impl Shown {
     /// Exercise of the run, for its link and its file.
     pub fn exercise(&self) -> Exercise {
         let exercise = self.questions.exercise.clone();
-        let open = self.questions.asked.as_ref().filter(|asked| asked.phase != Phase::Told);
+        let open = self.questions.active.as_ref().filter(|asked| asked.phase != Phase::Told);
         let shipped = open.filter(|asked| !asked.question.scenario.is_empty());
         let asks = shipped.map(|asked| QuestionRef {
             algorithm: None,
@@ -80,12 +80,12 @@ impl Shown {
     /// The words beside events that have happened.
     pub fn notes(&self) -> Vec<(u32, String)> {
         let event = self.playback.event;
-        self.noted().iter().filter(|(at, _)| *at <= event).cloned().collect()
+        self.all_notes().iter().filter(|(at, _)| *at <= event).cloned().collect()
     }
 
     /// Notes on all recorded events.
-    pub(in crate::session) fn noted(&self) -> &[(u32, String)] {
-        self.questions.asked.as_ref().map_or(&self.questions.notes, |asked| &asked.notes)
+    pub(in crate::session) fn all_notes(&self) -> &[(u32, String)] {
+        self.questions.active.as_ref().map_or(&self.questions.notes, |asked| &asked.notes)
     }
 
     /// Is the question still to come with which this run was given?
@@ -107,33 +107,33 @@ impl Session {
             ExerciseMessage::Note(text) => self.write_note(&text),
             ExerciseMessage::Density(density) => self.questions.exercise.density = density,
             ExerciseMessage::Begin => {
-                self.questions.asked = None;
+                self.questions.active = None;
                 self.questions.draft = Some(self.new_draft());
             }
             ExerciseMessage::Write(field, text) => self.write_draft(field, &text),
             ExerciseMessage::AddAnswer => {
                 let answers = self.questions.draft.as_mut().map(|draft| &mut draft.answers);
-                if let Some(answers) = answers.filter(|answers| answers.len() < MOST_DRAFTED) {
+                if let Some(answers) = answers.filter(|answers| answers.len() < MAX_DRAFT_ANSWERS) {
                     answers.push(AnswerDraft::default());
                 }
             }
-            ExerciseMessage::RemoveAnswer(place) => {
+            ExerciseMessage::RemoveAnswer(index) => {
                 let answers = self.questions.draft.as_mut().map(|draft| &mut draft.answers);
-                if let Some(answers) = answers.filter(|answers| answers.len() > 2 && usize::from(place) < answers.len())
+                if let Some(answers) = answers.filter(|answers| answers.len() > 2 && usize::from(index) < answers.len())
                 {
-                    answers.remove(usize::from(place));
+                    answers.remove(usize::from(index));
                 }
             }
             ExerciseMessage::Keep => return self.keep_draft(),
             ExerciseMessage::Drop => self.questions.draft = None,
-            ExerciseMessage::Remove(place) => {
-                if usize::from(place) < self.questions.exercise.questions.len() {
-                    self.questions.exercise.questions.remove(usize::from(place));
-                    self.questions.asked = None;
+            ExerciseMessage::Remove(index) => {
+                if usize::from(index) < self.questions.exercise.questions.len() {
+                    self.questions.exercise.questions.remove(usize::from(index));
+                    self.questions.active = None;
                 }
             }
         }
-        self.mark_draft();
+        self.grade_draft();
     }
 
     fn write_note(&mut self, text: &str) {
@@ -146,24 +146,24 @@ impl Session {
             notes.push(Note { at: Event::named(self.recording(), event), text });
         }
         self.questions.exercise.notes = notes;
-        self.note_beside_events();
+        self.refresh_notes();
     }
 
     fn write_draft(&mut self, field: DraftField, text: &str) {
-        let claims = self.claims();
+        let claims = self.available_claims();
         let Some(draft) = &mut self.questions.draft else { return };
         let line = |limit: usize| one_line(text, limit);
         match field {
-            DraftField::Situation => draft.situation = line(LONGEST),
-            DraftField::Ask => draft.ask = line(LONGEST),
-            DraftField::Consequence => draft.consequence = line(LONGEST),
-            DraftField::Answer(place) | DraftField::Claim(place) | DraftField::Word(place) => {
-                let Some(answer) = draft.answers.get_mut(usize::from(place)) else { return };
+            DraftField::Situation => draft.situation = line(MAX_SENTENCE_CHARS),
+            DraftField::Ask => draft.ask = line(MAX_SENTENCE_CHARS),
+            DraftField::Consequence => draft.consequence = line(MAX_SENTENCE_CHARS),
+            DraftField::Answer(index) | DraftField::Claim(index) | DraftField::Word(index) => {
+                let Some(answer) = draft.answers.get_mut(usize::from(index)) else { return };
                 match field {
                     DraftField::Answer(_) => answer.text = line(MAX_NAME),
                     DraftField::Word(_) => answer.word = line(MAX_NAME),
                     _ => {
-                        if let Some(claim) = text.parse().ok().and_then(|place: usize| claims.get(place)) {
+                        if let Some(claim) = text.parse().ok().and_then(|index: usize| claims.get(index)) {
                             answer.claim = claim.clone();
                         }
                     }
@@ -173,23 +173,23 @@ impl Session {
     }
 
     fn keep_draft(&mut self) {
-        self.mark_draft();
+        self.grade_draft();
         let Some(draft) = self.questions.draft.clone() else { return };
-        let question = match self.drafted(&draft) {
+        let question = match self.validate_draft(&draft) {
             Ok(question) => question,
             Err(why) => return self.refuse(why),
         };
         let run = self.recording();
         let earlier = |other: &Question| other.stop_in(run).is_some_and(|stop| stop <= draft.stop);
-        let place = self.questions.exercise.questions.iter().take_while(|other| earlier(other)).count();
+        let index = self.questions.exercise.questions.iter().take_while(|other| earlier(other)).count();
         let mut exercise = self.questions.exercise.clone();
-        exercise.questions.insert(place, question);
+        exercise.questions.insert(index, question);
         if let Err(error) = exercise.validate() {
             return self.refuse(format!("Not kept: {error}."));
         }
         (self.questions.exercise, self.questions.draft) = (exercise, None);
         self.view.panel = Panel::None;
-        self.go_to_own(place as u16);
+        self.go_to_own_question(index as u16);
         self.notify("This is what others will see. Share gives them the link.".to_owned());
     }
 
@@ -200,26 +200,26 @@ impl Session {
         }
         let (asks, event) = (exercise.asks.take(), self.playback.event);
         self.questions.exercise = exercise;
-        self.note_beside_events();
+        self.refresh_notes();
         self.workspace.awaited = None;
         if let Some(next) = asks {
-            return self.ask_here(next);
+            return self.ask_in_current_run(next);
         }
         let questions = self.questions.exercise.questions.clone();
         for (index, question) in (0..).zip(questions) {
             if let Some(stop) = question.reach(self.recording_mut())
                 && stop >= event
             {
-                return self.open_at(question, index, stop);
+                return self.ask_without_playing(question, index, stop);
             }
         }
     }
 
     /// Asks a question that ships in the run as it is, as soon as it is known.
-    fn ask_here(&mut self, next: QuestionRef) {
+    fn ask_in_current_run(&mut self, next: QuestionRef) {
         let id = self.run.entry.card.id;
         if !self.view.questions.has(id) {
-            self.workspace.missing.remove(&id.to_owned());
+            self.workspace.failed_questions.remove(&id.to_owned());
             self.questions.exercise.asks = Some(next.clone());
             self.workspace.awaited = Some(QuestionRef { algorithm: Some(id.to_owned()), ..next });
             return;
@@ -228,35 +228,37 @@ impl Session {
         if let Some(question) = question
             && let Some(stop) = question.reach(self.recording_mut())
         {
-            self.open_at(question, next.index, stop);
+            self.ask_without_playing(question, next.index, stop);
         }
     }
 
     /// The file that a question waited for has arrived.
-    pub(in crate::session) fn open_awaited(&mut self, next: QuestionRef) {
+    pub(in crate::session) fn open_pending_question(&mut self, next: QuestionRef) {
         match self.questions.exercise.asks.take() {
-            Some(asks) => self.ask_here(asks),
+            Some(asks) => self.ask_in_current_run(asks),
             None => self.open_question(next),
         }
     }
 
     /// The question is open, and the playhead stays where it is, if that is not beyond it.
-    fn open_at(&mut self, question: Question, index: u16, stop: u32) {
+    fn ask_without_playing(&mut self, question: Question, index: u16, stop: u32) {
         let event = self.playback.event.min(stop);
-        self.come_to(Asked::new(Rc::new(question), index, stop));
+        self.play_to_question(ActiveQuestion::new(Rc::new(question), index, stop));
         (self.playback.event, self.playback.playing) = (event, false);
-        if let Some(asked) = &mut self.questions.asked {
+        if let Some(asked) = &mut self.questions.active {
             asked.phase = Phase::Open;
         }
     }
 
     /// Plays on to a question of the person's own, or goes back to it.
-    pub(in crate::session) fn go_to_own(&mut self, index: u16) {
+    pub(in crate::session) fn go_to_own_question(&mut self, index: u16) {
         let Some(question) = self.questions.exercise.questions.get(usize::from(index)).cloned() else {
             return self.refuse("There is no such question in this run.".to_owned());
         };
         match question.reach(self.recording_mut()) {
-            Some(stop) if stop >= self.playback.event => self.come_to(Asked::new(Rc::new(question), index, stop)),
+            Some(stop) if stop >= self.playback.event => {
+                self.play_to_question(ActiveQuestion::new(Rc::new(question), index, stop))
+            }
             _ => self.ask_question(Rc::new(question), index),
         }
     }

@@ -6,46 +6,46 @@ use crate::question::GivenAnswer;
 use crate::session::lookup::first_interesting;
 use crate::session::message::SessionMessage;
 use crate::session::questions::asked::{Phase, QuestionMessage, QuestionState};
-use crate::session::session::{SPEEDS, Session, USUAL_SPEED};
+use crate::session::session::{DEFAULT_SPEED_INDEX, SPEEDS, Session};
 use crate::session::shown::Shown;
 use crate::session::{ActMessage, Density, PlaybackMessage};
 
 /// Seconds from one event to the next while the run plays on to an answer.
-const STEP_S: f32 = 0.6;
+const SECONDS_PER_EVENT: f32 = 0.6;
 /// Time constant of a long playback, in seconds: after this time about two thirds of the way are played.
-const FAR_S: f32 = 1.5;
+const CATCH_UP_SECONDS: f32 = 1.5;
 
 impl Shown {
     /// The last event that the question allows to be shown.
-    pub(in crate::session) fn limit(&self) -> Option<u32> {
-        self.questions.asked.as_ref().and_then(|asked| asked.limit())
+    pub(in crate::session) fn reveal_limit(&self) -> Option<u32> {
+        self.questions.active.as_ref().and_then(|asked| asked.reveal_limit())
     }
 
     /// Is what comes after the playhead hidden?
     pub fn hides_future(&self) -> bool {
         // The calm picture draws none of it anyway, and forks are compared by what comes of them.
-        let is_on_wall =
+        let is_presenting_tools =
             self.view.presenting.is_some() && self.view.density == Density::Tools && self.comparison.compare.is_none();
-        is_on_wall
-            || self.questions.is_past
+        is_presenting_tools
+            || self.questions.is_past_only
             || self.view.hides_future
             || self.awaits_question()
-            || self.limit().is_some()
+            || self.reveal_limit().is_some()
     }
 
     /// A digit answers the open question. Where a room votes, an answer is first held up, however it was given.
     pub(in crate::session) fn as_answer(&self, message: SessionMessage) -> SessionMessage {
-        let Some(asked) = self.questions.asked.as_ref().filter(|asked| asked.phase == Phase::Open) else {
+        let Some(asked) = self.questions.active.as_ref().filter(|asked| asked.phase == Phase::Open) else {
             return message;
         };
-        let place = match message {
+        let index = match message {
             SessionMessage::Act(ActMessage::Choose(number)) if number > 0 => u16::from(number - 1),
-            SessionMessage::Question(QuestionMessage::Answer(GivenAnswer::Choice(place))) => place,
+            SessionMessage::Question(QuestionMessage::Answer(GivenAnswer::Choice(index))) => index,
             other => return other,
         };
-        match self.view.votes && asked.vote != Some(place) {
-            true => QuestionMessage::Vote(Some(place)).into(),
-            false => QuestionMessage::Answer(GivenAnswer::Choice(place)).into(),
+        match self.view.is_voting && asked.vote != Some(index) {
+            true => QuestionMessage::Vote(Some(index)).into(),
+            false => QuestionMessage::Answer(GivenAnswer::Choice(index)).into(),
         }
     }
 }
@@ -54,32 +54,32 @@ impl Session {
     /// Events a second while the run plays.
     pub fn pace(&self) -> f32 {
         let chosen = SPEEDS[self.view.speed.min(SPEEDS.len() - 1)];
-        match self.limit().or_else(|| self.outcome()) {
+        match self.reveal_limit().or_else(|| self.task_outcome_event()) {
             Some(limit) => {
-                let left = limit.saturating_sub(self.playback.event) as f32;
-                chosen.max(1.0 / STEP_S).max(left / FAR_S)
+                let events_left = limit.saturating_sub(self.playback.event) as f32;
+                chosen.max(1.0 / SECONDS_PER_EVENT).max(events_left / CATCH_UP_SECONDS)
             }
-            None => match self.pace_to_mark().filter(|_| self.is_watched()) {
-                Some(pace) => chosen / SPEEDS[USUAL_SPEED] * pace.max(1.0 / STEP_S),
+            None => match self.pace_to_milestone().filter(|_| self.is_watched()) {
+                Some(pace) => chosen / SPEEDS[DEFAULT_SPEED_INDEX] * pace.max(1.0 / SECONDS_PER_EVENT),
                 None => chosen,
             },
         }
     }
 
     /// Moves the playhead no further than the question allows. Everything else is done as ever.
-    pub(in crate::session) fn apply_within(&mut self, limit: u32, message: SessionMessage) {
+    pub(in crate::session) fn apply_within_limit(&mut self, limit: u32, message: SessionMessage) {
         let SessionMessage::Playback(playback) = message else { return self.apply(message) };
         let event = self.playback.event;
-        let left = limit.saturating_sub(event);
+        let events_left = limit.saturating_sub(event);
         let seek = |event: u32| PlaybackMessage::Seek(event.min(limit));
         let allowed = match playback {
-            PlaybackMessage::Step(steps) if steps > 0 && left == 0 => return,
-            PlaybackMessage::Step(steps) if steps > 0 => PlaybackMessage::Step(steps.min(left as i32)),
-            PlaybackMessage::Tick(_) | PlaybackMessage::TogglePlay if left == 0 => {
+            PlaybackMessage::Step(steps) if steps > 0 && events_left == 0 => return,
+            PlaybackMessage::Step(steps) if steps > 0 => PlaybackMessage::Step(steps.min(events_left as i32)),
+            PlaybackMessage::Tick(_) | PlaybackMessage::TogglePlay if events_left == 0 => {
                 self.playback.playing = false;
                 return;
             }
-            PlaybackMessage::Tick(events) => PlaybackMessage::Tick(events.min(left)),
+            PlaybackMessage::Tick(events) => PlaybackMessage::Tick(events.min(events_left)),
             PlaybackMessage::Seek(wanted) => seek(wanted),
             PlaybackMessage::Newest => seek(limit),
             PlaybackMessage::NextInteresting => seek(first_interesting(self.recording(), event + 1).unwrap_or(limit)),
@@ -108,7 +108,7 @@ impl Session {
         }
         let past = self.up_to(self.playback.event);
         if let Some(earlier) = earlier {
-            past.diagram.shown.set(earlier.diagram.shown.get());
+            past.diagram.last_extent.set(earlier.diagram.last_extent.get());
         }
         self.past = Some(Box::new(past));
     }
@@ -117,13 +117,13 @@ impl Session {
 impl Shown {
     /// Questions and notes that go with what has happened by now.
     pub(in crate::session) fn questions_so_far(&self) -> QuestionState {
-        let QuestionState { asked, exercise, .. } = &self.questions;
+        let QuestionState { active: asked, exercise, .. } = &self.questions;
         QuestionState {
-            asked: asked.clone(),
+            active: asked.clone(),
             exercise: exercise.clone(),
             draft: None,
             notes: self.notes(),
-            is_past: false,
+            is_past_only: false,
         }
     }
 }

@@ -7,13 +7,13 @@ use std::rc::Rc;
 
 use crate::model::Set;
 use crate::session::message::SessionMessage;
-use crate::session::questions::asked::{Asked, Phase, QuestionMessage};
+use crate::session::questions::asked::{ActiveQuestion, Phase, QuestionMessage};
 use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::session::{PlaybackMessage, PresentMessage};
 
 /// Most steps of a story, not counting those that a question or a note names.
-const MOST_STEPS: usize = 30;
+const MAX_STEPS: usize = 30;
 
 impl Shown {
     /// The events at which the story stops, in order.
@@ -26,26 +26,26 @@ impl Shown {
         let all = self.recording().interesting();
         let all = &all[..all.partition_point(|event| *event <= end)];
         // Where much happens at once, all of it is one step.
-        let apart = if all.len() > MOST_STEPS { end / MOST_STEPS as u32 } else { 0 };
+        let min_gap = if all.len() > MAX_STEPS { end / MAX_STEPS as u32 } else { 0 };
         let mut steps = Set::new();
         for event in all {
-            if steps.last().is_none_or(|last| event - last > apart) {
+            if steps.last().is_none_or(|last| event - last > min_gap) {
                 steps.insert(*event);
             }
         }
         steps.extend(all.last().copied());
         let mut add = |event: u32| _ = steps.insert(event);
         self.run.shipped.iter().for_each(|shipped| add(shipped.open_at.min(end)));
-        self.noted().iter().for_each(|(event, _)| add(*event));
-        if let Some(asked) = &self.questions.asked {
-            add(asked.stop);
-            asked.judged.iter().for_each(|judged| add(judged.decides));
+        self.all_notes().iter().for_each(|(event, _)| add(*event));
+        if let Some(asked) = &self.questions.active {
+            add(asked.stop_event);
+            asked.judgement.iter().for_each(|judged| add(judged.decides));
         }
         steps.iter().copied().collect()
     }
 
     /// Whether a message is ignored because it would move the run while the screen is blanked.
-    pub(in crate::session) fn is_behind_curtain(&self, message: &SessionMessage) -> bool {
+    pub(in crate::session) fn is_ignored_while_blank(&self, message: &SessionMessage) -> bool {
         let moves = match message {
             SessionMessage::Playback(message) => {
                 !matches!(message, PlaybackMessage::Faster | PlaybackMessage::Slower | PlaybackMessage::SetSpeed(_))
@@ -62,56 +62,56 @@ impl Shown {
 impl Session {
     /// Performs the next step of the story, for the remote's key for “on”.
     pub(in crate::session) fn next_story_step(&mut self) {
-        if self.go_on_in_lecture() {
+        if self.advance_lecture() {
             return;
         }
-        let asked = self.questions.asked.as_ref().map(|asked| (asked.phase, asked.stop, asked.index));
+        let asked = self.questions.active.as_ref().map(|asked| (asked.phase, asked.stop_event, asked.index));
         let event = self.playback.event;
         match asked {
             // What is on its way arrives.
-            Some((Phase::Coming | Phase::Running, ..)) => return self.go_to_limit(),
+            Some((Phase::Coming | Phase::Running, ..)) => return self.skip_playback(),
             Some((Phase::Open, stop, _)) if event >= stop => {
                 let framed = self.view.presenting.is_some_and(|presenting| presenting.framed);
                 // Nobody is told the answer by a press too many.
-                return if framed { self.pass_over_question() } else { self.frame_answers(true) };
+                return if framed { self.skip_question() } else { self.frame_answers(true) };
             }
             _ => {}
         }
-        let next = self.steps().into_iter().find(|step| *step > event);
-        if let (None, true, Some(way)) = (next, self.is_watched(), self.next_run()) {
+        let next = self.remote_stops().into_iter().find(|step| *step > event);
+        if let (None, true, Some(suggestion)) = (next, self.is_watched(), self.suggest_next_run()) {
             // At the end of one run the next one begins.
-            return self.apply(way.choice.message);
+            return self.apply(suggestion.choice.message);
         }
         // A question that follows in this run is a step too, and stops the story.
         if let (Some((Phase::Told, ..)), Some(next)) = (asked, next)
-            && self.comes_to_next_question(next)
+            && self.try_next_question(next)
         {
             return;
         }
         match next {
-            Some(next) => self.seek(next.min(self.limit().unwrap_or(u32::MAX))),
-            None if asked.is_some() => self.pass_over_question(),
+            Some(next) => self.seek(next.min(self.reveal_limit().unwrap_or(u32::MAX))),
+            None if asked.is_some() => self.skip_question(),
             None => self.notify("This is the end of the story.".to_owned()),
         }
     }
 
     /// Goes on to what follows a question, without telling its answer if it is open.
-    fn pass_over_question(&mut self) {
+    fn skip_question(&mut self) {
         self.frame_answers(false);
-        match (self.next_question(), self.next_run()) {
+        match (self.next_question(), self.suggest_next_run()) {
             (Some(next), _) => self.go_to_question(next),
-            (None, Some(way)) => self.apply(way.choice.message),
+            (None, Some(suggestion)) => self.apply(suggestion.choice.message),
             (None, None) => self.notify("This is the end of the story.".to_owned()),
         }
     }
 
     /// The events at which the remote stops: the marks of a run that is watched, else the steps of its story.
-    pub(in crate::session) fn steps(&self) -> Vec<u32> {
-        if self.is_watched() { self.story_marks() } else { self.story() }
+    pub(in crate::session) fn remote_stops(&self) -> Vec<u32> {
+        if self.is_watched() { self.story_milestones() } else { self.story() }
     }
 
     /// Comes to the question that follows in this run, if nothing else of the story is before it.
-    fn comes_to_next_question(&mut self, step: u32) -> bool {
+    fn try_next_question(&mut self, step: u32) -> bool {
         let Some(next) = self.next_question() else { return false };
         let question = match next.scenario.is_empty() {
             true => self.questions.exercise.questions.get(usize::from(next.index)),
@@ -122,7 +122,7 @@ impl Session {
         let event = self.playback.event;
         let stop = question.reach(self.recording_mut()).filter(|stop| (event..=step).contains(stop));
         let Some(stop) = stop else { return false };
-        self.come_to(Asked::new(Rc::new(question), next.index, stop));
+        self.play_to_question(ActiveQuestion::new(Rc::new(question), next.index, stop));
         true
     }
 
@@ -138,8 +138,8 @@ impl Session {
             return;
         }
         let event = self.playback.event;
-        let asked = self.questions.asked.as_ref().map(|asked| (asked.phase, asked.stop));
-        let earlier = self.steps().into_iter().rfind(|step| *step < event);
+        let asked = self.questions.active.as_ref().map(|asked| (asked.phase, asked.stop_event));
+        let earlier = self.remote_stops().into_iter().rfind(|step| *step < event);
         if let Some((Phase::Running | Phase::Told, stop)) = asked
             && earlier.is_none_or(|step| step <= stop)
         {

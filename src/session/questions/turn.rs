@@ -1,8 +1,8 @@
 //! The change after which the run ends otherwise.
 
 use crate::question::{Change, GivenAnswer, Question, QuestionRef, Turn};
-use crate::session::questions::asked::{Asked, Phase};
-use crate::session::run::branches::fork_name;
+use crate::session::questions::asked::{ActiveQuestion, Phase};
+use crate::session::run::branches::clean_fork_name;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::trace::{BranchTree, Recording};
@@ -15,7 +15,7 @@ impl Shown {
     }
 
     /// The changed run, at its start. The change may choose another scenario.
-    fn changed(&self, change: &Change, recording: Recording) -> Shown {
+    fn changed_run(&self, change: &Change, recording: Recording) -> Shown {
         let mut next = Shown::from_branches(self.run.entry, BranchTree::new(recording), 0, 0);
         let other = change.scenario.as_deref().and_then(|id| self.run.entry.scenario(id));
         next.run.title = other.as_ref().map_or(&*self.run.title, |shipped| shipped.title).to_owned();
@@ -26,9 +26,9 @@ impl Shown {
 
 impl Session {
     /// Makes the change that the question names, and plays on to what it leads to: the next question of this run, if
-    /// `asks_on`, else the event that now decides.
-    pub(in crate::session) fn turn_outcome(&mut self, asks_on: bool) {
-        let Some(asked) = self.questions.asked.clone().filter(|asked| asked.phase == Phase::Told) else {
+    /// `asks_next`, else the event that now decides.
+    pub(in crate::session) fn turn_outcome(&mut self, asks_next: bool) {
+        let Some(asked) = self.questions.active.clone().filter(|asked| asked.phase == Phase::Told) else {
             return self.refuse("Answer the question first.".to_owned());
         };
         let Some(turn) = asked.question.turn.clone() else {
@@ -37,14 +37,14 @@ impl Session {
         if !self.apply_turn(&turn) {
             return self.refuse(format!("“{}” is not possible in the run as it is now.", turn.label));
         }
-        let follows = asked.question.next.as_ref().filter(|_| asks_on);
+        let follows = asked.question.next.as_ref().filter(|_| asks_next);
         if let Some(next) = follows.and_then(|next| self.question_ahead(next)) {
-            return self.come_to(next);
+            return self.play_to_question(next);
         }
-        let given = asked.given.clone().unwrap_or(GivenAnswer::Choice(0));
+        let given = asked.given_answer.clone().unwrap_or(GivenAnswer::Choice(0));
         let stop = asked.question.reach(self.recording_mut());
         let mut judged = asked.question.judge(self.recording(), stop.unwrap_or(self.playback.event), &given);
-        judged.is_right = judged.is_right.filter(|_| asked.given.is_some());
+        judged.is_right = judged.is_right.filter(|_| asked.given_answer.is_some());
         if stop.is_none() {
             // The question does not come up there, so what the change leads to is the end of what it made.
             judged.decides = self.recording().last().max(self.playback.event);
@@ -58,11 +58,11 @@ impl Session {
         // What decides may lie in the past; the change is still played up to the question.
         judged.decides = judged.decides.max(self.playback.event).max(stop.unwrap_or(0));
         let turned = Some(turn.then);
-        self.run_to(Asked {
-            stop: stop.unwrap_or(asked.stop),
+        self.play_to_decision(ActiveQuestion {
+            stop_event: stop.unwrap_or(asked.stop_event),
             phase: Phase::Running,
-            judged: Some(judged),
-            turned,
+            judgement: Some(judged),
+            turn_result: turned,
             ..asked
         });
     }
@@ -71,24 +71,28 @@ impl Session {
     fn apply_turn(&mut self, turn: &Turn) -> bool {
         let Some(turned) = turn.change.apply_to(self.recording()) else { return false };
         if turn.change.is_new_run() {
-            let next = self.changed(&turn.change, turned);
-            self.set_up(next);
+            let next = self.changed_run(&turn.change, turned);
+            self.replace_run_with_undo(next);
             return true;
         }
         if self.run.branches.is_full() {
             return false;
         }
-        let shared = first_difference(self.recording(), &turned);
+        let shared = last_shared_event(self.recording(), &turned);
         let before = (self.run.branch, self.playback.event);
-        self.run.branches.add(fork_name(&turn.label), (before.0, shared), false, turned);
+        self.run.branches.add(clean_fork_name(&turn.label), (before.0, shared), false, turned);
         self.run.branch = self.run.branches.list().len() - 1;
         self.playback.event = self.playback.event.min(shared);
-        self.note_act(before);
+        self.push_act_undo(before);
         true
     }
 
     /// Makes the first of these changes after which the run gets to the question.
-    pub(in crate::session) fn turn_by<'a>(&mut self, turns: impl Iterator<Item = &'a Turn>, question: &Question) {
+    pub(in crate::session) fn apply_turn_reaching<'a>(
+        &mut self,
+        turns: impl Iterator<Item = &'a Turn>,
+        question: &Question,
+    ) {
         for turn in turns {
             let turned = turn.change.apply_to(self.recording());
             if turned.is_some_and(|mut run| question.reach(&mut run).is_some()) {
@@ -100,8 +104,8 @@ impl Session {
 }
 
 /// The last event that two runs share, of which one was made from the other by acts.
-fn first_difference(run: &Recording, turned: &Recording) -> u32 {
+fn last_shared_event(run: &Recording, turned: &Recording) -> u32 {
     let old = run.decisions();
-    let new = turned.decisions().iter().enumerate().find(|(place, decision)| old.get(*place) != Some(decision));
+    let new = turned.decisions().iter().enumerate().find(|(index, decision)| old.get(*index) != Some(decision));
     new.map_or(run.last(), |(_, decision)| decision.after)
 }

@@ -77,7 +77,7 @@ pub struct AnswerView {
     pub thing: Option<AnswerTarget>,
 }
 
-fn acted_on(action: &Action) -> Option<ProcessId> {
+fn target_process(action: &Action) -> Option<ProcessId> {
     match action {
         Action::Deliver { message } => Some(message.to),
         Action::Fire { process, .. } | Action::Request { process, .. } => Some(*process),
@@ -87,8 +87,8 @@ fn acted_on(action: &Action) -> Option<ProcessId> {
 
 impl Shown {
     /// Number of the question, from 1, and of all: the person's own questions in this run, else those of the scenario.
-    pub fn question_place(&self) -> (usize, usize) {
-        let Some(asked) = &self.questions.asked else { return (0, 0) };
+    pub fn question_progress(&self) -> (usize, usize) {
+        let Some(asked) = &self.questions.active else { return (0, 0) };
         let scenario = &asked.question.scenario;
         let all = match scenario.is_empty() {
             true => self.questions.exercise.questions.len(),
@@ -99,9 +99,9 @@ impl Shown {
 
     /// The question that is asked in the shown run.
     pub fn question_view(&self) -> Option<QuestionView> {
-        let asked = self.questions.asked.as_ref()?;
+        let asked = self.questions.active.as_ref()?;
         let question = &asked.question;
-        let told = asked.judged.as_ref().filter(|_| asked.phase == Phase::Told);
+        let revealed = asked.judgement.as_ref().filter(|_| asked.phase == Phase::Told);
         let kind = match &question.right {
             None => AnswerKind::Choice,
             Some(AnswerRule::Number(_)) => AnswerKind::Number,
@@ -111,13 +111,14 @@ impl Shown {
             Some(AnswerRule::Message { .. } | AnswerRule::Sent(_)) => AnswerKind::Message,
             Some(AnswerRule::Cut(_)) => AnswerKind::Cut,
         };
-        let as_written = told.is_some_and(|judged| judged.sentence == question.consequence) && asked.turned.is_none();
-        let answers = (0..).zip(&question.answers).map(|(place, answer)| AnswerView {
+        let as_written =
+            revealed.is_some_and(|judged| judged.sentence == question.consequence) && asked.turn_result.is_none();
+        let answers = (0..).zip(&question.answers).map(|(index, answer)| AnswerView {
             text: answer.text.clone(),
-            chosen: asked.given == Some(GivenAnswer::Choice(place)),
-            happened: told.is_some_and(|judged| judged.right.contains(&place)),
+            chosen: asked.given_answer == Some(GivenAnswer::Choice(index)),
+            happened: revealed.is_some_and(|judged| judged.right.contains(&index)),
             why: answer.why.clone().filter(|_| as_written),
-            thing: asked.things.get(usize::from(place)).copied().flatten(),
+            thing: asked.answer_targets.get(usize::from(index)).copied().flatten(),
         });
         let event = self.playback.event;
         Some(QuestionView {
@@ -131,22 +132,24 @@ impl Shown {
             situation: question.situation.clone(),
             ask: question.ask.clone(),
             about: question.about,
-            stop: asked.stop,
+            stop: asked.stop_event,
             answers: answers.collect(),
-            given: asked.given.clone(),
+            given: asked.given_answer.clone(),
             vote: asked.vote,
-            cut: self.drawn_answer(asked),
-            is_right: told.and_then(|judged| judged.is_right),
-            consequence: told.map(|judged| asked.turned.clone().unwrap_or_else(|| judged.sentence.clone())),
-            why_not: told.and_then(|judged| judged.why_not.clone()).filter(|_| asked.turned.is_none()),
-            lit: told.map_or_else(Vec::new, |judged| judged.lit.clone()),
-            until: asked.judged.as_ref().map(|judged| judged.decides),
+            cut: self.answer_cut(asked),
+            is_right: revealed.and_then(|judged| judged.is_right),
+            consequence: revealed.map(|judged| asked.turn_result.clone().unwrap_or_else(|| judged.sentence.clone())),
+            why_not: revealed.and_then(|judged| judged.why_not.clone()).filter(|_| asked.turn_result.is_none()),
+            lit: revealed.map_or_else(Vec::new, |judged| judged.lit.clone()),
+            until: asked.judgement.as_ref().map(|judged| judged.decides),
             notes: asked.notes.iter().filter(|(at, _)| *at <= event).cloned().collect(),
-            turn: question.turn.as_ref().map(|turn| turn.label.clone()).filter(|_| told.is_some()),
-            turns: told.and(question.turn.as_ref()).and_then(|turn| acted_on(&turn.change.acts.first()?.action)),
-            turned: asked.turned.is_some(),
+            turn: question.turn.as_ref().map(|turn| turn.label.clone()).filter(|_| revealed.is_some()),
+            turns: revealed
+                .and(question.turn.as_ref())
+                .and_then(|turn| target_process(&turn.change.acts.first()?.action)),
+            turned: asked.turn_result.is_some(),
             has_next: self.next_question().is_some(),
-            is_last: told.is_some() && !question.scenario.is_empty() && self.next_question().is_none(),
+            is_last: revealed.is_some() && !question.scenario.is_empty() && self.next_question().is_none(),
         })
     }
 }

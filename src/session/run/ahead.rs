@@ -6,21 +6,21 @@ use crate::session::shown::Shown;
 use crate::trace::{MAX_EVENTS, Recording};
 
 /// Most events that are recorded in search of the next one of some kind.
-const MOST_SEARCHED: u32 = 10_000;
+const MAX_LOOKAHEAD_EVENTS: u32 = 10_000;
 
 /// Result of a search ahead.
-pub(in crate::session) enum Ahead {
+pub(in crate::session) enum Lookahead {
     /// The event; the run is recorded up to it.
     Found(u32),
     /// The run ends before, and is recorded up to its end.
-    Ends,
+    RunEnded,
     /// The run goes on and on without it, for example with heartbeats. Nothing was recorded.
-    GoesOn,
+    LimitReached,
 }
 
 impl Shown {
     /// Would anything still happen by itself after the newest event?
-    fn goes_on(&self) -> bool {
+    fn has_more_events(&self) -> bool {
         self.recording().clone().record()
     }
 }
@@ -31,19 +31,19 @@ impl Session {
         &mut self,
         from: u32,
         find: impl Fn(&Recording, u32) -> Option<u32>,
-    ) -> Ahead {
+    ) -> Lookahead {
         if let Some(event) = find(self.recording(), from) {
-            return Ahead::Found(event);
+            return Lookahead::Found(event);
         }
         let mut further = self.recording().clone();
-        let most = further.len().saturating_add(MOST_SEARCHED);
+        let max_len = further.len().saturating_add(MAX_LOOKAHEAD_EVENTS);
         let found = loop {
             if !further.record() {
-                break Ahead::Ends;
+                break Lookahead::RunEnded;
             }
             match find(&further, further.last()) {
-                Some(event) => break Ahead::Found(event),
-                None if further.len() >= most => return Ahead::GoesOn,
+                Some(event) => break Lookahead::Found(event),
+                None if further.len() >= max_len => return Lookahead::LimitReached,
                 None => {}
             }
         };
@@ -51,28 +51,28 @@ impl Session {
         found
     }
 
-    pub(in crate::session) fn next_interesting(&mut self) {
+    pub(in crate::session) fn seek_next_interesting(&mut self) {
         self.playback.playing = false;
         match self.search_ahead(self.playback.event + 1, first_interesting) {
-            Ahead::Found(event) => self.seek(event),
-            Ahead::Ends => self.newest(),
-            Ahead::GoesOn => self.notify(quiet("")),
+            Lookahead::Found(event) => self.seek(event),
+            Lookahead::RunEnded => self.seek_newest(),
+            Lookahead::LimitReached => self.notify(steady_state_notice("")),
         }
     }
 
     /// To the newest event; whoever is there already hears whether more will come.
-    pub(in crate::session) fn newest(&mut self) {
+    pub(in crate::session) fn seek_newest(&mut self) {
         let last = self.recording().last();
-        if self.playback.event == last || !self.goes_on() {
-            self.say_end();
+        if self.playback.event == last || !self.has_more_events() {
+            self.notify_end();
         }
         self.seek(last);
     }
 
     /// To this event. Whoever asks for a later one than there is hears why the playhead stops before.
-    pub(in crate::session) fn seek_or_tell(&mut self, event: u32) {
+    pub(in crate::session) fn seek_or_notify_end(&mut self, event: u32) {
         if event > self.recording().last() {
-            self.say_end();
+            self.notify_end();
         }
         self.seek(event);
     }
@@ -80,43 +80,43 @@ impl Session {
     pub(in crate::session) fn toggle_play(&mut self) {
         self.playback.playing = !self.playback.playing;
         let is_watched = self.playback.playing && self.is_watched();
-        self.playback.stretch = is_watched.then(|| (self.playback.event, self.next_mark()));
+        self.playback.play_range = is_watched.then(|| (self.playback.event, self.next_milestone()));
         // Whoever was told that only heartbeats follow, and plays on, wants to see them.
-        self.playback.played_out =
-            self.playback.played_out.filter(|place| *place == (self.run.branch, self.playback.event));
+        self.playback.steady_state_at =
+            self.playback.steady_state_at.filter(|position| *position == (self.run.branch, self.playback.event));
     }
 
     /// Plays `events` further events. Playing ends with the run, and where the run only repeats itself.
-    pub(in crate::session) fn play_on(&mut self, events: u32) {
-        let stretch = self.playback.stretch.filter(|_| self.is_watched());
-        let events = stretch.map_or(events, |(_, mark)| events.min(mark.saturating_sub(self.playback.event)));
+    pub(in crate::session) fn play_events(&mut self, events: u32) {
+        let stretch = self.playback.play_range.filter(|_| self.is_watched());
+        let events = stretch.map_or(events, |(_, stop)| events.min(stop.saturating_sub(self.playback.event)));
         let (wanted, last) = (self.playback.event.saturating_add(events), self.recording().last());
         if wanted > last
-            && self.playback.played_out.is_none()
-            && let Ahead::GoesOn = self.search_ahead(last + 1, first_interesting)
+            && self.playback.steady_state_at.is_none()
+            && let Lookahead::LimitReached = self.search_ahead(last + 1, first_interesting)
         {
             (self.playback.playing, self.playback.event) = (false, last);
-            self.playback.played_out = Some((self.run.branch, last));
-            return self.notify(quiet(" Play goes on all the same."));
+            self.playback.steady_state_at = Some((self.run.branch, last));
+            return self.notify(steady_state_notice(" Play goes on all the same."));
         }
         self.record_to(wanted.saturating_add(1));
         self.playback.event = wanted.min(self.recording().last());
         if self.playback.event < wanted {
             self.playback.playing = false;
-            self.say_end();
+            self.notify_end();
         }
-        if stretch.is_some_and(|(_, mark)| self.playback.event >= mark) {
-            (self.playback.playing, self.playback.stretch) = (false, None);
+        if stretch.is_some_and(|(_, stop)| self.playback.event >= stop) {
+            (self.playback.playing, self.playback.play_range) = (false, None);
         }
     }
 
     /// Says why there is no later event than the newest one.
-    pub(in crate::session) fn say_end(&mut self) {
+    pub(in crate::session) fn notify_end(&mut self) {
         let text = if self.recording().len() >= MAX_EVENTS {
             format!("The recording has reached its limit of {MAX_EVENTS} events.")
         } else if self.recording().is_out_of_fuel() {
             "The program has worked for so long that its run ends here. Look for lines that go on and on.".to_owned()
-        } else if self.goes_on() {
+        } else if self.has_more_events() {
             "This is the newest event so far. Step on, and the run goes on.".to_owned()
         } else if self.recording().head().pending().is_empty() {
             "Nothing more happens by itself. Send a request, recover a process, or step back.".to_owned()
@@ -128,9 +128,9 @@ impl Session {
 }
 
 /// Notice for a run that only repeats itself.
-fn quiet(then: &str) -> String {
+fn steady_state_notice(suffix: &str) -> String {
     format!(
-        "Nothing more happens by itself: {MOST_SEARCHED} events on there is still no decision, change of role, fault or violation. \
-        Hand in a request, or let something fail.{then}"
+        "Nothing more happens by itself: {MAX_LOOKAHEAD_EVENTS} events on there is still no decision, change of role, fault or violation. \
+        Hand in a request, or let something fail.{suffix}"
     )
 }

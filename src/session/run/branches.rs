@@ -10,9 +10,9 @@ use crate::session::shown::Shown;
 use crate::trace::{BranchFuture, Recording, RemovedBranch};
 
 /// Most forks that have a track of their own; the others are in the list.
-const MOST_TRACKS: usize = 3;
+const MAX_TRACKS: usize = 3;
 /// Most entries of the undo stack.
-const MOST_UNDO_ENTRIES: usize = 200;
+const MAX_UNDO_ENTRIES: usize = 200;
 /// Refusal of an act that needs a fork when the tree is full.
 pub(in crate::session) const TOO_MANY_FORKS: &str =
     "There are too many forks to add another; share this one and start from its link.";
@@ -36,15 +36,15 @@ pub(in crate::session) enum UndoEntry {
     /// Branch and event before and after an act.
     Acted((usize, u32), (usize, u32)),
     /// Branch and event before and after an act that left no fork, with the future that its branch does not have now.
-    Changed((usize, u32), (usize, u32), Box<BranchFuture>),
+    FutureReplaced((usize, u32), (usize, u32), Box<BranchFuture>),
     /// The run as it is under other settings.
-    Set(Box<Shown>),
+    RunReplaced(Box<Shown>),
     /// A fork had this name, and a star or none.
-    Named(usize, String, bool),
+    Renamed(usize, String, bool),
     /// A fork that is out of the tree.
-    Out(Box<RemovedBranch>),
+    ForkRemoved(Box<RemovedBranch>),
     /// Fork in the tree, by its place: redoing takes it out.
-    In(usize),
+    ForkRestored(usize),
 }
 
 #[derive(Default)]
@@ -52,7 +52,7 @@ pub(in crate::session) struct UndoStack {
     undo: Vec<UndoEntry>,
     redo: Vec<UndoEntry>,
     /// Forks that somebody made and went back on, by their places.
-    pub undone: Set<usize>,
+    pub undone_forks: Set<usize>,
 }
 
 impl UndoStack {
@@ -101,23 +101,23 @@ impl Shown {
     /// another.
     pub fn fork_tracks(&self) -> Vec<BranchTrackView> {
         let list = self.run.branches.list();
-        let mut shown = vec![self.run.branch];
-        shown.extend((1..list.len()).rev().filter(|branch| list[*branch].starred));
-        shown.extend((1..list.len()).rev());
+        let mut candidates = vec![self.run.branch];
+        candidates.extend((1..list.len()).rev().filter(|branch| list[*branch].starred));
+        candidates.extend((1..list.len()).rev());
         let mut chosen: Vec<usize> = Vec::new();
-        for branch in shown {
-            if branch > 0 && !chosen.contains(&branch) && chosen.len() < MOST_TRACKS {
+        for branch in candidates {
+            if branch > 0 && !chosen.contains(&branch) && chosen.len() < MAX_TRACKS {
                 chosen.push(branch);
             }
         }
-        let mut places = vec![BranchTrackView { branch: 0, leaves: None }];
-        self.place_tracks(0, &chosen, &mut places);
-        places
+        let mut tracks = vec![BranchTrackView { branch: 0, leaves: None }];
+        self.place_tracks(0, &chosen, &mut tracks);
+        tracks
     }
 
     /// Puts those that left `row`'s branch under it, each followed by its own.
-    fn place_tracks(&self, row: usize, chosen: &[usize], places: &mut Vec<BranchTrackView>) {
-        let parent = places[row].branch;
+    fn place_tracks(&self, row: usize, chosen: &[usize], tracks: &mut Vec<BranchTrackView>) {
+        let parent = tracks[row].branch;
         // A fork of a fork that is not shown leaves what that one left.
         let ancestor = |branch: usize| {
             let mut at = branch;
@@ -134,19 +134,19 @@ impl Shown {
             .filter(|branch| ancestor(**branch) == parent)
             .map(|&branch| (self.run.branches.last_shared_event(parent, branch), branch))
             .collect();
-        while let Some(place) = (0..children.len()).max_by_key(|place| children[*place]) {
-            let (from, branch) = children.swap_remove(place);
-            places.push(BranchTrackView { branch, leaves: Some((row, from)) });
-            self.place_tracks(places.len() - 1, chosen, places);
+        while let Some(index) = (0..children.len()).max_by_key(|index| children[*index]) {
+            let (from, branch) = children.swap_remove(index);
+            tracks.push(BranchTrackView { branch, leaves: Some((row, from)) });
+            self.place_tracks(tracks.len() - 1, chosen, tracks);
         }
     }
 
     /// Tracks of the forks, as input of the strip's picture.
     pub fn strip_tracks(&self) -> Vec<BranchTrack<'_>> {
-        let track = |place: &BranchTrackView| BranchTrack {
-            recording: &self.run.branches.get(place.branch).recording,
-            leaves: place.leaves,
-            current: place.branch == self.run.branch,
+        let track = |view: &BranchTrackView| BranchTrack {
+            recording: &self.run.branches.get(view.branch).recording,
+            leaves: view.leaves,
+            current: view.branch == self.run.branch,
         };
         self.fork_tracks().iter().map(track).collect()
     }
@@ -154,7 +154,7 @@ impl Shown {
 
 impl Session {
     /// Goes to another fork: the playhead stays at its step, or at the first one that differs when it is later.
-    pub(in crate::session) fn switch(&mut self, branch: usize) {
+    pub(in crate::session) fn switch_branch(&mut self, branch: usize) {
         if branch >= self.run.branches.list().len() {
             return self.refuse("There is no such fork.".to_owned());
         }
@@ -169,71 +169,71 @@ impl Session {
     }
 
     /// Remembers where an act was done, so that one can go back there.
-    pub(in crate::session) fn note_act(&mut self, before: (usize, u32)) {
-        self.remember(UndoEntry::Acted(before, (self.run.branch, self.playback.event)));
+    pub(in crate::session) fn push_act_undo(&mut self, before: (usize, u32)) {
+        self.push_undo(UndoEntry::Acted(before, (self.run.branch, self.playback.event)));
     }
 
     /// Notes an act that gave the shown branch another future after the event `shared`; `earlier` is its recording
     /// before.
-    pub(in crate::session) fn note_future(&mut self, before: (usize, u32), shared: u32, earlier: Recording) {
+    pub(in crate::session) fn push_future_undo(&mut self, before: (usize, u32), shared: u32, earlier: Recording) {
         let future = Box::new(BranchFuture::new(self.run.branch, shared, earlier));
-        self.remember(UndoEntry::Changed(before, (self.run.branch, self.playback.event), future));
+        self.push_undo(UndoEntry::FutureReplaced(before, (self.run.branch, self.playback.event), future));
     }
 
     /// Goes on with another run, which can be gone back on too: the same one under other settings.
-    pub(in crate::session) fn set_up(&mut self, next: Shown) {
-        let left = self.replace(next);
-        self.remember(UndoEntry::Set(Box::new(left)));
+    pub(in crate::session) fn replace_run_with_undo(&mut self, next: Shown) {
+        let previous = self.replace_run(next);
+        self.push_undo(UndoEntry::RunReplaced(Box::new(previous)));
     }
 
-    fn remember(&mut self, entry: UndoEntry) {
+    fn push_undo(&mut self, entry: UndoEntry) {
         self.undo.redo.clear();
         self.undo.undo.push(entry);
-        if self.undo.undo.len() > MOST_UNDO_ENTRIES {
+        if self.undo.undo.len() > MAX_UNDO_ENTRIES {
             self.undo.undo.remove(0);
         }
     }
 
     pub(in crate::session) fn update_branches(&mut self, message: BranchMessage) {
-        let known = self.run.branches.list().len();
+        let branch_count = self.run.branches.list().len();
         match message {
-            BranchMessage::Switch(branch) => self.switch(branch),
+            BranchMessage::Switch(branch) => self.switch_branch(branch),
             BranchMessage::Rename(branch, _) | BranchMessage::Star(branch) | BranchMessage::Remove(branch)
-                if branch >= known =>
+                if branch >= branch_count =>
             {
                 self.refuse("There is no such fork.".to_owned());
             }
             BranchMessage::Rename(branch, name) => {
-                let name = fork_name(&name);
+                let name = clean_fork_name(&name);
                 if name.is_empty() {
                     return self.refuse("A fork needs a name.".to_owned());
                 }
                 let starred = self.run.branches.get(branch).starred;
-                self.name(branch, name, starred);
+                self.set_name_and_star(branch, name, starred);
             }
             BranchMessage::Star(branch) => {
                 let (name, starred) =
                     (self.run.branches.get(branch).name.clone(), self.run.branches.get(branch).starred);
-                self.name(branch, name, !starred);
+                self.set_name_and_star(branch, name, !starred);
             }
             BranchMessage::Remove(branch) => match self.remove_branch(branch) {
                 Some(removed) => {
                     let text = format!("“{}” is taken out. Undo (Ctrl Z) puts it back.", removed.name());
-                    self.remember(UndoEntry::Out(Box::new(removed)));
+                    self.push_undo(UndoEntry::ForkRemoved(Box::new(removed)));
                     self.notify(text);
                 }
                 None => self.refuse("The first run stays: the others grew from it.".to_owned()),
             },
             BranchMessage::Undo => match self.undo.undo.pop() {
                 Some(entry) => {
-                    let back = self.go_back(entry, false);
+                    let back = self.apply_undo_entry(entry, false);
                     self.undo.redo.extend(back);
                 }
                 None => self.refuse("There is nothing to undo: you changed nothing in this run.".to_owned()),
             },
             BranchMessage::Redo => match self.undo.redo.pop() {
                 Some(entry) => {
-                    let forth = self.go_back(entry, true);
+                    let forth = self.apply_undo_entry(entry, true);
                     self.undo.undo.extend(forth);
                 }
                 None => self.refuse("There is nothing to redo.".to_owned()),
@@ -241,28 +241,28 @@ impl Session {
         }
     }
 
-    fn name(&mut self, branch: usize, name: String, starred: bool) {
+    fn set_name_and_star(&mut self, branch: usize, name: String, starred: bool) {
         let entry = self.exchange_name(branch, name, starred);
-        self.remember(entry);
+        self.push_undo(entry);
     }
 
-    fn exchange_name(&mut self, place: usize, name: String, starred: bool) -> UndoEntry {
-        let branch = self.run.branches.get_mut(place);
+    fn exchange_name(&mut self, index: usize, name: String, starred: bool) -> UndoEntry {
+        let branch = self.run.branches.get_mut(index);
         let name = std::mem::replace(&mut branch.name, name);
-        UndoEntry::Named(place, name, std::mem::replace(&mut branch.starred, starred))
+        UndoEntry::Renamed(index, name, std::mem::replace(&mut branch.starred, starred))
     }
 
     /// Goes back on something, or forward again, and returns what undoes that.
-    fn go_back(&mut self, entry: UndoEntry, again: bool) -> Option<UndoEntry> {
+    fn apply_undo_entry(&mut self, entry: UndoEntry, is_redo: bool) -> Option<UndoEntry> {
         self.playback.playing = false;
         match entry {
             UndoEntry::Acted(before, after) => {
-                self.stand_at(if again { after } else { before });
+                self.jump_to(if is_redo { after } else { before });
                 if after.0 != before.0 {
-                    let undone = &mut self.undo.undone;
-                    _ = if again { undone.remove(&after.0) } else { undone.insert(after.0) };
+                    let undone = &mut self.undo.undone_forks;
+                    _ = if is_redo { undone.remove(&after.0) } else { undone.insert(after.0) };
                 }
-                let text = if again {
+                let text = if is_redo {
                     "After your change again."
                 } else {
                     "Before your last change. What followed from it is still there."
@@ -270,37 +270,39 @@ impl Session {
                 self.notify(text.to_owned());
                 Some(UndoEntry::Acted(before, after))
             }
-            UndoEntry::Changed(before, after, mut future) => {
+            UndoEntry::FutureReplaced(before, after, mut future) => {
                 self.run.branches.exchange(&mut future);
                 self.clear_caches();
-                self.stand_at(if again { after } else { before });
-                let text = if again { "Your change is made again." } else { "Your last change is undone." };
+                self.jump_to(if is_redo { after } else { before });
+                let text = if is_redo { "Your change is made again." } else { "Your last change is undone." };
                 self.notify(text.to_owned());
-                Some(UndoEntry::Changed(before, after, future))
+                Some(UndoEntry::FutureReplaced(before, after, future))
             }
-            UndoEntry::Set(run) => {
+            UndoEntry::RunReplaced(run) => {
                 let mut run = *run;
                 run.view.panel = self.view.panel;
-                let left = self.replace(run);
-                let is_program = left.recording().plan().program != self.recording().plan().program;
+                let previous = self.replace_run(run);
+                let is_program = previous.recording().plan().program != self.recording().plan().program;
                 let text =
                     if is_program { "The program is as it was." } else { "The run has its other settings again." };
                 self.notify(text.to_owned());
-                Some(UndoEntry::Set(Box::new(left)))
+                Some(UndoEntry::RunReplaced(Box::new(previous)))
             }
-            UndoEntry::Named(branch, name, starred) => Some(self.exchange_name(branch, name, starred)),
-            UndoEntry::Out(removed) => {
-                let (place, text) = (removed.index(), format!("“{}” is back.", removed.name()));
+            UndoEntry::Renamed(branch, name, starred) => Some(self.exchange_name(branch, name, starred)),
+            UndoEntry::ForkRemoved(removed) => {
+                let (index, text) = (removed.index(), format!("“{}” is back.", removed.name()));
                 self.run.branches.restore(*removed);
-                self.shift_branches(|branch| Some(branch + usize::from(branch >= place)));
+                self.renumber_branches(|branch| Some(branch + usize::from(branch >= index)));
                 self.notify(text);
-                Some(UndoEntry::In(place))
+                Some(UndoEntry::ForkRestored(index))
             }
-            UndoEntry::In(place) => self.remove_branch(place).map(|removed| UndoEntry::Out(Box::new(removed))),
+            UndoEntry::ForkRestored(index) => {
+                self.remove_branch(index).map(|removed| UndoEntry::ForkRemoved(Box::new(removed)))
+            }
         }
     }
 
-    fn stand_at(&mut self, (branch, event): (usize, u32)) {
+    fn jump_to(&mut self, (branch, event): (usize, u32)) {
         self.run.branch = branch.min(self.run.branches.list().len() - 1);
         self.playback.event = event.min(self.recording().last());
         self.playback.jumps += 1;
@@ -310,10 +312,10 @@ impl Session {
     fn remove_branch(&mut self, branch: usize) -> Option<RemovedBranch> {
         let (parent, _) = self.run.branches.get(branch).parent?;
         if self.run.branch == branch {
-            self.switch(parent);
+            self.switch_branch(parent);
         }
         let removed = self.run.branches.remove(branch)?;
-        self.shift_branches(|other| match other {
+        self.renumber_branches(|other| match other {
             _ if other == branch => None,
             _ => Some(other - usize::from(other > branch)),
         });
@@ -321,33 +323,33 @@ impl Session {
     }
 
     /// The branches have other places now; one of them perhaps none.
-    fn shift_branches(&mut self, place: impl Fn(usize) -> Option<usize>) {
-        self.run.branch = place(self.run.branch).unwrap_or(0);
-        self.undo.undone = self.undo.undone.iter().copied().filter_map(&place).collect();
-        self.comparison.ghost = self.comparison.ghost.and_then(&place);
+    fn renumber_branches(&mut self, new_index: impl Fn(usize) -> Option<usize>) {
+        self.run.branch = new_index(self.run.branch).unwrap_or(0);
+        self.undo.undone_forks = self.undo.undone_forks.iter().copied().filter_map(&new_index).collect();
+        self.comparison.ghost = self.comparison.ghost.and_then(&new_index);
         self.comparison.compare = self
             .comparison
             .compare
-            .and_then(|compare| Some(ComparisonSetup { other: place(compare.other)?, ..compare }));
+            .and_then(|compare| Some(ComparisonSetup { other: new_index(compare.other)?, ..compare }));
         self.caches.comparison.take();
     }
 
     /// Has the person changed something that can be undone?
-    pub fn is_changed(&self) -> bool {
+    pub fn can_undo(&self) -> bool {
         !self.undo.undo.is_empty()
     }
 
     /// Name of the last removal that can be undone: "crash A at 12 taken out".
-    pub fn removed(&self) -> Option<&str> {
+    pub fn last_removed_fork(&self) -> Option<&str> {
         match self.undo.undo.last()? {
-            UndoEntry::Out(removed) => Some(removed.name()),
+            UndoEntry::ForkRemoved(removed) => Some(removed.name()),
             _ => None,
         }
     }
 }
 
 /// A name as documents keep it: one line, not too long.
-pub(in crate::session) fn fork_name(name: &str) -> String {
+pub(in crate::session) fn clean_fork_name(name: &str) -> String {
     let line = name.trim().chars().map(|letter| if letter.is_control() { ' ' } else { letter });
     line.take(MAX_NAME).collect::<String>().trim_end().to_owned()
 }
@@ -365,9 +367,9 @@ mod tests {
         SessionMessage::Act(ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(process) })))
     }
 
-    fn forked(places: &[(usize, u32, u16)]) -> Session {
+    fn forked(tracks: &[(usize, u32, u16)]) -> Session {
         let mut session = Session::landing();
-        for (branch, event, process) in places {
+        for (branch, event, process) in tracks {
             session.update(BranchMessage::Switch(*branch));
             session.update(PlaybackMessage::Seek(*event));
             session.update(crash(*process));
@@ -404,9 +406,9 @@ mod tests {
         session.update(BranchMessage::Switch(1));
         send(&mut session, BranchMessage::Remove(1));
         let names: Vec<&str> = before.iter().map(|fork| fork.name.as_str()).collect();
-        let left = session.forks();
-        assert_eq!(left.iter().map(|fork| fork.name.as_str()).collect::<Vec<_>>(), [names[0], names[2], names[3]]);
-        assert_eq!((left[1].parent, left[1].from), (Some(0), Some(20)), "it left where its parent had");
+        let previous = session.forks();
+        assert_eq!(previous.iter().map(|fork| fork.name.as_str()).collect::<Vec<_>>(), [names[0], names[2], names[3]]);
+        assert_eq!((previous[1].parent, previous[1].from), (Some(0), Some(20)), "it left where its parent had");
         assert_eq!(session.run.branch, 0);
         let fragment = session.fragment();
         assert!(!fragment.is_empty());
@@ -465,16 +467,16 @@ mod tests {
         let mut session = forked(&[(0, 20, 1), (1, 30, 2), (0, 40, 3), (0, 10, 4), (2, 35, 0)]);
         for branch in 0..session.forks().len() {
             session.update(BranchMessage::Switch(branch));
-            let places = session.fork_tracks();
-            assert!(places.len() <= MOST_TRACKS + 1);
-            assert!(places.iter().any(|place| place.branch == branch), "{branch}: {places:?}");
-            assert_eq!(places[0], BranchTrackView { branch: 0, leaves: None });
-            for (row, place) in places.iter().enumerate().skip(1) {
+            let tracks = session.fork_tracks();
+            assert!(tracks.len() <= MAX_TRACKS + 1);
+            assert!(tracks.iter().any(|place| place.branch == branch), "{branch}: {tracks:?}");
+            assert_eq!(tracks[0], BranchTrackView { branch: 0, leaves: None });
+            for (row, place) in tracks.iter().enumerate().skip(1) {
                 let (parent, from) = place.leaves.expect("a fork");
                 assert!(parent < row);
                 // Whatever lies between a track and the one that it leaves begins later.
-                for between in &places[parent + 1..row] {
-                    assert!(between.leaves.expect("a fork").1 >= from, "{places:?}");
+                for between in &tracks[parent + 1..row] {
+                    assert!(between.leaves.expect("a fork").1 >= from, "{tracks:?}");
                 }
             }
         }

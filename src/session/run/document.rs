@@ -15,7 +15,7 @@ impl Shown {
         let (shown, first) = (self.recording().plan(), self.run.branches.get(0).recording.plan());
         if shown.recorded != first.recorded {
             // Another execution of the same record stands for itself.
-            let view = DocumentView { event: self.playback.event, ..self.view.looks.view() };
+            let view = DocumentView { event: self.playback.event, ..self.view.looks.to_document_view() };
             let document = Document::of_plan(self.run.entry.card.id, &self.run.title, (**shown).clone());
             return Document { view, ..document };
         }
@@ -25,9 +25,9 @@ impl Shown {
             Some(shipped) => Document { plan, ..Document::of_shipped(self.run.entry.card.id, shipped) },
             None => Document::of_plan(self.run.entry.card.id, &self.run.title, plan),
         };
-        let lens = self.lens.process.map(word);
-        let (branch, event, zoom) = (self.run.branch as u32, self.playback.event, self.diagram.zoom.kept());
-        let view = DocumentView { branch, event, lens, zoom, ..self.view.looks.view() };
+        let lens = self.lens.process.map(process_key);
+        let (branch, event, zoom) = (self.run.branch as u32, self.playback.event, self.diagram.zoom.to_link_value());
+        let view = DocumentView { branch, event, lens, zoom, ..self.view.looks.to_document_view() };
         Document { title: self.run.title.clone(), view, ..document }.with_branches(&self.run.branches)
     }
 
@@ -64,13 +64,14 @@ impl Shown {
 impl Session {
     /// The name and text of the file that holds this run. A document that cannot be written says why.
     pub fn file(&self) -> Result<(String, String), String> {
-        let text = self.given_document().to_json_with(&self.given_exercise()).map_err(|error| format!("{error}."))?;
+        let text =
+            self.document_to_share().to_json_with(&self.exercise_to_share()).map_err(|error| format!("{error}."))?;
         let origin = self.run.shipped.as_ref().map_or("run", |shipped| shipped.id);
         Ok((format!("{}-{origin}.orrery.json", self.run.entry.card.id), text))
     }
 
     /// Opens a scenario, or a run that nobody has scripted.
-    pub(in crate::session) fn load(&mut self, algorithm: &str, scenario: Option<&str>) {
+    pub(in crate::session) fn load_scenario(&mut self, algorithm: &str, scenario: Option<&str>) {
         let Some(entry) = catalog::find(algorithm) else {
             return self.refuse(format!("There is no algorithm “{algorithm}”."));
         };
@@ -79,14 +80,14 @@ impl Session {
             Some(None) => return self.refuse(format!("{} has no such scenario.", entry.card.name)),
             None => Shown::free_run(entry),
         };
-        let stamp = self.stamp_of(&next);
+        let stamp = self.stamp_kind_for(&next);
         self.open_run(next);
         self.view.looks.stamp = stamp;
     }
 }
 
 /// A process in a document.
-pub(in crate::session) fn word(process: ProcessId) -> String {
+pub(in crate::session) fn process_key(process: ProcessId) -> String {
     process.letter().to_ascii_lowercase()
 }
 

@@ -6,13 +6,13 @@ use std::time::Duration;
 use crate::document::{self, Density, DocumentError, DocumentReplay, Exercise, OpenedDocument, Warning};
 use crate::lesson::{Lecture, LessonWork};
 use crate::model::ProcessId;
-use crate::session::run::document::word;
+use crate::session::run::document::process_key;
 use crate::session::session::{RECORDED_AHEAD, Session};
 use crate::session::shown::Shown;
 use crate::session::{LectureMessage, Zoom};
 
 /// Number of events that are replayed in one slice.
-const SLICE: u32 = 5_000;
+const EVENTS_PER_SLICE: u32 = 5_000;
 
 /// A document whose run is being made again.
 pub struct Opening {
@@ -40,7 +40,7 @@ pub enum OpenMessage {
 
 impl Session {
     /// Opens a link or a file in one go.
-    pub(in crate::session) fn open(&mut self, text: &str) {
+    pub(in crate::session) fn open_text(&mut self, text: &str) {
         self.begin_opening(text);
         while self.run.opening.is_some() {
             self.replay_slice(0);
@@ -50,7 +50,7 @@ impl Session {
     pub(in crate::session) fn update_opening(&mut self, message: OpenMessage) {
         match message {
             OpenMessage::Begin(text) => self.begin_opening(&text),
-            OpenMessage::Go(spent) => self.replay_slice(spent),
+            OpenMessage::Go(spent_ms) => self.replay_slice(spent_ms),
             OpenMessage::Stop => {
                 if !self.stop_opening() {
                     self.notify("No run is being opened.".to_owned());
@@ -70,17 +70,17 @@ impl Session {
 
     fn begin_opening(&mut self, text: &str) {
         if LessonWork::is_link(text) {
-            return self.receive(text);
+            return self.open_submissions(text);
         }
         if Lecture::is_link(text) || Lecture::is_file(text) {
-            return self.update_lecture(LectureMessage::Receive(text.to_owned()));
+            return self.update_lecture(LectureMessage::Import(text.to_owned()));
         }
         if self.open_worksheet(text) {
             return;
         }
         match document::open_exercise(text) {
             Ok((opened, exercise)) => self.begin_document(opened, exercise),
-            Err(error) => self.not_opened(&error),
+            Err(error) => self.refuse_document(&error),
         }
     }
 
@@ -92,21 +92,21 @@ impl Session {
                 self.run.opening = Some(Opening { replay, warnings, exercise });
                 self.replay_slice(0);
             }
-            Err(error) => self.not_opened(&error),
+            Err(error) => self.refuse_document(&error),
         }
     }
 
-    fn replay_slice(&mut self, spent: u32) {
+    fn replay_slice(&mut self, spent_ms: u32) {
         let Some(mut opening) = self.run.opening.take() else { return };
-        match opening.replay.advance(SLICE, Duration::from_millis(spent.into())) {
+        match opening.replay.advance(EVENTS_PER_SLICE, Duration::from_millis(spent_ms.into())) {
             Ok(false) => self.run.opening = Some(opening),
             Ok(true) => self.finish_opening(opening),
-            Err(error) => self.not_opened(&error),
+            Err(error) => self.refuse_document(&error),
         }
     }
 
     /// Refuses a document with a sentence. The run stays as it was.
-    fn not_opened(&mut self, error: &DocumentError) {
+    fn refuse_document(&mut self, error: &DocumentError) {
         self.run.opening = None;
         self.refuse(format!("Not opened: {error}."));
     }
@@ -115,37 +115,37 @@ impl Session {
         let document = replay.document().clone();
         let entry = match document.entry() {
             Ok(entry) => entry,
-            Err(error) => return self.not_opened(&error),
+            Err(error) => return self.refuse_document(&error),
         };
         let replayed = replay.finish();
         let warnings: Vec<Warning> = warnings.into_iter().chain(replayed.warnings).collect();
         let branch = document.view.branch as usize;
         let mut next = Shown::from_branches(entry, replayed.branches, branch, document.view.event);
-        next.diagram.zoom = Zoom::of_kept(document.view.zoom);
+        next.diagram.zoom = Zoom::from_link_value(document.view.zoom);
         next.view.looks.read_document(&document.view, document.plan.processes);
         let lens = document.view.lens.as_deref();
         next.lens.process =
-            ProcessId::all(next.recording().plan().processes).find(|process| Some(&*word(*process)) == lens);
+            ProcessId::all(next.recording().plan().processes).find(|process| Some(&*process_key(*process)) == lens);
         next.run.title = document.title.clone();
         next.run.shipped = document.origin.as_deref().and_then(|id| entry.scenario(id));
         next.record_futures();
         next.comparison.ghost = next.other_future();
-        let is_first = self.recording().plan().program.is_none() && next.recording().plan().program.is_some();
+        let is_first_program = self.recording().plan().program.is_none() && next.recording().plan().program.is_some();
         self.open_run(next);
         // Only who opens one of the person's own programs says so.
-        self.workspace.writing.kept.open = None;
-        if is_first && self.view.presenting.is_none() {
+        self.workspace.writing.saved.open_name = None;
+        if is_first_program && self.view.presenting.is_none() {
             // A program is shown beside its run.
             self.view.density = Density::Simple;
         }
         self.begin_exercise(exercise);
-        let words: Vec<String> =
+        let texts: Vec<String> =
             warnings.iter().map(|warning| warning.to_string().trim_end_matches('.').to_owned()).collect();
-        match words.as_slice() {
+        match texts.as_slice() {
             [] => {}
             // What a record holds is no fault of its opening.
-            _ if warnings.iter().all(Warning::is_about_record) => self.notify(format!("Opened: {}.", words.join("; "))),
-            _ => self.refuse(format!("Opened, but {}.", words.join("; "))),
+            _ if warnings.iter().all(Warning::is_about_record) => self.notify(format!("Opened: {}.", texts.join("; "))),
+            _ => self.refuse(format!("Opened, but {}.", texts.join("; "))),
         }
     }
 

@@ -30,9 +30,9 @@ pub struct Playback {
     pub event: u32,
     pub playing: bool,
     /// The branch and the event at which playing ended because the run only repeats itself.
-    pub(in crate::session) played_out: Option<(usize, u32)>,
+    pub(in crate::session) steady_state_at: Option<(usize, u32)>,
     /// While a run that is watched plays to its next mark: the event where it began, and the mark.
-    pub(in crate::session) stretch: Option<(u32, u32)>,
+    pub(in crate::session) play_range: Option<(u32, u32)>,
     /// Counts jumps: a step forward by one is animated, a jump is not.
     pub jumps: u32,
 }
@@ -41,18 +41,18 @@ impl Session {
     pub(in crate::session) fn update_playback(&mut self, message: PlaybackMessage) {
         match message {
             PlaybackMessage::Step(steps) => self.step(steps),
-            PlaybackMessage::Seek(event) => self.seek_or_tell(event),
+            PlaybackMessage::Seek(event) => self.seek_or_notify_end(event),
             PlaybackMessage::Start => self.seek(0),
-            PlaybackMessage::Newest => self.newest(),
-            PlaybackMessage::NextInteresting => self.next_interesting(),
+            PlaybackMessage::Newest => self.seek_newest(),
+            PlaybackMessage::NextInteresting => self.seek_next_interesting(),
             PlaybackMessage::PreviousInteresting => {
                 let events = self.recording().interesting();
-                let place = events.partition_point(|event| *event < self.playback.event);
-                let event = place.checked_sub(1).map_or(0, |place| events[place]);
+                let index = events.partition_point(|event| *event < self.playback.event);
+                let event = index.checked_sub(1).map_or(0, |index| events[index]);
                 self.seek(event);
             }
             PlaybackMessage::TogglePlay => self.toggle_play(),
-            PlaybackMessage::Tick(events) => self.play_on(events),
+            PlaybackMessage::Tick(events) => self.play_events(events),
             PlaybackMessage::Faster => self.set_speed(self.view.speed + 1),
             PlaybackMessage::Slower => self.set_speed(self.view.speed.saturating_sub(1)),
             PlaybackMessage::SetSpeed(speed) => self.set_speed(speed),
@@ -73,7 +73,7 @@ impl Session {
         self.recording_mut().record_to(wanted.saturating_add(1));
         self.playback.event = wanted.min(self.recording().last());
         if self.playback.event < wanted {
-            self.say_end();
+            self.notify_end();
         }
     }
 

@@ -51,7 +51,7 @@ pub struct Run {
     /// The branch that is shown, by its place among them.
     pub branch: usize,
     /// Nobody has chosen this run: it stands here until that of a link has come.
-    pub is_stand_in: bool,
+    pub is_placeholder: bool,
     /// Number of this run among those that were opened, from 0.
     pub opened: u32,
     /// Document that replaces this run as soon as its own run has been replayed.
@@ -69,7 +69,7 @@ impl Run {
             title: "Free run".to_owned(),
             branch: branch.min(branches.list().len() - 1),
             branches,
-            is_stand_in: false,
+            is_placeholder: false,
             opened: 0,
             opening: None,
             left: String::new(),
@@ -80,7 +80,7 @@ impl Run {
 impl Session {
     pub(in crate::session) fn update_run(&mut self, message: RunMessage) {
         match message {
-            RunMessage::Load { algorithm, scenario } => self.load(&algorithm, scenario.as_deref()),
+            RunMessage::Load { algorithm, scenario } => self.load_scenario(&algorithm, scenario.as_deref()),
             RunMessage::Configure(setting) => self.configure(setting),
             RunMessage::CurrentRules if self.missing_corrections().is_empty() => {
                 self.notify("This run follows the current rules of its algorithm.".to_owned());
@@ -88,9 +88,9 @@ impl Session {
             RunMessage::CurrentRules => {
                 let mut plan = (**self.recording().plan()).clone();
                 plan.set_rules_version(CURRENT_RULES);
-                self.start_with(plan);
+                self.restart_with_plan(plan);
             }
-            RunMessage::Open(text) => self.open(&text),
+            RunMessage::Open(text) => self.open_text(&text),
             RunMessage::Opening(message) => self.update_opening(message),
         }
     }
@@ -120,11 +120,11 @@ impl Session {
                 plan.variants.remove(&id);
             }
         }
-        self.start_with(plan);
+        self.restart_with_plan(plan);
     }
 
     /// Starts the run again from another plan, unless it contradicts itself or the algorithm.
-    pub(in crate::session) fn start_with(&mut self, plan: Plan) {
+    pub(in crate::session) fn restart_with_plan(&mut self, plan: Plan) {
         if let Err(error) = self.run.entry.validate(&plan) {
             return self.refuse(format!("{error}."));
         }
@@ -139,12 +139,13 @@ impl Session {
         let (panel, title, shipped, zoom) =
             (self.view.panel, self.run.title.clone(), self.run.shipped.clone(), self.diagram.zoom);
         let mut next = Shown::with_plan(self.run.entry, plan, events.clamp(RECORDED_AHEAD, 2_000), event);
-        next.view.looks = self.view.looks.of_plan(self.recording().plan().processes, next.recording().plan().processes);
+        next.view.looks =
+            self.view.looks.for_changed_plan(self.recording().plan().processes, next.recording().plan().processes);
         (next.view.panel, next.diagram.zoom) = (panel, zoom);
         (next.run.title, next.run.shipped) = (title, shipped);
         next.questions.exercise = self.questions.exercise.clone();
         (next.selection.selection, next.lens.process) = (selection, lens);
         next.causality.explained = self.causality.explained;
-        self.set_up(next);
+        self.replace_run_with_undo(next);
     }
 }

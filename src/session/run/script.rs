@@ -12,9 +12,9 @@ use crate::sim::{Action, Plan, ScriptEntry, ScriptEntryStatus, flags};
 use crate::trace::Decision;
 
 /// Most entries of the script that are shown: the first ones.
-const MOST_SHOWN: usize = 200;
+const MAX_SHOWN_ENTRIES: usize = 200;
 /// Most processes for which every link is offered.
-const MOST_WITH_LINKS: u16 = 9;
+const MAX_PROCESSES_FOR_LINKS: u16 = 9;
 
 /// Change of the script. `cue` is the place of an entry in it.
 #[derive(Clone, Debug, PartialEq)]
@@ -79,12 +79,12 @@ impl Shown {
     /// The script as tracks, and how many entries are not shown.
     pub fn tracks(&self) -> (Vec<FaultTrackView>, usize) {
         let script = &self.recording().plan().script;
-        let shown = script.len().min(MOST_SHOWN);
+        let shown = script.len().min(MAX_SHOWN_ENTRIES);
         let events = self.entry_events();
         let states = if shown > 0 { self.recording().head().script_status() } else { Vec::new() };
         let view = |index: usize| self.entry_view(index, &states[index], events.get(&(index as u32)).copied());
         // What the script has in store is part of the future.
-        let is_hidden = |index: usize| self.questions.is_past && states[index] == ScriptEntryStatus::Waiting;
+        let is_hidden = |index: usize| self.questions.is_past_only && states[index] == ScriptEntryStatus::Waiting;
         let mut taken = vec![false; shown];
         let mut tracks = Vec::new();
         for index in 0..shown {
@@ -111,8 +111,9 @@ impl Shown {
         let at = if let When::At(at) = entry.when { Some(at) } else { None };
         let over = recording.head().is_over();
         // That a time has not come yet is no trouble.
-        let told = over || !matches!((state, entry.when), (ScriptEntryStatus::Waiting, When::At(_) | When::After(_)));
-        let trouble = script::trouble(state, over).filter(|_| told).unwrap_or_default();
+        let is_reported =
+            over || !matches!((state, entry.when), (ScriptEntryStatus::Waiting, When::At(_) | When::After(_)));
+        let trouble = script::trouble(state, over).filter(|_| is_reported).unwrap_or_default();
         ScriptEntryView {
             cue: index as u32,
             sentence: format!(
@@ -133,16 +134,16 @@ impl Shown {
         let mut found = Map::new();
         let scripted = recording.acts(0, recording.last()).iter();
         let scripted = scripted.filter(|(event, _)| recording.row(*event).is_some_and(|row| row.has(flags::SCRIPT)));
-        let mut rest: Vec<u32> = (0..script.len().min(MOST_SHOWN) as u32).collect();
+        let mut unmatched: Vec<u32> = (0..script.len().min(MAX_SHOWN_ENTRIES) as u32).collect();
         for (event, act) in scripted {
-            if let Some(place) = rest.iter().position(|&index| script[index as usize].act == *act) {
-                found.insert(rest.remove(place), *event);
+            if let Some(place) = unmatched.iter().position(|&index| script[index as usize].act == *act) {
+                found.insert(unmatched.remove(place), *event);
             }
         }
         found
     }
 
-    fn composed(&self, NewEntryForm { act, moment, process, count, ms }: NewEntryForm) -> Option<ScriptEntry> {
+    fn entry_from_form(&self, NewEntryForm { act, moment, process, count, ms }: NewEntryForm) -> Option<ScriptEntry> {
         let (_, act) = self.script_acts().into_iter().flat_map(|(_, acts)| acts).nth(act)?;
         let micros = ms.saturating_mul(MILLISECOND);
         let when = match moment {
@@ -157,7 +158,7 @@ impl Shown {
     }
 
     /// Entries are taken in order, so each stands where its time puts it.
-    fn insert(&self, script: &mut Vec<ScriptEntry>, entry: ScriptEntry) {
+    fn insert_script_entry(&self, script: &mut Vec<ScriptEntry>, entry: ScriptEntry) {
         let time = |when: When| match when {
             When::At(at) => at,
             When::After(event) => self.recording().row(event).map_or(Time(u64::MAX), |row| row.at),
@@ -165,8 +166,8 @@ impl Shown {
         };
         let in_order =
             |other: &ScriptEntry| !matches!(other.when, When::Once(_)) && time(other.when) > time(entry.when);
-        let place = script.iter().position(in_order).unwrap_or(script.len());
-        script.insert(place, entry);
+        let index = script.iter().position(in_order).unwrap_or(script.len());
+        script.insert(index, entry);
     }
 
     /// Actions that can be put into the script, each with its name, in groups.
@@ -176,12 +177,12 @@ impl Shown {
         let algorithm = world.algorithm().as_ref();
         let count = world.plan().processes;
         let named = |action: Action| (sentence::action_in_plan(algorithm, world.plan(), &action), action);
-        let each = |fault: fn(ProcessId) -> Fault| -> Vec<(String, Action)> {
+        let for_each_process = |fault: fn(ProcessId) -> Fault| -> Vec<(String, Action)> {
             ProcessId::all(count).map(|process| named(Action::Fault(fault(process)))).collect()
         };
         let mut links = vec![named(Action::Fault(Fault::HealAll))];
-        links.extend(each(|process| Fault::Isolate { group: vec![process] }));
-        if count <= MOST_WITH_LINKS {
+        links.extend(for_each_process(|process| Fault::Isolate { group: vec![process] }));
+        if count <= MAX_PROCESSES_FOR_LINKS {
             let pairs = ProcessId::all(count).flat_map(|from| ProcessId::all(count).map(move |to| (from, to)));
             for (from, to) in pairs.filter(|(from, to)| from < to) {
                 links.push(named(Action::Fault(Fault::Cut { from, to, both: true })));
@@ -189,9 +190,10 @@ impl Shown {
             }
         }
         let requests = world.requests().into_iter().map(|choice| named(choice.action)).collect();
-        let lie = |strategy| {
-            let lie = move |process| Fault::Byzantine { processes: vec![process], to: vec![], kind: None, strategy };
-            ProcessId::all(count).map(move |process| Action::Fault(lie(process)))
+        let byzantine = |strategy| {
+            let byzantine =
+                move |process| Fault::Byzantine { processes: vec![process], to: vec![], kind: None, strategy };
+            ProcessId::all(count).map(move |process| Action::Fault(byzantine(process)))
         };
         let forgeries = (0..algorithm.forgeries().len() as u8).map(ByzantineStrategy::Forge);
         let strategies = [ByzantineStrategy::Silent, ByzantineStrategy::Arbitrary, ByzantineStrategy::Honest]
@@ -207,9 +209,9 @@ impl Shown {
             (
                 "Crash and recovery",
                 all(vec![
-                    each(|process| Fault::Crash { process }),
-                    each(|process| Fault::Recover { process }),
-                    each(|process| Fault::NewDisk { process }),
+                    for_each_process(|process| Fault::Crash { process }),
+                    for_each_process(|process| Fault::Recover { process }),
+                    for_each_process(|process| Fault::NewDisk { process }),
                 ]),
             ),
             ("Network", links),
@@ -217,19 +219,19 @@ impl Shown {
             (
                 "Pause and speed",
                 all(vec![
-                    each(|process| Fault::Pause { process }),
-                    each(|process| Fault::Resume { process }),
-                    each(|process| Fault::Slow { process, percent: 200 }),
-                    each(|process| Fault::Slow { process, percent: 100 }),
+                    for_each_process(|process| Fault::Pause { process }),
+                    for_each_process(|process| Fault::Resume { process }),
+                    for_each_process(|process| Fault::Slow { process, percent: 200 }),
+                    for_each_process(|process| Fault::Slow { process, percent: 100 }),
                 ]),
             ),
             ("Omission", all(vec![omit(1000, 0), omit(0, 1000), omit(0, 0)])),
-            ("Byzantine", strategies.flat_map(lie).map(named).collect()),
+            ("Byzantine", strategies.flat_map(byzantine).map(named).collect()),
             (
                 "Clocks",
                 all(vec![
-                    each(|process| Fault::StepClock { process, micros: 100_000 }),
-                    each(|process| Fault::StepClock { process, micros: -100_000 }),
+                    for_each_process(|process| Fault::StepClock { process, micros: 100_000 }),
+                    for_each_process(|process| Fault::StepClock { process, micros: -100_000 }),
                 ]),
             ),
             ("As set under “More faults”", composed),
@@ -241,18 +243,21 @@ impl Shown {
         let algorithm = self.recording().algorithm().as_ref();
         let mut moments = Vec::new();
         let mut offer = |pattern: EventPattern| moments.push((script::happening(algorithm, &pattern), pattern));
-        let marks = [
+        let indications = [
             IndicationKind::Elected,
             IndicationKind::Decide,
             IndicationKind::Enter,
             IndicationKind::Deliver,
             IndicationKind::Abort,
         ];
-        let seen = |mark: &IndicationKind| {
+        let seen = |indication: &IndicationKind| {
             let rows = self.recording().rows(0, self.recording().last().min(5_000));
-            rows.into_iter().any(|(_, row)| row.mark == Some(*mark))
+            rows.into_iter().any(|(_, row)| row.mark == Some(*indication))
         };
-        marks.into_iter().filter(seen).for_each(|mark| offer(EventPattern::first(EventPatternKind::Indicated(mark))));
+        indications
+            .into_iter()
+            .filter(seen)
+            .for_each(|indication| offer(EventPattern::first(EventPatternKind::Indicated(indication))));
         for what in [EventPatternKind::Sent, EventPatternKind::Delivered] {
             (0..algorithm.kinds().len() as u16)
                 .for_each(|kind| offer(EventPattern { kind: Some(kind), ..EventPattern::first(what) }));
@@ -272,26 +277,28 @@ impl Session {
         let keep = edit == ScriptMessage::Keep;
         let known = |index: u32| (index as usize) < script.len();
         match edit {
-            ScriptMessage::Move { cue, .. } | ScriptMessage::At { cue, .. } | ScriptMessage::Remove { cue }
-                if !known(cue) =>
+            ScriptMessage::Move { cue: entry_index, .. }
+            | ScriptMessage::At { cue: entry_index, .. }
+            | ScriptMessage::Remove { cue: entry_index }
+                if !known(entry_index) =>
             {
                 return self.refuse("There is no such entry in the script.".to_owned());
             }
-            ScriptMessage::Move { cue, event } => {
+            ScriptMessage::Move { cue: entry_index, event } => {
                 let at = self.recording().row(event.min(self.recording().last())).map_or(Time::ZERO, |row| row.at);
-                let entry = script.remove(cue as usize);
-                self.insert(&mut script, ScriptEntry { when: When::At(at), ..entry });
+                let entry = script.remove(entry_index as usize);
+                self.insert_script_entry(&mut script, ScriptEntry { when: When::At(at), ..entry });
             }
-            ScriptMessage::At { cue, at } => {
-                let entry = script.remove(cue as usize);
-                self.insert(&mut script, ScriptEntry { when: When::At(at), ..entry });
+            ScriptMessage::At { cue: entry_index, at } => {
+                let entry = script.remove(entry_index as usize);
+                self.insert_script_entry(&mut script, ScriptEntry { when: When::At(at), ..entry });
             }
-            ScriptMessage::Remove { cue } => {
-                script.remove(cue as usize);
+            ScriptMessage::Remove { cue: entry_index } => {
+                script.remove(entry_index as usize);
             }
-            ScriptMessage::Add(entry) => self.insert(&mut script, entry),
-            ScriptMessage::Compose(composed) => match self.composed(composed) {
-                Some(entry) => self.insert(&mut script, entry),
+            ScriptMessage::Add(entry) => self.insert_script_entry(&mut script, entry),
+            ScriptMessage::Compose(composed) => match self.entry_from_form(composed) {
+                Some(entry) => self.insert_script_entry(&mut script, entry),
                 None => return self.refuse("That can no longer be chosen; choose again.".to_owned()),
             },
             ScriptMessage::Keep => {
@@ -312,7 +319,7 @@ impl Session {
                         ScriptEntry { when, act: decision.action.clone() }
                     })
                     .collect();
-                entries.into_iter().for_each(|entry| self.insert(&mut script, entry));
+                entries.into_iter().for_each(|entry| self.insert_script_entry(&mut script, entry));
             }
         }
         let manual = if keep { Vec::new() } else { self.recording().decisions().to_vec() };
@@ -329,12 +336,13 @@ impl Session {
         }
         self.playback.playing = false;
         let (before, earlier) = ((self.run.branch, self.playback.event), self.recording().clone());
-        let ((own, event), script) = (before, (plan.script, decisions));
-        let (branch, same) = self.run.branches.replace_script(own, event, script, format!("script at {event}"));
+        let ((old_branch, event), script) = (before, (plan.script, decisions));
+        let (branch, last_shared) =
+            self.run.branches.replace_script(old_branch, event, script, format!("script at {event}"));
         if branch != self.run.branch {
             let text = format!(
                 "The script differs from event {} on, so this is a fork; the other run is still there.",
-                same + 1
+                last_shared + 1
             );
             self.notify(text);
         }
@@ -342,8 +350,8 @@ impl Session {
         self.playback.event = self.playback.event.min(self.recording().last());
         self.playback.jumps += 1;
         match branch == before.0 {
-            true => self.note_future(before, same, earlier),
-            false => self.note_act(before),
+            true => self.push_future_undo(before, last_shared, earlier),
+            false => self.push_act_undo(before),
         }
         self.clear_caches();
         self.record_ahead();

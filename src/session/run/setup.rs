@@ -6,16 +6,17 @@ use crate::links::{
 use crate::model::{MILLISECOND, ProcessId, Time};
 use crate::scene::input::scene_input::Selection;
 use crate::session::field::{
-    FieldControl, FieldId, FieldView, GroupView, HUNDREDTHS, LinkField, MICROS, choice, names, number, read, words,
+    FieldControl, FieldId, FieldView, GroupView, LinkField, MS_DECIMALS, TWO_DECIMALS, choice_field, number_field,
+    parse_decimal, process_names, to_strings,
 };
 use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::sim::Plan;
 
 /// Most processes whose links fit into the table.
-const MOST_IN_TABLE: u16 = 9;
+const MAX_TABLE_PROCESSES: u16 = 9;
 /// Most processes whose clocks are listed.
-const MOST_CLOCKS: u16 = 24;
+const MAX_CLOCKS: u16 = 24;
 
 /// A directed link.
 pub type DirectedLink = (ProcessId, ProcessId);
@@ -30,21 +31,21 @@ pub struct LinkCellView {
     pub selected: bool,
 }
 
-pub(in crate::session) const IN_TRANSIT: [&str; 3] = ["is lost", "still arrives", "waits until it heals"];
+pub(in crate::session) const CUT_POLICY_LABELS: [&str; 3] = ["is lost", "still arrives", "waits until it heals"];
 
-pub(in crate::session) fn in_transit(place: i64) -> Option<CutPolicy> {
-    [CutPolicy::Lose, CutPolicy::Arrive, CutPolicy::Wait].get(usize::try_from(place).ok()?).copied()
+pub(in crate::session) fn cut_policy_at(index: i64) -> Option<CutPolicy> {
+    [CutPolicy::Lose, CutPolicy::Arrive, CutPolicy::Wait].get(usize::try_from(index).ok()?).copied()
 }
 
 /// Link override of a plan: none, a missing link, or a network of its own.
-fn rule_of(plan: &Plan, (from, to): DirectedLink) -> Option<Option<Network>> {
-    let names =
+fn link_override(plan: &Plan, (from, to): DirectedLink) -> Option<Option<Network>> {
+    let applies =
         |rule: &&LinkOverride| (rule.from, rule.to) == (from, to) || rule.both && (rule.to, rule.from) == (from, to);
-    plan.links.iter().rev().find(names).map(|rule| rule.network)
+    plan.links.iter().rev().find(applies).map(|rule| rule.network)
 }
 
 /// Gives a link a rule of its own, or takes it away.
-fn set_rule(plan: &mut Plan, (from, to): DirectedLink, network: Option<Option<Network>>) {
+fn set_link_override(plan: &mut Plan, (from, to): DirectedLink, network: Option<Option<Network>>) {
     plan.links.retain_mut(|rule| {
         let (there, back) = ((rule.from, rule.to) == (from, to), (rule.to, rule.from) == (from, to));
         if rule.both && (there || back) {
@@ -66,7 +67,7 @@ impl Shown {
     /// Assumptions of the algorithm that this run does not meet, in sentences.
     pub fn unmet_assumptions(&self) -> Vec<String> {
         let name = self.card().name;
-        self.recording().unmet_assumptions().into_iter().map(|shortfall| format!("{name} {shortfall}.")).collect()
+        self.recording().unmet_assumptions().into_iter().map(|assumption| format!("{name} {assumption}.")).collect()
     }
 
     /// The preset of all links.
@@ -101,10 +102,11 @@ impl Shown {
         )];
         let kind = LinkAbstraction::ALL.iter().position(|(kind, _)| *kind == plan.stack.kind).unwrap_or(0);
         let kinds = ["fair-loss: as the network is", "stubborn", "perfect", "perfect, first in first out"];
-        let mut fields = vec![choice("links", "that the algorithm uses", FieldId::Stack, words(&kinds), kind)];
+        let mut fields =
+            vec![choice_field("links", "that the algorithm uses", FieldId::Stack, to_strings(&kinds), kind)];
         if !plan.stack.is_none() {
             let every = plan.stack.every as i64;
-            fields.push(number("sent again after", "ms, 1 to an hour", FieldId::Resend, every, MICROS));
+            fields.push(number_field("sent again after", "ms, 1 to an hour", FieldId::Resend, every, MS_DECIMALS));
         }
         groups.push(group(
             "On top of them",
@@ -123,28 +125,28 @@ impl Shown {
             0 => "every write is safe at once".to_owned(),
             every => format!("synced every {}", Time(every)),
         };
-        let every = number(
+        let every = number_field(
             "synced every",
             "ms, up to an hour; 0: every write is safe at once",
             FieldId::SyncEvery,
             plan.sync_every as i64,
-            MICROS,
+            MS_DECIMALS,
         );
         groups.push(group("Disks", state, "A crash takes what was written since the last sync.", vec![every]));
         let wrong = plan.clocks.iter().filter(|clock| clock.offset != 0 || clock.drift != 0).count();
         let state = if wrong == 0 { "all perfect".to_owned() } else { format!("{wrong} not perfect") };
         let mut fields = Vec::new();
-        for process in ProcessId::all(plan.processes.min(MOST_CLOCKS)) {
+        for process in ProcessId::all(plan.processes.min(MAX_CLOCKS)) {
             let clock = plan.clocks.iter().find(|clock| clock.process == process);
             let (offset, drift) = clock.map_or((0, 0), |clock| (clock.offset, i64::from(clock.drift)));
-            fields.push(number(
+            fields.push(number_field(
                 &format!("{process} ahead"),
                 "ms; behind when negative",
                 FieldId::Offset(process),
                 offset,
-                MICROS,
+                MS_DECIMALS,
             ));
-            fields.push(number(
+            fields.push(number_field(
                 &format!("{process} drifts"),
                 "ppm; slow when negative",
                 FieldId::Drift(process),
@@ -174,7 +176,7 @@ impl Shown {
     pub fn link_table(&self) -> Option<Vec<Vec<LinkCellView>>> {
         let plan = self.recording().plan();
         let cell = |link: DirectedLink| {
-            let (sign, meaning) = match rule_of(plan, link) {
+            let (sign, meaning) = match link_override(plan, link) {
                 None => ("", "like all others"),
                 Some(None) => ("×", "no link"),
                 Some(Some(network)) if network.flap.is_some() => ("∿", "flaps"),
@@ -183,12 +185,12 @@ impl Shown {
             LinkCellView { link, sign, meaning, selected: self.selection.selection == Selection::Link(link.0, link.1) }
         };
         let all = || ProcessId::all(plan.processes);
-        (plan.processes <= MOST_IN_TABLE)
+        (plan.processes <= MAX_TABLE_PROCESSES)
             .then(|| all().map(|from| all().map(|to| cell((from, to))).collect()).collect())
     }
 
     /// The link that is looked at, from the selection.
-    fn single_link(&self) -> Option<DirectedLink> {
+    fn selected_link(&self) -> Option<DirectedLink> {
         match self.selection.selection {
             Selection::Link(from, to) => Some((from, to)),
             _ => None,
@@ -199,14 +201,14 @@ impl Shown {
     pub fn single_link_fields(&self) -> Vec<FieldView> {
         let plan = self.recording().plan();
         let mut fields = Vec::new();
-        if plan.processes > MOST_IN_TABLE {
-            let (from, to) = self.single_link().unwrap_or((ProcessId(0), ProcessId(0)));
-            let names = names(plan.processes);
-            fields.push(choice("from", "sender", FieldId::LinkFrom, names.clone(), from.index()));
-            fields.push(choice("to", "receiver", FieldId::LinkTo, names, to.index()));
+        if plan.processes > MAX_TABLE_PROCESSES {
+            let (from, to) = self.selected_link().unwrap_or((ProcessId(0), ProcessId(0)));
+            let names = process_names(plan.processes);
+            fields.push(choice_field("from", "sender", FieldId::LinkFrom, names.clone(), from.index()));
+            fields.push(choice_field("to", "receiver", FieldId::LinkTo, names, to.index()));
         }
-        let Some(link) = self.single_link() else { return fields };
-        let rule = rule_of(plan, link);
+        let Some(link) = self.selected_link() else { return fields };
+        let rule = link_override(plan, link);
         let mut options =
             vec![("".to_owned(), "like all others".to_owned()), ("none".into(), "no link: cut from the start".into())];
         options.push(("own".into(), "numbers of its own".into()));
@@ -235,7 +237,7 @@ impl Session {
     /// Sets a field from what was typed or chosen. What cannot be is refused with a sentence, and nothing changes.
     pub(in crate::session) fn set_field(&mut self, field_id: FieldId, text: &str) {
         if let FieldId::Figure(field_id) = field_id {
-            return self.set_figure(field_id, text);
+            return self.set_export_field(field_id, text);
         }
         let mut plan = (**self.recording().plan()).clone();
         match field_id {
@@ -244,23 +246,23 @@ impl Session {
                     (None, "") => return,
                     (Some(_), "") => None,
                     (Some(_), "none") => Some(None),
-                    (Some(link), "own") => Some(Some(rule_of(&plan, link).flatten().unwrap_or(plan.network))),
+                    (Some(link), "own") => Some(Some(link_override(&plan, link).flatten().unwrap_or(plan.network))),
                     (_, id) => match Network::preset(id) {
                         Some(network) => Some(Some(network)),
                         None => return self.refuse(format!("There is no network “{id}”.")),
                     },
                 };
                 match (link, network) {
-                    (Some(link), network) => set_rule(&mut plan, link, network),
+                    (Some(link), network) => set_link_override(&mut plan, link, network),
                     (None, Some(Some(network))) => plan.network = network,
                     (None, _) => return,
                 }
-                return self.start_with(plan);
+                return self.restart_with_plan(plan);
             }
             FieldId::LinkFrom | FieldId::LinkTo => {
-                let end = read(text, 0).and_then(|place| u16::try_from(place).ok());
+                let end = parse_decimal(text, 0).and_then(|index| u16::try_from(index).ok());
                 let Some(end) = end.filter(|end| *end < plan.processes) else { return };
-                let (from, to) = self.single_link().unwrap_or((ProcessId(0), ProcessId(0)));
+                let (from, to) = self.selected_link().unwrap_or((ProcessId(0), ProcessId(0)));
                 let (from, to) =
                     if field_id == FieldId::LinkFrom { (ProcessId(end), to) } else { (from, ProcessId(end)) };
                 self.selection.selection = Selection::Link(from, to);
@@ -269,17 +271,19 @@ impl Session {
             _ => {}
         }
         let digits = match field_id {
-            FieldId::Links(_, LinkField::Shape) => HUNDREDTHS,
-            FieldId::Links(_, LinkField::Least | LinkField::Spread | LinkField::Period | LinkField::Phase) => MICROS,
+            FieldId::Links(_, LinkField::Shape) => TWO_DECIMALS,
+            FieldId::Links(_, LinkField::Least | LinkField::Spread | LinkField::Period | LinkField::Phase) => {
+                MS_DECIMALS
+            }
             FieldId::Gst
             | FieldId::Bound
             | FieldId::Resend
             | FieldId::Offset(_)
             | FieldId::SyncEvery
-            | FieldId::Jump => MICROS,
+            | FieldId::Jump => MS_DECIMALS,
             _ => 0,
         };
-        let Some(value) = read(text, digits) else {
+        let Some(value) = parse_decimal(text, digits) else {
             return self.refuse(match digits {
                 0 => "This needs a whole number.".to_owned(),
                 _ => format!("This needs a number with at most {digits} digits behind the point."),
@@ -291,13 +295,13 @@ impl Session {
         let fits = match field_id {
             FieldId::Links(None, field_id) => set_network(&mut plan.network, field_id, value),
             FieldId::Links(Some(link), field_id) => {
-                let mut network = rule_of(&plan, link).flatten().unwrap_or(plan.network);
+                let mut network = link_override(&plan, link).flatten().unwrap_or(plan.network);
                 let fits = set_network(&mut network, field_id, value);
-                set_rule(&mut plan, link, Some(Some(network)));
+                set_link_override(&mut plan, link, Some(Some(network)));
                 fits
             }
             FieldId::Stack => {
-                let kind = usize::try_from(value).ok().and_then(|place| LinkAbstraction::ALL.get(place));
+                let kind = usize::try_from(value).ok().and_then(|index| LinkAbstraction::ALL.get(index));
                 kind.map(|(kind, _)| plan.stack.kind = *kind)
             }
             FieldId::Resend => u64::try_from(value).map(|value| plan.stack.every = value).ok(),
@@ -320,7 +324,7 @@ impl Session {
             _ => set_timing(&mut plan, field_id, value),
         };
         match fits {
-            Some(()) => self.start_with(plan),
+            Some(()) => self.restart_with_plan(plan),
             None => self.refuse(format!("{} is out of range here.", text.trim())),
         }
     }
@@ -329,19 +333,27 @@ impl Session {
 /// Adds the fields for all settings of a link.
 fn network_fields(network: &Network, link: Option<DirectedLink>, fields: &mut Vec<FieldView>) {
     let field_id = |field_id| FieldId::Links(link, field_id);
-    let micros = |name: &str, meaning, part, value: u64| number(name, meaning, field_id(part), value as i64, MICROS);
-    let share = |name: &str, part, value: u16| number(name, "of 1000 messages", field_id(part), i64::from(value), 0);
+    let micros =
+        |name: &str, meaning, part, value: u64| number_field(name, meaning, field_id(part), value as i64, MS_DECIMALS);
+    let per_mille =
+        |name: &str, part, value: u16| number_field(name, "of 1000 messages", field_id(part), i64::from(value), 0);
     let hundredths = |name: &str, meaning, value: u16| {
-        number(name, meaning, field_id(LinkField::Shape), i64::from(value), HUNDREDTHS)
+        number_field(name, meaning, field_id(LinkField::Shape), i64::from(value), TWO_DECIMALS)
     };
-    let (law, least) = (distribution_place(&network.delay), network.delay.bounds().0);
-    let laws = ["constant", "uniform", "exponential", "log-normal", "heavy-tailed (Pareto)"];
-    fields.push(choice("law of delays", "how long a message takes", field_id(LinkField::Law), words(&laws), law));
+    let (distribution, min_delay) = (distribution_index(&network.delay), network.delay.bounds().0);
+    let distributions = ["constant", "uniform", "exponential", "log-normal", "heavy-tailed (Pareto)"];
+    fields.push(choice_field(
+        "law of delays",
+        "how long a message takes",
+        field_id(LinkField::Law),
+        to_strings(&distributions),
+        distribution,
+    ));
     fields.push(micros(
-        if law == 0 { "delay" } else { "shortest delay" },
+        if distribution == 0 { "delay" } else { "shortest delay" },
         "ms, up to an hour",
         LinkField::Least,
-        least,
+        min_delay,
     ));
     match network.delay {
         DelayDistribution::Constant { .. } => {}
@@ -360,23 +372,35 @@ fn network_fields(network: &Network, link: Option<DirectedLink>, fields: &mut Ve
             fields.push(hundredths("alpha", "0.01 to 10; below 2 a heavy tail", alpha));
         }
     }
-    fields.push(share("lost", LinkField::Loss, network.loss));
-    fields.push(share("doubled", LinkField::Duplicate, network.duplicate));
-    fields.push(share("damaged", LinkField::Corrupt, network.corrupt));
+    fields.push(per_mille("lost", LinkField::Loss, network.loss));
+    fields.push(per_mille("doubled", LinkField::Duplicate, network.duplicate));
+    fields.push(per_mille("damaged", LinkField::Corrupt, network.corrupt));
     let limit = i64::from(network.bandwidth);
-    fields.push(number("bandwidth", "messages a second, to 1000000; 0: any", field_id(LinkField::Bandwidth), limit, 0));
-    let order = words(&["later ones may overtake", "first in, first out"]);
-    fields.push(choice("order", "of the messages of one link", field_id(LinkField::Order), order, network.fifo.into()));
-    let senders = words(&["may be made up", "authenticated"]);
-    fields.push(choice(
+    fields.push(number_field(
+        "bandwidth",
+        "messages a second, to 1000000; 0: any",
+        field_id(LinkField::Bandwidth),
+        limit,
+        0,
+    ));
+    let order = to_strings(&["later ones may overtake", "first in, first out"]);
+    fields.push(choice_field(
+        "order",
+        "of the messages of one link",
+        field_id(LinkField::Order),
+        order,
+        network.fifo.into(),
+    ));
+    let senders = to_strings(&["may be made up", "authenticated"]);
+    fields.push(choice_field(
         "senders",
         "named by messages",
         field_id(LinkField::Senders),
         senders,
         network.authenticated.into(),
     ));
-    let flaps = words(&["no", "yes"]);
-    fields.push(choice(
+    let flaps = to_strings(&["no", "yes"]);
+    fields.push(choice_field(
         "flaps",
         "goes down and up on a schedule",
         field_id(LinkField::Flap),
@@ -385,7 +409,7 @@ fn network_fields(network: &Network, link: Option<DirectedLink>, fields: &mut Ve
     ));
     let Some(flap) = network.flap else { return };
     fields.push(micros("period", "ms, 1 to an hour", LinkField::Period, flap.period));
-    fields.push(number(
+    fields.push(number_field(
         "down",
         "of 1000 parts of the period, 1 to 999",
         field_id(LinkField::Down),
@@ -393,17 +417,17 @@ fn network_fields(network: &Network, link: Option<DirectedLink>, fields: &mut Ve
         0,
     ));
     fields.push(micros("starts", "ms into a period", LinkField::Phase, flap.phase));
-    let stays = flap.in_transit as usize;
-    fields.push(choice(
+    let policy_index = flap.in_transit as usize;
+    fields.push(choice_field(
         "while down",
         "what is in flight or sent",
         field_id(LinkField::InTransit),
-        words(&IN_TRANSIT),
-        stays,
+        to_strings(&CUT_POLICY_LABELS),
+        policy_index,
     ));
 }
 
-fn distribution_place(delay: &DelayDistribution) -> usize {
+fn distribution_index(delay: &DelayDistribution) -> usize {
     match delay {
         DelayDistribution::Constant { .. } => 0,
         DelayDistribution::Uniform { .. } => 1,
@@ -414,7 +438,7 @@ fn distribution_place(delay: &DelayDistribution) -> usize {
 }
 
 /// Another law with about the same numbers.
-fn with_distribution(delay: DelayDistribution, law: i64) -> Option<DelayDistribution> {
+fn with_distribution(delay: DelayDistribution, distribution: i64) -> Option<DelayDistribution> {
     let (min, longest) = delay.bounds();
     let extra = match delay {
         DelayDistribution::Exponential { mean, .. } => mean,
@@ -422,7 +446,7 @@ fn with_distribution(delay: DelayDistribution, law: i64) -> Option<DelayDistribu
         _ => longest.map_or(min, |longest| (longest - min) / 2),
     };
     let max = longest.unwrap_or(min.saturating_add(2 * extra)).max(min);
-    Some(match law {
+    Some(match distribution {
         0 => DelayDistribution::Constant { micros: min.saturating_add(extra) },
         1 => DelayDistribution::Uniform { min, max },
         2 => DelayDistribution::Exponential { min, mean: extra.max(1) },
@@ -439,22 +463,22 @@ fn with_distribution(delay: DelayDistribution, law: i64) -> Option<DelayDistribu
 /// Sets one part of what a link does. `None`: no such number.
 fn set_network(network: &mut Network, field_id: LinkField, value: i64) -> Option<()> {
     let micros = u64::try_from(value);
-    let share = u16::try_from(value);
+    let value_u16 = u16::try_from(value);
     if let (Some(flap), LinkField::Period | LinkField::Down | LinkField::Phase | LinkField::InTransit) =
         (&mut network.flap, field_id)
     {
         match field_id {
             LinkField::Period => flap.period = micros.ok()?,
-            LinkField::Down => flap.down = share.ok()?,
+            LinkField::Down => flap.down = value_u16.ok()?,
             LinkField::Phase => flap.phase = micros.ok()?,
-            _ => flap.in_transit = in_transit(value)?,
+            _ => flap.in_transit = cut_policy_at(value)?,
         }
         return Some(());
     }
     match field_id {
         LinkField::Law => network.delay = with_distribution(network.delay, value)?,
         LinkField::Least | LinkField::Spread | LinkField::Shape => {
-            let (least, spread, form) = match &mut network.delay {
+            let (min_delay, spread, shape) = match &mut network.delay {
                 DelayDistribution::Constant { micros } => (micros, None, None),
                 DelayDistribution::Uniform { min, max } => (min, Some(max), None),
                 DelayDistribution::Exponential { min, mean } => (min, Some(mean), None),
@@ -462,14 +486,14 @@ fn set_network(network: &mut Network, field_id: LinkField, value: i64) -> Option
                 DelayDistribution::Pareto { min, alpha, max } => (min, Some(max), Some(alpha)),
             };
             match field_id {
-                LinkField::Least => *least = micros.ok()?,
+                LinkField::Least => *min_delay = micros.ok()?,
                 LinkField::Spread => *spread? = micros.ok()?,
-                _ => *form? = share.ok()?,
+                _ => *shape? = value_u16.ok()?,
             }
         }
-        LinkField::Loss => network.loss = share.ok()?,
-        LinkField::Duplicate => network.duplicate = share.ok()?,
-        LinkField::Corrupt => network.corrupt = share.ok()?,
+        LinkField::Loss => network.loss = value_u16.ok()?,
+        LinkField::Duplicate => network.duplicate = value_u16.ok()?,
+        LinkField::Corrupt => network.corrupt = value_u16.ok()?,
         LinkField::Bandwidth => network.bandwidth = u32::try_from(value).ok()?,
         LinkField::Order => network.fifo = value == 1,
         LinkField::Senders => network.authenticated = value == 1,
@@ -486,15 +510,16 @@ fn set_network(network: &mut Network, field_id: LinkField, value: i64) -> Option
 
 fn timing_fields(timing: &TimingModel) -> (&'static str, Vec<FieldView>) {
     let names = ["asynchronous", "partially synchronous", "synchronous"];
-    let place = match timing {
+    let index = match timing {
         TimingModel::Asynchronous => 0,
         TimingModel::PartiallySynchronous { .. } => 1,
         TimingModel::Synchronous { .. } => 2,
     };
-    let mut fields = vec![choice("model", "what links promise about time", FieldId::Timing, words(&names), place)];
+    let mut fields =
+        vec![choice_field("model", "what links promise about time", FieldId::Timing, to_strings(&names), index)];
     if let TimingModel::PartiallySynchronous { gst, before, .. } = *timing {
-        fields.push(number("GST", "ms; from then on Δ holds", FieldId::Gst, gst.0 as i64, MICROS));
-        fields.push(number(
+        fields.push(number_field("GST", "ms; from then on Δ holds", FieldId::Gst, gst.0 as i64, MS_DECIMALS));
+        fields.push(number_field(
             "before GST",
             "% of the law's delay, 100 to 1000000",
             FieldId::Stretch,
@@ -503,21 +528,31 @@ fn timing_fields(timing: &TimingModel) -> (&'static str, Vec<FieldView>) {
         ));
     }
     if let Some(bound) = timing.bound() {
-        fields.push(number("Δ", "ms, the longest delay; up to an hour", FieldId::Bound, bound as i64, MICROS));
+        fields.push(number_field(
+            "Δ",
+            "ms, the longest delay; up to an hour",
+            FieldId::Bound,
+            bound as i64,
+            MS_DECIMALS,
+        ));
     }
-    (names[place], fields)
+    (names[index], fields)
 }
 
 fn set_timing(plan: &mut Plan, field_id: FieldId, value: i64) -> Option<()> {
-    let (least, longest) = plan.network.delay.bounds();
-    let usual = plan.timing.bound().or(longest).unwrap_or(least.saturating_mul(4).max(50 * MILLISECOND));
+    let (min_delay, longest) = plan.network.delay.bounds();
+    let default_bound = plan.timing.bound().or(longest).unwrap_or(min_delay.saturating_mul(4).max(50 * MILLISECOND));
     let micros = u64::try_from(value);
     match (&mut plan.timing, field_id) {
         (timing, FieldId::Timing) => {
             *timing = match value {
                 0 => TimingModel::Asynchronous,
-                1 => TimingModel::PartiallySynchronous { gst: Time(500 * MILLISECOND), bound: usual, before: 100 },
-                2 => TimingModel::Synchronous { bound: usual },
+                1 => TimingModel::PartiallySynchronous {
+                    gst: Time(500 * MILLISECOND),
+                    bound: default_bound,
+                    before: 100,
+                },
+                2 => TimingModel::Synchronous { bound: default_bound },
                 _ => return None,
             };
         }

@@ -10,18 +10,18 @@ use crate::sim::BuiltinScenario;
 impl Shown {
     /// Exercise that is shared with the run. Whoever is asked something sees the simple view first, unless the author
     /// wants otherwise.
-    pub fn given_exercise(&self) -> Exercise {
+    pub fn exercise_to_share(&self) -> Exercise {
         let exercise = self.exercise();
         let usual = (!exercise.questions.is_empty()).then_some(Density::Simple);
         Exercise { density: exercise.density.or(usual), ..exercise }
     }
 
     /// The fragment that asks a question of the person's own once more.
-    pub fn asked_fragment(&self) -> Option<String> {
-        let asked = self.questions.asked.as_ref().filter(|asked| asked.question.scenario.is_empty())?;
+    pub fn own_question_fragment(&self) -> Option<String> {
+        let asked = self.questions.active.as_ref().filter(|asked| asked.question.scenario.is_empty())?;
         let mut document = self.document();
-        document.view.event = asked.stop;
-        document.to_link_with(&self.given_exercise()).ok()
+        document.view.event = asked.stop_event;
+        document.to_link_with(&self.exercise_to_share()).ok()
     }
 
     /// The fragment that opens the shipped scenario as everybody knows it: it is short.
@@ -47,7 +47,7 @@ impl Shown {
 impl Session {
     /// The question that is asked, if its name alone opens what is shown: a name holds nothing that somebody has changed.
     pub fn named_question(&self) -> Option<QuestionRef> {
-        let is_left_out = |branch: usize| self.undo.undone.contains(&branch) && !self.workspace.shares_undone;
+        let is_left_out = |branch: usize| self.undo.undone_forks.contains(&branch) && !self.workspace.shares_undone;
         let is_plain = self.run.branch == 0 && (1..self.run.branches.list().len()).all(is_left_out);
         self.question_view()?.place.filter(|_| is_plain && self.begins_as_shipped())
     }
@@ -55,55 +55,56 @@ impl Session {
     /// The fragment that asks the shown question in the calm view, answered or not. It holds no other question, so that its QR code
     /// is as coarse as can be.
     pub fn question_fragment(&self) -> Option<String> {
-        let asked = self.questions.asked.as_ref()?;
+        let asked = self.questions.active.as_ref()?;
         let scenario = asked.question.scenario.clone();
         let (questions, asks) = match scenario.is_empty() {
             true => (vec![(*asked.question).clone()], None),
             false => (Vec::new(), Some(QuestionRef { algorithm: None, scenario, index: asked.index })),
         };
-        let mut document = without(self.document(), &(1..self.run.branches.list().len()).collect());
-        document.view.event = asked.stop;
+        let mut document = without_branches(self.document(), &(1..self.run.branches.list().len()).collect());
+        document.view.event = asked.stop_event;
         document.to_link_with(&Exercise { questions, asks, density: Some(Density::Simple), ..self.exercise() }).ok()
     }
 
     /// The document as it is given to others: without forks that were undone, unless they are wanted, and open where its
     /// first question is asked, not where the author is.
-    pub fn given_document(&self) -> Document {
+    pub fn document_to_share(&self) -> Document {
         let mut document = self.document();
         let first = self.questions.exercise.questions.first();
         if let Some(stop) = first.and_then(|question| question.stop_in(self.recording())) {
             document.view.event = stop;
         }
-        if self.workspace.shares_undone { document } else { without(document, &self.undo.undone) }
+        if self.workspace.shares_undone { document } else { without_branches(document, &self.undo.undone_forks) }
     }
 
     /// The fragment of the link that is given to others; empty when the run is too large for a link.
-    pub fn given_fragment(&self) -> String {
-        self.given_document().to_link_with(&self.given_exercise()).unwrap_or_default()
+    pub fn fragment_to_share(&self) -> String {
+        self.document_to_share().to_link_with(&self.exercise_to_share()).unwrap_or_default()
     }
 
     /// Number of undone forks. They are left out of a shared run unless they are wanted.
-    pub fn undone(&self) -> usize {
+    pub fn undone_fork_count(&self) -> usize {
         let document = self.document();
         let all = document.branches.len();
-        all - without(document, &self.undo.undone).branches.len()
+        all - without_branches(document, &self.undo.undone_forks).branches.len()
     }
 }
 
 /// Takes these branches out, but for the one that is shown, those with stars, and those from which another one grew that stays.
-fn without(mut document: Document, undone: &Set<usize>) -> Document {
+fn without_branches(mut document: Document, undone: &Set<usize>) -> Document {
     let mut stays = vec![false; document.branches.len()];
-    for (place, branch) in document.branches.iter().enumerate().rev() {
-        stays[place] |= !undone.contains(&place) || branch.starred || place == document.view.branch as usize;
-        if let Some(parent) = branch.parent.filter(|_| stays[place]) {
+    for (index, branch) in document.branches.iter().enumerate().rev() {
+        stays[index] |= !undone.contains(&index) || branch.starred || index == document.view.branch as usize;
+        if let Some(parent) = branch.parent.filter(|_| stays[index]) {
             stays[parent as usize] = true;
         }
     }
-    let places: Map<u32, u32> = (0..).zip(&stays).filter(|(_, stays)| **stays).map(|(old, _)| old).zip(0..).collect();
-    document.view.branch = places.get(&document.view.branch).copied().unwrap_or(0);
+    let new_indices: Map<u32, u32> =
+        (0..).zip(&stays).filter(|(_, stays)| **stays).map(|(old, _)| old).zip(0..).collect();
+    document.view.branch = new_indices.get(&document.view.branch).copied().unwrap_or(0);
     let all = std::mem::take(&mut document.branches).into_iter().zip(stays);
     let kept = all.filter(|(_, stays)| *stays).map(|(branch, _)| {
-        let parent = branch.parent.and_then(|parent| places.get(&parent).copied());
+        let parent = branch.parent.and_then(|parent| new_indices.get(&parent).copied());
         DocumentBranch { parent, ..branch }
     });
     document.branches = kept.collect();
@@ -124,7 +125,7 @@ mod tests {
     }
 
     fn names(session: &Session) -> Vec<String> {
-        session.given_document().branches.into_iter().map(|branch| branch.name).collect()
+        session.document_to_share().branches.into_iter().map(|branch| branch.name).collect()
     }
 
     #[test]
@@ -135,9 +136,9 @@ mod tests {
         crash(&mut session, 20, 2);
         let all: Vec<String> = session.forks().into_iter().map(|fork| fork.name).collect();
         assert_eq!(all.len(), 3);
-        assert_eq!((names(&session), session.undone()), (vec![all[0].clone(), all[2].clone()], 1));
+        assert_eq!((names(&session), session.undone_fork_count()), (vec![all[0].clone(), all[2].clone()], 1));
         let mut other = Session::landing();
-        other.update(RunMessage::Open(session.given_fragment()));
+        other.update(RunMessage::Open(session.fragment_to_share()));
         assert_eq!((other.run.branch, other.playback.event), (1, session.playback.event));
         assert_eq!(other.world().digest(), session.world().digest());
         session.workspace.shares_undone = true;
@@ -155,9 +156,9 @@ mod tests {
         crash(&mut session, 30, 2);
         session.update(BranchMessage::Undo);
         session.update(BranchMessage::Undo);
-        assert_eq!((names(&session).len(), session.undone()), (1, 2));
+        assert_eq!((names(&session).len(), session.undone_fork_count()), (1, 2));
         session.update(BranchMessage::Redo);
         session.update(BranchMessage::Redo);
-        assert_eq!((names(&session).len(), session.undone()), (3, 0));
+        assert_eq!((names(&session).len(), session.undone_fork_count()), (3, 0));
     }
 }

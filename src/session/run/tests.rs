@@ -20,13 +20,13 @@ use crate::sim::{Action, ScriptEntry};
 
 const A: ProcessId = ProcessId(0);
 
-fn said(session: &Session) -> &str {
+fn notice_text(session: &Session) -> &str {
     session.feedback.notice.as_ref().map_or("", |notice| &notice.text)
 }
 
 fn load(session: &mut Session, algorithm: &str, scenario: &str) {
     session.update(RunMessage::Load { algorithm: algorithm.to_owned(), scenario: Some(scenario.to_owned()) });
-    assert!(session.feedback.notice.is_none(), "{}", said(session));
+    assert!(session.feedback.notice.is_none(), "{}", notice_text(session));
 }
 
 fn crash(process: ProcessId) -> Action {
@@ -34,7 +34,7 @@ fn crash(process: ProcessId) -> Action {
 }
 
 /// State of a run that an act can change.
-fn run(session: &Session) -> (usize, u32, Vec<(String, u32, u64)>, usize) {
+fn run_state(session: &Session) -> (usize, u32, Vec<(String, u32, u64)>, usize) {
     let fork =
         |branch: &crate::trace::Branch| (branch.name.clone(), branch.recording.len(), branch.recording.head().digest());
     let script = session.recording().plan().script.len();
@@ -54,7 +54,11 @@ fn commands_that_run_ahead_end_where_nothing_more_happens_by_itself() {
         (stops, _) =
             (stops + 1, assert!(stops < 100 && session.playback.event < 1_000, "step {}", session.playback.event));
     }
-    assert!(stops > 2 && said(&session).starts_with("Nothing more happens by itself"), "{}", said(&session));
+    assert!(
+        stops > 2 && notice_text(&session).starts_with("Nothing more happens by itself"),
+        "{}",
+        notice_text(&session)
+    );
     assert!(session.recording().len() < 1_000, "{} events are recorded", session.recording().len());
 
     session.update(PlaybackMessage::TogglePlay);
@@ -62,7 +66,7 @@ fn commands_that_run_ahead_end_where_nothing_more_happens_by_itself() {
         session.update(PlaybackMessage::Tick(17));
         assert!(session.playback.event < 1_000, "it plays heartbeats at step {}", session.playback.event);
     }
-    assert!(said(&session).starts_with("Nothing more happens by itself"), "{}", said(&session));
+    assert!(notice_text(&session).starts_with("Nothing more happens by itself"), "{}", notice_text(&session));
     let before = session.playback.event;
     session.update(PlaybackMessage::TogglePlay);
     session.update(PlaybackMessage::Tick(17));
@@ -82,12 +86,12 @@ fn who_asks_for_more_than_there_is_hears_why_there_is_no_more() {
     let mut session = Session::landing();
     session.update(PlaybackMessage::Seek(1_000_000));
     assert_eq!(session.playback.event, session.recording().last());
-    assert!(said(&session).contains("newest event"), "{}", said(&session));
+    assert!(notice_text(&session).contains("newest event"), "{}", notice_text(&session));
     session.update(PlaybackMessage::Start);
     session.update(PlaybackMessage::Newest);
-    assert_eq!(said(&session), "", "it is what was asked for");
+    assert_eq!(notice_text(&session), "", "it is what was asked for");
     session.update(PlaybackMessage::Newest);
-    assert!(said(&session).contains("newest event"), "{}", said(&session));
+    assert!(notice_text(&session).contains("newest event"), "{}", notice_text(&session));
 
     load(&mut session, "two-phase-commit", "commit-then-abort");
     for message in [
@@ -98,7 +102,11 @@ fn who_asks_for_more_than_there_is_hears_why_there_is_no_more() {
     ] {
         session.update(PlaybackMessage::Step(5_000));
         session.update(message.clone());
-        assert!(said(&session).starts_with("Nothing more happens by itself"), "{message:?}: {}", said(&session));
+        assert!(
+            notice_text(&session).starts_with("Nothing more happens by itself"),
+            "{message:?}: {}",
+            notice_text(&session)
+        );
     }
 }
 
@@ -123,21 +131,21 @@ fn every_act_can_be_undone_and_done_again() {
             } else {
                 SessionMessage::Playback(PlaybackMessage::Seek(20))
             });
-            let before = run(&session);
+            let before = run_state(&session);
             session.update(act.clone());
-            let after = run(&session);
+            let after = run_state(&session);
             if !matches!(act, SessionMessage::Branch(BranchMessage::Star(_))) {
-                assert_ne!(before, after, "{act:?} does nothing: {}", said(&session));
+                assert_ne!(before, after, "{act:?} does nothing: {}", notice_text(&session));
             }
             session.update(BranchMessage::Undo);
-            let undone = run(&session);
-            assert_eq!((undone.0, undone.1), (before.0, before.1), "{act:?}, {at_the_end}: {}", said(&session));
+            let undone = run_state(&session);
+            assert_eq!((undone.0, undone.1), (before.0, before.1), "{act:?}, {at_the_end}: {}", notice_text(&session));
             assert_eq!(undone.2[..before.2.len()], before.2, "{act:?}, {at_the_end}: the run is as it was");
             if at_the_end {
                 assert_eq!(undone.2.len(), before.2.len(), "{act:?}: no fork is left of it");
             }
             session.update(BranchMessage::Redo);
-            assert_eq!(run(&session), after, "{act:?}, {at_the_end}: done again");
+            assert_eq!(run_state(&session), after, "{act:?}, {at_the_end}: done again");
             session.update(BranchMessage::Undo);
         }
     }
@@ -159,7 +167,7 @@ fn a_fork_of_a_future_that_is_undone_leaves_what_is_left_of_it() {
     let fragment = session.fragment();
     let mut other = Session::landing();
     other.update(RunMessage::Open(fragment));
-    assert!(other.feedback.notice.is_none(), "{}", said(&other));
+    assert!(other.feedback.notice.is_none(), "{}", notice_text(&other));
     other.update(BranchMessage::Switch(1));
     session.update(BranchMessage::Switch(1));
     other.record_to(200);
@@ -220,7 +228,7 @@ fn nothing_of_one_scenario_stays_in_the_next() {
     load(&mut session, "raft", "gap");
     let other = fresh("gap");
     assert_eq!(session.view.looks, other.view.looks);
-    assert_eq!(session.film(), other.film());
+    assert_eq!(session.film_range(), other.film_range());
     assert_eq!(session.view.picture.width, 640, "how pictures are saved is the person's choice");
     assert_eq!((session.run.opened, session.run.left.is_empty()), (1, false));
 }
@@ -228,17 +236,17 @@ fn nothing_of_one_scenario_stays_in_the_next() {
 #[test]
 fn what_is_selected_is_said() {
     let mut session = Session::landing();
-    let mut heard = Vec::new();
+    let mut announcements = Vec::new();
     for by in [1, 1, 1, -1] {
         session.update(SelectionMessage::Next(by));
         let Selection::Process(process) = session.selection.selection else {
             panic!("{:?}", session.selection.selection)
         };
         assert!(session.feedback.spoken.starts_with(&format!("Selected: {process}")), "{}", session.feedback.spoken);
-        heard.push(session.feedback.spoken.clone());
+        announcements.push(session.feedback.spoken.clone());
     }
-    assert_eq!(heard[1], heard[3]);
-    assert!(heard[0] != heard[1] && heard[1] != heard[2]);
+    assert_eq!(announcements[1], announcements[3]);
+    assert!(announcements[0] != announcements[1] && announcements[1] != announcements[2]);
     let flying = session.choices().into_iter().find_map(|row| row.message).expect("a message in flight");
     session.update(SelectionMessage::Select(Selection::Message(flying)));
     assert!(
@@ -285,7 +293,7 @@ fn a_film_is_named_by_its_steps() {
     session.update(PlaybackMessage::Start);
     session.update(SessionMessage::Field(FieldId::Figure(ExportField::From), "3".to_owned()));
     session.update(SessionMessage::Field(FieldId::Figure(ExportField::To), "9".to_owned()));
-    assert_eq!(session.film_name(&session.view.picture, session.film()), "raft-two-crowns-step-3-to-9");
+    assert_eq!(session.film_name(&session.view.picture, session.film_range()), "raft-two-crowns-step-3-to-9");
     session.update(SessionMessage::Field(FieldId::Figure(ExportField::Pace), "4".to_owned()));
     assert_eq!(session.film_length(), 1_500);
 }

@@ -7,7 +7,7 @@ use crate::session::lookup::messages_in_flight;
 use crate::session::message::SessionMessage;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
-use crate::session::view::options::{OptionGroupView, OptionView, option};
+use crate::session::view::options::{OptionGroupView, OptionView, option_view};
 
 /// Messages that place processes in the arena.
 #[derive(Clone, Debug, PartialEq)]
@@ -26,13 +26,13 @@ pub enum ArenaMessage {
 }
 
 /// Distance that one press of an arrow key moves a process, in thousandths of the arena.
-const NUDGE: i16 = 20;
+const NUDGE_PER_MILLE: i16 = 20;
 /// Farthest distance that a process can be moved: across the whole arena, in thousandths.
-const FARTHEST: i16 = 1_000;
+const MAX_OFFSET: i16 = 1_000;
 
 impl Shown {
     pub(in crate::session) fn layout_option(&self, layout: ArenaLayout) -> OptionView {
-        option(
+        option_view(
             layout.name(),
             self.view.looks.arrangement.layout == layout,
             SessionMessage::Arena(ArenaMessage::SetLayout(layout)),
@@ -40,15 +40,15 @@ impl Shown {
     }
 
     /// The choices about moving; none where nothing can be moved.
-    pub(in crate::session) fn moving_view(&self) -> Option<OptionGroupView> {
+    pub(in crate::session) fn move_options(&self) -> Option<OptionGroupView> {
         let Selection::Process(process) = self.selection.selection else {
             let moved = !self.view.looks.arrangement.moved.is_empty();
-            let back = option("put back", false, SessionMessage::Arena(ArenaMessage::PutBack));
+            let back = option_view("put back", false, SessionMessage::Arena(ArenaMessage::PutBack));
             return moved.then(|| OptionGroupView { name: "Moved processes", options: vec![back] });
         };
         let moving = self.view.looks.moving;
-        let mut options = vec![option("fixed", !moving, SessionMessage::Arena(ArenaMessage::ToggleMoving))];
-        options.push(option(
+        let mut options = vec![option_view("fixed", !moving, SessionMessage::Arena(ArenaMessage::ToggleMoving))];
+        options.push(option_view(
             &format!("arrows and clicks move {process}"),
             moving,
             SessionMessage::Arena(ArenaMessage::ToggleMoving),
@@ -58,16 +58,17 @@ impl Shown {
 
     /// Text alternative of the arena, for screen readers.
     pub fn arena_label(&self) -> String {
-        let (count, how) = (self.recording().plan().processes, self.view.looks.arrangement.layout.words());
-        format!("Network: {count} processes, {how}. The list of processes tells the same in words.")
+        let (count, layout_text) = (self.recording().plan().processes, self.view.looks.arrangement.layout.words());
+        format!("Network: {count} processes, {layout_text}. The list of processes tells the same in words.")
     }
 
     /// Message that a key sends here: while a process is moved, arrows move it.
     pub fn key(&self, key: &str, shift: bool) -> Option<SessionMessage> {
         let step = |right, down| match self.selection.selection {
-            Selection::Process(process) => {
-                Some(SessionMessage::Arena(ArenaMessage::MoveBy(process, (right * NUDGE, down * NUDGE))))
-            }
+            Selection::Process(process) => Some(SessionMessage::Arena(ArenaMessage::MoveBy(
+                process,
+                (right * NUDGE_PER_MILLE, down * NUDGE_PER_MILLE),
+            ))),
             _ => None,
         };
         let nudge = match key {
@@ -90,16 +91,16 @@ impl Session {
             arrangement.base = arrangement.layout;
         }
         arrangement.layout = layout;
-        let how = match layout {
+        let text = match layout {
             ArenaLayout::Free => {
                 "Network layout: free. Drag a process, or select one and press Shift M to move it by arrows or clicks."
             }
             _ => layout.command(),
         };
-        self.notify(format!("{}.", how.trim_end_matches('.')));
+        self.notify(format!("{}.", text.trim_end_matches('.')));
     }
 
-    pub(in crate::session) fn move_to(&mut self, process: ProcessId, (right, down): ArenaOffset) {
+    pub(in crate::session) fn move_process_to(&mut self, process: ProcessId, (right, down): ArenaOffset) {
         if process.0 >= self.recording().plan().processes {
             return;
         }
@@ -109,15 +110,15 @@ impl Session {
             self.set_layout(ArenaLayout::Free);
             self.feedback.notice = None;
         }
-        let within = |by: i16| by.clamp(-FARTHEST, FARTHEST);
+        let within = |by: i16| by.clamp(-MAX_OFFSET, MAX_OFFSET);
         self.view.looks.arrangement.moved.insert(process, (within(right), within(down)));
     }
 
-    pub(in crate::session) fn move_by(&mut self, process: ProcessId, by: ArenaOffset) {
+    pub(in crate::session) fn move_process_by(&mut self, process: ProcessId, by: ArenaOffset) {
         let arrangement = &self.view.looks.arrangement;
         let free = arrangement.layout == ArenaLayout::Free;
         let (right, down) = arrangement.moved.get(&process).copied().filter(|_| free).unwrap_or_default();
-        self.move_to(process, (right.saturating_add(by.0), down.saturating_add(by.1)));
+        self.move_process_to(process, (right.saturating_add(by.0), down.saturating_add(by.1)));
     }
 
     pub(in crate::session) fn toggle_moving(&mut self) {
@@ -155,8 +156,8 @@ impl Session {
         match message {
             ArenaMessage::SetLayout(layout) => self.set_layout(layout),
             ArenaMessage::NextLayout => self.set_layout(self.view.looks.arrangement.layout.next()),
-            ArenaMessage::MoveTo(process, shift) => self.move_to(process, shift),
-            ArenaMessage::MoveBy(process, shift) => self.move_by(process, shift),
+            ArenaMessage::MoveTo(process, shift) => self.move_process_to(process, shift),
+            ArenaMessage::MoveBy(process, shift) => self.move_process_by(process, shift),
             ArenaMessage::ToggleMoving => self.toggle_moving(),
             ArenaMessage::PutBack => {
                 let moved = std::mem::take(&mut self.view.looks.arrangement.moved);

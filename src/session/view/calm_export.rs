@@ -12,23 +12,23 @@ use crate::session::shown::Shown;
 use crate::session::{Density, ExportOptions, QuestionView};
 
 /// Greatest width of an upright picture in which time runs down, px.
-const NARROW: u32 = 720;
+const MAX_PHONE_WIDTH: u32 = 720;
 /// Least height of the run between the words, px.
-const LOWEST: f32 = 120.0;
+const MIN_RUN_HEIGHT: f32 = 120.0;
 /// Fraction of a step in which its message travels.
 const TRAVEL_FRACTION: f32 = 0.4;
 
-fn screen(figure: &ExportOptions) -> Screen {
+fn screen_for(figure: &ExportOptions) -> Screen {
     match figure.colours() {
-        _ if figure.width <= NARROW && figure.height > figure.width => Screen::Phone,
+        _ if figure.width <= MAX_PHONE_WIDTH && figure.height > figure.width => Screen::Phone,
         Theme::Projector => Screen::Room,
         Theme::Light | Theme::Dark => Screen::Laptop,
     }
 }
 
 /// Size of the smallest words round the picture, px.
-fn type_size(figure: &ExportOptions) -> f32 {
-    match screen(figure) {
+fn font_size(figure: &ExportOptions) -> f32 {
+    match screen_for(figure) {
         Screen::Room => 22.0,
         Screen::Laptop => 16.0,
         Screen::Phone | Screen::Card => 13.0,
@@ -47,7 +47,7 @@ impl QuestionView {
 
 impl Shown {
     /// Name of the algorithm, with the number of its rules that this run leaves out.
-    pub fn topic(&self) -> String {
+    pub fn algorithm_heading(&self) -> String {
         let name = self.card().name;
         match self.run.entry.card.variants.iter().filter(|variant| self.has_variant(variant.id)).count() {
             0 => name.to_owned(),
@@ -57,7 +57,7 @@ impl Shown {
     }
 
     /// Whether pictures leave the page as the calm view shows them.
-    pub fn exports_as_shown(&self) -> bool {
+    pub fn exports_calm_view(&self) -> bool {
         self.view.density == Density::Simple && !self.view.exports_tools
     }
 
@@ -66,7 +66,7 @@ impl Shown {
     ///
     /// Returns the moment to draw, in events, and the fraction of its way that the paper has yet to move.
     pub fn calm_timing(from: f32, progress: f32) -> (f32, f32) {
-        let ease = |part: f32| part * part * (3.0 - 2.0 * part);
+        let ease = |fraction: f32| fraction * fraction * (3.0 - 2.0 * fraction);
         match progress < TRAVEL_FRACTION {
             true => (from + ease(progress / TRAVEL_FRACTION).min(0.999), 0.0),
             false => (from + 1.0, 1.0 - ease((progress - TRAVEL_FRACTION) / (1.0 - TRAVEL_FRACTION))),
@@ -78,35 +78,35 @@ impl Shown {
         let (moment, lag) = Shown::calm_timing(moment.floor(), moment.fract());
         let event = moment as u32;
         let mut watched = Options::default();
-        self.watch_options(&mut watched);
+        self.add_watch_options(&mut watched);
         let mut options =
-            Options { screen: screen(figure), now_panel: watched.now_panel, scroll_lag: lag, ..Options::default() };
+            Options { screen: screen_for(figure), now_panel: watched.now_panel, scroll_lag: lag, ..Options::default() };
         options.lit.insert(event);
-        let mut head = Shown::calm_head(figure, &(self.calm_title(), self.calm_step(event)));
+        let mut head = Shown::draw_calm_header(figure, &(self.calm_title(), self.calm_step_sentence(event)));
         if figure.words {
             // Room for two lines, so that the lanes do not jump from one sentence to the next.
-            head.height = head.height.max(8.0 * type_size(figure));
+            head.height = head.height.max(8.0 * font_size(figure));
         }
-        self.calm_between(figure, &options, moment, [head, DisplayList::new(0.0, 0.0)])
+        self.compose_calm_figure(figure, &options, moment, [head, DisplayList::new(0.0, 0.0)])
     }
 
     fn calm_title(&self) -> String {
-        format!("{}: {}", self.topic(), self.run.title)
+        format!("{}: {}", self.algorithm_heading(), self.run.title)
     }
 
-    fn calm_step(&self, event: u32) -> String {
+    fn calm_step_sentence(&self, event: u32) -> String {
         if event == 0 { self.run.title.clone() } else { telling::narrate(self.recording(), event) }
     }
 
-    fn calm_head(figure: &ExportOptions, (line, sentence): &(String, String)) -> DisplayList {
+    fn draw_calm_header(figure: &ExportOptions, (line, sentence): &(String, String)) -> DisplayList {
         match figure.words {
-            true => page_frame::headline(line, sentence, figure.width as f32, type_size(figure)),
+            true => page_frame::headline(line, sentence, figure.width as f32, font_size(figure)),
             false => DisplayList::new(0.0, 0.0),
         }
     }
 
     /// The run between what stands over and under it.
-    fn calm_between(
+    fn compose_calm_figure(
         &self,
         figure: &ExportOptions,
         options: &Options,
@@ -114,73 +114,78 @@ impl Shown {
         [head, foot]: [DisplayList; 2],
     ) -> DisplayList {
         let (width, height) = (figure.width as f32, figure.height as f32);
-        let (top, room) = (head.height, (height - head.height - foot.height).max(LOWEST));
+        let (top, run_height) = (head.height, (height - head.height - foot.height).max(MIN_RUN_HEIGHT));
         let mut input = self.scene_input(moment, None, 1.0);
         input.selection = Selection::Nothing;
-        let mut run = simple(&input, options, width, room);
+        let mut run = simple(&input, options, width, run_height);
         // It begins with the grounds of the page, and a file has its own.
-        let grounds = run.items.iter().take_while(|item| matches!(item, DrawItem::Rect { .. })).count();
-        run.items.drain(..grounds);
+        let background_count = run.items.iter().take_while(|item| matches!(item, DrawItem::Rect { .. })).count();
+        run.items.drain(..background_count);
         let mut list = DisplayList::new(width, height);
         list.place(head, pt(0.0, 0.0));
-        list.group(ItemGroup::Clip(Rect::new(0.0, top, width, room)), |list| list.place(run, pt(0.0, top)));
-        list.place(foot, pt(0.0, top + room));
+        list.group(ItemGroup::Clip(Rect::new(0.0, top, width, run_height)), |list| list.place(run, pt(0.0, top)));
+        list.place(foot, pt(0.0, top + run_height));
         list
     }
 }
 
 impl Session {
     /// The small line and the sentence over the calm picture.
-    pub fn calm_words(&self) -> (String, String) {
+    pub fn calm_heading(&self) -> (String, String) {
         let shown = self.visible();
-        let step = || shown.calm_step(shown.playback.event);
+        let step = || shown.calm_step_sentence(shown.playback.event);
         if let Some(question) = shown.question_view() {
-            if shown.is_beside(&question) {
+            if shown.is_away_from(&question) {
                 return (shown.calm_title(), step());
             }
             let (line, sentence) = question.heading();
-            return (format!("{}: {line}", shown.topic()), sentence.to_owned());
+            return (format!("{}: {line}", shown.algorithm_heading()), sentence.to_owned());
         }
-        let goal = self.challenge_view().map(|challenge| challenge.told.unwrap_or(challenge.ask));
+        let goal = self.challenge_view().map(|challenge| challenge.explanation.unwrap_or(challenge.goal));
         let task = || self.beat_view().filter(|beat| !beat.is_elsewhere).map(|beat| beat.told.unwrap_or(beat.ask));
         match (goal.or_else(task), self.watch_view()) {
-            (Some(sentence), _) => (shown.topic(), sentence),
-            (None, Some(watched)) => (format!("{}: {}", shown.topic(), watched.line), watched.sentence),
+            (Some(sentence), _) => (shown.algorithm_heading(), sentence),
+            (None, Some(watched)) => {
+                (format!("{}: {}", shown.algorithm_heading(), watched.context_line), watched.sentence)
+            }
             (None, None) => (shown.calm_title(), step()),
         }
     }
 
     /// The calm view at the playhead, with nothing of the future. Of the options, `views` and `legend` mean nothing here.
     pub fn calm_figure(&self, figure: &ExportOptions) -> DisplayList {
-        let (shown, width, size) = (self.calm_run(), figure.width as f32, type_size(figure));
-        let mut options = self.calm_options(screen(figure));
+        let (shown, width, size) = (self.calm_run(), figure.width as f32, font_size(figure));
+        let mut options = self.calm_options(screen_for(figure));
         let question = shown.question_view();
         // What the processes hold would answer what a lesson asks.
         if question.is_none() && !self.is_in_lesson() {
-            shown.watch_options(&mut options);
+            shown.add_watch_options(&mut options);
         }
-        let asked = question.filter(|question| figure.words && !shown.is_beside(question));
+        let asked = question.filter(|question| figure.words && !shown.is_away_from(question));
         let answers = asked.iter().flat_map(|question| &question.answers);
         let answers: Vec<(&str, bool)> = answers.map(|answer| (answer.text.as_str(), answer.happened)).collect();
-        let head = Shown::calm_head(figure, &self.calm_words());
+        let head = Shown::draw_calm_header(figure, &self.calm_heading());
         let top = head.height;
-        let (moment, room) = (shown.playback.event as f32, (figure.height as f32 - top).max(LOWEST));
-        let layout = Layout::of(&shown.scene_input(moment, None, 1.0), &options, width, room);
+        let (moment, run_height) = (shown.playback.event as f32, (figure.height as f32 - top).max(MIN_RUN_HEIGHT));
+        let layout = Layout::of(&shown.scene_input(moment, None, 1.0), &options, width, run_height);
         // The answers stand beyond now, as on the page, where they fit; else under the run.
         let left = if layout.is_vertical() { 0.0 } else { (layout.playhead() + 1.6 * size).max(width - 26.0 * size) };
-        let beyond = if layout.is_vertical() { layout.playhead() + 2.0 * size } else { 0.0 };
+        let answers_top = if layout.is_vertical() { layout.playhead() + 2.0 * size } else { 0.0 };
         let boxes = page_frame::answers(&answers, width - left, size);
-        let fits = width - left >= 12.0 * size && boxes.height <= room - beyond;
+        let fits = width - left >= 12.0 * size && boxes.height <= run_height - answers_top;
         let foot = page_frame::answers(if fits { &[] } else { &answers }, width, size);
-        let mut list = shown.calm_between(figure, &options, moment, [head, foot]);
+        let mut list = shown.compose_calm_figure(figure, &options, moment, [head, foot]);
         if fits {
-            let at = pt(left, top + (room + beyond - boxes.height) / 2.0);
+            let at = pt(left, top + (run_height + answers_top - boxes.height) / 2.0);
             list.place(boxes, at);
         }
-        if let Some(watched) = self.watch_view().filter(|watched| figure.words && !watched.start.is_empty()) {
+        if let Some(watched) = self.watch_view().filter(|watched| figure.words && !watched.introduction.is_empty()) {
             // At the start the paper carries words.
-            let paper = if screen(figure) == Screen::Phone { width } else { 0.45 * width };
-            list.place(page_frame::paragraphs(&watched.start, paper, 1.1 * size), pt(0.0, top + 3.0 * size));
+            let text_width = if screen_for(figure) == Screen::Phone { width } else { 0.45 * width };
+            list.place(
+                page_frame::paragraphs(&watched.introduction, text_width, 1.1 * size),
+                pt(0.0, top + 3.0 * size),
+            );
         }
         list
     }
@@ -188,7 +193,7 @@ impl Session {
     /// The picture that the person has chosen to save: the calm view, or those of all tools.
     pub fn chosen_figure(&self, figure: &ExportOptions) -> DisplayList {
         let shown = self.visible();
-        if self.exports_as_shown() {
+        if self.exports_calm_view() {
             self.calm_figure(figure)
         } else {
             shown.figure(figure, shown.playback.event as f32)

@@ -16,7 +16,7 @@ use crate::session::shown::Shown;
 /// Samples for the charts, with the run that they belong to.
 #[derive(Default)]
 pub struct ChartCache {
-    run: (usize, usize, usize),
+    run_key: (usize, usize, usize),
     samples: ChartSamples,
 }
 
@@ -29,15 +29,15 @@ pub struct ChartRow {
 
 impl Shown {
     /// Space of the charts in a diagram of this size, if they are shown.
-    fn charts_share(&self, input: &SceneInput<'_>, view: Viewport, size: (f32, f32)) -> Option<ChartSpace> {
+    fn chart_space(&self, input: &SceneInput<'_>, view: Viewport, size: (f32, f32)) -> Option<ChartSpace> {
         self.view.looks.charts.then(|| ChartSpace::of(input, view, size)).flatten()
     }
 
     /// The size that is left for the diagram itself.
     pub fn diagram_size(&self, input: &SceneInput<'_>, view: Viewport, (width, height): (f32, f32)) -> (f32, f32) {
-        match (self.charts_share(input, view, (width, height)), view.vertical) {
-            (Some(share), true) => (width - share.taken, height),
-            (Some(share), false) => (width, height - share.taken),
+        match (self.chart_space(input, view, (width, height)), view.vertical) {
+            (Some(space), true) => (width - space.taken, height),
+            (Some(space), false) => (width, height - space.taken),
             (None, _) => (width, height),
         }
     }
@@ -47,29 +47,30 @@ impl Shown {
         let size = self.diagram_size(input, view, (width, height));
         let mut list = space_time(input, view, size.0, size.1);
         explained::highlight(&mut list, input, view, &self.explained_events());
-        if let Some(share) = self.charts_share(input, view, (width, height)) {
+        if let Some(space) = self.chart_space(input, view, (width, height)) {
             let geometry = DiagramGeometry::of(input, view, size.0, size.1);
-            let mut charted = self.caches.charted.borrow_mut();
-            let run = (
+            let mut cache = self.caches.charts.borrow_mut();
+            let run_key = (
                 self.run.branch,
                 std::rc::Rc::as_ptr(input.recording.plan()) as usize,
                 input.recording.decisions().len(),
             );
-            if charted.run != run {
-                *charted = ChartCache { run, samples: ChartSamples::default() };
+            if cache.run_key != run_key {
+                *cache = ChartCache { run_key, samples: ChartSamples::default() };
             }
             (list.width, list.height) = (width, height);
             let at = if view.vertical { pt(size.0, 0.0) } else { pt(0.0, size.1) };
-            list.place(charts(input, &geometry, share, &mut charted.samples), at);
+            list.place(charts(input, &geometry, space, &mut cache.samples), at);
         }
         list
     }
 
     /// Number of charts for which the diagram has room, and of all.
     pub fn charts_drawn(&self) -> (usize, usize) {
-        let input = self.scene_input(self.playback.event as f32, None, self.shown().map_or(1.0, |shown| shown.scale));
-        let share = self.shown().and_then(|shown| self.charts_share(&input, shown.view, shown.size));
-        (share.map_or(0, |share| share.rows), chart_count(&input))
+        let input =
+            self.scene_input(self.playback.event as f32, None, self.last_extent().map_or(1.0, |extent| extent.scale));
+        let space = self.last_extent().and_then(|extent| self.chart_space(&input, extent.view, extent.size));
+        (space.map_or(0, |space| space.rows), chart_count(&input))
     }
 
     /// Values of the charts at the playhead.
@@ -88,9 +89,9 @@ impl Shown {
             let leaders = sample.leaders.iter().map(|(process, badge)| format!("{process} ({badge})")).collect();
             rows.push(ChartRow { name: "leaders".to_owned(), values: leaders });
         }
-        for (place, name) in world.algorithm().charted().iter().enumerate() {
+        for (index, name) in world.algorithm().charted().iter().enumerate() {
             let value = |(process, values): (ProcessId, &Option<Vec<u32>>)| match values {
-                Some(values) => Some(format!("{process} {}", values[place])),
+                Some(values) => Some(format!("{process} {}", values[index])),
                 None if self.lens.viewpoint().is_some_and(|viewpoint| viewpoint.never_heard_of(process)) => None,
                 None => Some(format!("{process} down")),
             };
@@ -103,7 +104,7 @@ impl Shown {
 
 impl Session {
     pub(in crate::session) fn toggle_charts(&mut self) {
-        if self.has_room_for("charts") {
+        if self.check_not_comparing("charts") {
             self.view.looks.charts = !self.view.looks.charts;
         }
     }

@@ -26,11 +26,11 @@ pub struct SourceView {
 }
 
 /// Number of events on each side that are searched for one that names a step.
-const NEAR: u32 = 200;
+const SEARCH_RADIUS: u32 = 200;
 
 impl Shown {
     /// The event whose lines are lit: the selected one, the last one of the selected process, or the one at the playhead.
-    pub fn executed(&self) -> u32 {
+    pub fn event_for_code(&self) -> u32 {
         match self.selection.selection {
             Selection::Event(event) => event.min(self.playback.event),
             Selection::Process(process) => {
@@ -49,19 +49,19 @@ impl Shown {
     /// nearest does that names one.
     pub fn source(&self) -> Vec<SourceView> {
         let mut files: Vec<SourceView> = Vec::new();
-        self.places(self.executed(), |at| {
-            let place = files.iter().position(|view| view.file == at.file()).unwrap_or_else(|| {
-                files.push(SourceView { file: at.file(), lit: Vec::new() });
+        self.for_each_location(self.event_for_code(), |location| {
+            let index = files.iter().position(|view| view.file == location.file()).unwrap_or_else(|| {
+                files.push(SourceView { file: location.file(), lit: Vec::new() });
                 files.len() - 1
             });
-            files[place].lit.push(at.line());
+            files[index].lit.push(location.line());
         });
         if files.is_empty() {
-            let (here, last) = (self.executed(), self.recording().last());
-            let near = (1..=NEAR).flat_map(|by| [here.checked_sub(by), here.checked_add(by)]);
+            let (here, last) = (self.event_for_code(), self.recording().last());
+            let near = (1..=SEARCH_RADIUS).flat_map(|by| [here.checked_sub(by), here.checked_add(by)]);
             let mut file = None;
             let named = near.flatten().filter(|event| *event <= last).find_map(|event| {
-                self.places(event, |at| file = file.or(Some(at.file())));
+                self.for_each_location(event, |location| file = file.or(Some(location.file())));
                 file
             });
             files.extend(named.map(|file| SourceView { file, lit: Vec::new() }));
@@ -69,17 +69,17 @@ impl Shown {
         files
     }
 
-    /// Calls `tell` with each source location that produced an effect of the event, in the layers that are shown.
-    fn places(&self, event: u32, mut tell: impl FnMut(&'static Location<'static>)) {
+    /// Calls `visit` with each source location that produced an effect of the event, in the layers that are shown.
+    fn for_each_location(&self, event: u32, mut visit: impl FnMut(&'static Location<'static>)) {
         let effects = self.recording().replayed(event).step.effects;
         let shown = |layer: u8| layer == 0 || !self.view.looks.folded;
-        effects.steps.iter().filter(|step| shown(step.layer)).for_each(|step| tell(step.at));
-        effects.ignored.iter().filter(|ignored| shown(ignored.layer)).for_each(|ignored| tell(ignored.at));
+        effects.steps.iter().filter(|step| shown(step.layer)).for_each(|step| visit(step.at));
+        effects.ignored.iter().filter(|ignored| shown(ignored.layer)).for_each(|ignored| visit(ignored.at));
     }
 
     /// The pseudocode of each layer that is shown, with the lines that this event went through.
     pub fn pseudocode<'a>(&'a self) -> Vec<(&'a str, Vec<CodeLineView<'a>>)> {
-        let replayed = self.recording().replayed(self.executed());
+        let replayed = self.recording().replayed(self.event_for_code());
         let below = if self.view.looks.folded { &[] } else { self.recording().algorithm().uses() };
         let listing = |(layer, card): (usize, &'a CardOf<'a>)| {
             let steps = replayed.step.effects.steps.iter().filter(|step| usize::from(step.layer) == layer);
@@ -98,7 +98,7 @@ impl Shown {
 impl Session {
     /// Shows the pseudocode or the source beside the pictures, or neither any more.
     pub(in crate::session) fn toggle_code(&mut self, source: bool) {
-        if !self.has_room_for("code") {
+        if !self.check_not_comparing("code") {
             return;
         }
         let looks = &mut self.view.looks;

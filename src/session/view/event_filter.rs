@@ -11,9 +11,9 @@ use crate::sim::{EventKind, EventRow, flags};
 use crate::trace::{ExchangePattern, Recording};
 
 /// Number of events that are searched on each side of the playhead, which takes less than half a second.
-const REACH: u32 = 100_000;
+const SEARCH_RADIUS: u32 = 100_000;
 /// Longest text that is searched for, in characters.
-const LONGEST: usize = 200;
+const MAX_QUERY_CHARS: usize = 200;
 
 /// Messages to the list of events.
 #[derive(Clone, Debug, PartialEq)]
@@ -54,7 +54,7 @@ pub enum ShownEvents {
 /// Events that a filter lets through between two events of a branch.
 #[derive(Default)]
 pub struct FoundEvents {
-    of: Option<(EventFilter, u32, u32)>,
+    key: Option<(EventFilter, u32, u32)>,
     events: Rc<Vec<FoundEvent>>,
 }
 
@@ -94,28 +94,28 @@ impl EventFilter {
         *self != EventFilter::default()
     }
 
-    fn finds(&self, recording: &Recording, from: u32, to: u32) -> Vec<FoundEvent> {
-        let wanted: Vec<Wanted> = self.text.split_whitespace().map(Wanted::new).collect();
-        let here = |process: ProcessId| self.process.is_none_or(|wanted| wanted == process);
-        let has = |sentence: &str| {
+    fn matching_events(&self, recording: &Recording, from: u32, to: u32) -> Vec<FoundEvent> {
+        let wanted: Vec<SearchTerm> = self.text.split_whitespace().map(SearchTerm::new).collect();
+        let matches_process = |process: ProcessId| self.process.is_none_or(|wanted| wanted == process);
+        let matches_text = |sentence: &str| {
             let sentence = sentence.to_lowercase();
-            wanted.iter().all(|wanted| sentence.contains(&wanted.plain))
+            wanted.iter().all(|wanted| sentence.contains(&wanted.lowercase))
         };
         if let ShownEvents::Exchange(pattern) = self.kind {
             return (recording.exchanges(pattern, from, to).iter())
-                .filter(|exchange| here(exchange.process) || exchange.peer.is_some_and(here))
+                .filter(|exchange| matches_process(exchange.process) || exchange.peer.is_some_and(matches_process))
                 .map(|exchange| FoundEvent { event: exchange.first, exchange: Some(exchange::exchange(exchange)) })
-                .filter(|found| found.exchange.as_deref().is_some_and(has))
+                .filter(|found| found.exchange.as_deref().is_some_and(matches_text))
                 .collect();
         }
         let run = recording.algorithm().recorded();
         let matches = |event: u32, row: &EventRow| {
-            row.at_process().is_none_or(here)
-                && self.kind.has(row)
+            row.at_process().is_none_or(matches_process)
+                && self.kind.includes(row)
                 && (wanted.is_empty() || {
                     let sentence = sentence::event(recording, event).to_lowercase();
                     wanted.iter().all(|wanted| {
-                        sentence.contains(&wanted.plain) || run.is_some_and(|run| wanted.is_logged(run, row))
+                        sentence.contains(&wanted.lowercase) || run.is_some_and(|run| wanted.is_logged(run, row))
                     })
                 })
         };
@@ -127,7 +127,7 @@ impl EventFilter {
 }
 
 impl ShownEvents {
-    fn has(self, row: &EventRow) -> bool {
+    fn includes(self, row: &EventRow) -> bool {
         match self {
             ShownEvents::All | ShownEvents::Exchange(_) => true,
             ShownEvents::Sends => row.sent > 0 && !row.kind.is_fault(),
@@ -141,17 +141,17 @@ impl ShownEvents {
 }
 
 /// Word that an event must have.
-struct Wanted {
-    plain: String,
+struct SearchTerm {
+    lowercase: String,
     /// Name and value, for `name=value`.
     field: Option<(String, String)>,
 }
 
-impl Wanted {
-    fn new(word: &str) -> Wanted {
-        let plain = word.to_lowercase();
-        let field = plain.split_once('=').map(|(name, value)| (name.to_owned(), value.to_owned()));
-        Wanted { plain, field }
+impl SearchTerm {
+    fn new(word: &str) -> SearchTerm {
+        let lowercase = word.to_lowercase();
+        let field = lowercase.split_once('=').map(|(name, value)| (name.to_owned(), value.to_owned()));
+        SearchTerm { lowercase, field }
     }
 
     /// Whether it stands in what a program logged beside the event.
@@ -161,7 +161,7 @@ impl Wanted {
         let mut all = details.fields.iter().chain(details.state.iter().flatten());
         all.any(|(name, value)| match &self.field {
             Some((wanted, part)) => name.to_lowercase() == *wanted && value.to_lowercase().contains(part),
-            None => value.to_lowercase().contains(&self.plain),
+            None => value.to_lowercase().contains(&self.lowercase),
         })
     }
 }
@@ -197,34 +197,34 @@ impl Shown {
     fn found_events(&self, filter: &EventFilter) -> (Rc<Vec<FoundEvent>>, u32, u32) {
         let recording = self.recording();
         // The same events are searched until the playhead has gone far.
-        let middle = self.playback.event / REACH * REACH;
-        let from = middle.saturating_sub(REACH).max(recording.first());
-        let to = middle.saturating_add(2 * REACH).min(recording.last());
-        let mut known = self.diagram_cache().found.borrow_mut();
-        let of = Some((filter.clone(), from, to));
-        if known.of != of {
-            *known = FoundEvents { events: Rc::new(filter.finds(recording, from, to)), of };
+        let middle = self.playback.event / SEARCH_RADIUS * SEARCH_RADIUS;
+        let from = middle.saturating_sub(SEARCH_RADIUS).max(recording.first());
+        let to = middle.saturating_add(2 * SEARCH_RADIUS).min(recording.last());
+        let mut cached = self.diagram_cache().found.borrow_mut();
+        let key = Some((filter.clone(), from, to));
+        if cached.key != key {
+            *cached = FoundEvents { events: Rc::new(filter.matching_events(recording, from, to)), key };
         }
-        (known.events.clone(), from, to)
+        (cached.events.clone(), from, to)
     }
 }
 
 impl EventFilter {
     pub(in crate::session) fn update(&mut self, message: EventFilterMessage, shown: &Shown) -> Response {
         match message {
-            EventFilterMessage::Text(text) => self.text = text.chars().take(LONGEST).collect(),
+            EventFilterMessage::Text(text) => self.text = text.chars().take(MAX_QUERY_CHARS).collect(),
             EventFilterMessage::Process(process) => self.process = process,
             EventFilterMessage::Kind(kind) => {
                 self.kind = EventFilter::KINDS.get(kind).map_or(ShownEvents::All, |(kind, _)| *kind);
             }
             EventFilterMessage::Clear => *self = EventFilter::default(),
-            EventFilterMessage::Go(forward) => return self.go(forward, shown),
+            EventFilterMessage::Go(forward) => return self.seek_match(forward, shown),
         }
         Response::default()
     }
 
     /// To the next event that the filter lets through, or to the one before.
-    fn go(&self, forward: bool, shown: &Shown) -> Response {
+    fn seek_match(&self, forward: bool, shown: &Shown) -> Response {
         if shown.lens.process.is_some() {
             return Response::refuse("This searches the whole run: see everything first.".to_owned());
         }
@@ -237,7 +237,7 @@ impl EventFilter {
             false => found.iter().rfind(|found| found.event < now),
         };
         match next.map(|found| found.event) {
-            Some(event) => Response::of([SessionChange::Go(event)]),
+            Some(event) => Response::with_changes([SessionChange::Seek(event)]),
             None if found.is_empty() => Response::notify("No event so far is like that.".to_owned()),
             None => Response::notify(format!("There is none {} this one.", if forward { "after" } else { "before" })),
         }

@@ -8,7 +8,7 @@ use crate::scene::overview::legend::LegendMark;
 use crate::scene::overview::page_frame;
 use crate::scene::words::sentence;
 use crate::session::Density;
-use crate::session::field::{FieldId, FieldView, HUNDREDTHS, choice, number, read, words};
+use crate::session::field::{FieldId, FieldView, TWO_DECIMALS, choice_field, number_field, parse_decimal, to_strings};
 use crate::session::session::Session;
 use crate::session::shown::Shown;
 
@@ -69,7 +69,7 @@ pub enum ExportField {
 const VIEWS: [&str; 3] = ["network and diagram", "diagram", "arena"];
 /// First choice while the calm view is shown.
 const AS_SHOWN: &str = "as shown";
-const INKS: [&str; 4] = ["light", "dark", "projector", "greys, for print"];
+const COLOUR_LABELS: [&str; 4] = ["light", "dark", "projector", "greys, for print"];
 const SHARPNESS: [&str; 3] = ["1×", "2×", "3×"];
 /// Usual sizes by what they are for.
 const FORMATS: [(&str, u32, u32); 5] = [
@@ -80,8 +80,8 @@ const FORMATS: [(&str, u32, u32); 5] = [
     ("page across", 1120, 760),
 ];
 /// Least and greatest width and height, px. Smaller pictures show nothing, larger ones no canvas holds at the sharpest.
-pub const SIDES: std::ops::RangeInclusive<u32> = 200..=4000;
-const PACES: std::ops::RangeInclusive<u32> = 10..=6000;
+pub const EXPORT_SIZE_RANGE: std::ops::RangeInclusive<u32> = 200..=4000;
+const PACE_RANGE: std::ops::RangeInclusive<u32> = 10..=6000;
 
 impl Default for ExportOptions {
     fn default() -> ExportOptions {
@@ -130,20 +130,20 @@ impl Shown {
         let input = self.scene_input(moment, None, figure.colours().enlargement());
         let mut list = DisplayList::new(width, height);
         let [head, foot] = self.figure_frame(figure, input.event);
-        let room = (height - head.height - foot.height).max(80.0);
+        let available_height = (height - head.height - foot.height).max(80.0);
         let (top, above, below) = (head.height, pt(0.0, head.height), pt(0.0, height - foot.height));
-        let share = match figure.views {
+        let arena_fraction = match figure.views {
             ExportViews::Both => 0.37,
             ExportViews::Diagram => 0.0,
             ExportViews::Arena => 1.0,
         };
         list.place(head, pt(0.0, 0.0));
-        let edge = top + room * share;
-        if share > 0.0 {
-            list.place(arena(&input, width, room * share), above);
+        let edge = top + available_height * arena_fraction;
+        if arena_fraction > 0.0 {
+            list.place(arena(&input, width, available_height * arena_fraction), above);
         }
-        if share < 1.0 {
-            let size = (width, room * (1.0 - share));
+        if arena_fraction < 1.0 {
+            let size = (width, available_height * (1.0 - arena_fraction));
             let diagram = self.diagram(&input, self.viewport(&input, size.0, size.1), size.0, size.1);
             list.place(finish(diagram), pt(0.0, edge));
         }
@@ -171,24 +171,24 @@ impl Shown {
     }
 
     /// Height of the title, the sentence and the legend of a picture, px.
-    pub fn figure_words(&self, figure: &ExportOptions) -> f32 {
+    pub fn figure_frame_height(&self, figure: &ExportOptions) -> f32 {
         self.figure_frame(figure, self.playback.event).iter().map(|part| part.height).sum()
     }
 
     /// The name of a file with this picture, without its ending.
     pub fn figure_name(&self, figure: &ExportOptions) -> String {
-        self.name_of(figure, &self.playback.event.to_string())
+        self.export_file_name(figure, &self.playback.event.to_string())
     }
 
     /// The name of a file with a film of these steps.
     pub fn film_name(&self, figure: &ExportOptions, (from, to): (u32, u32)) -> String {
-        self.name_of(figure, &format!("{from}-to-{to}"))
+        self.export_file_name(figure, &format!("{from}-to-{to}"))
     }
 
-    fn name_of(&self, figure: &ExportOptions, steps: &str) -> String {
+    fn export_file_name(&self, figure: &ExportOptions, steps: &str) -> String {
         let origin = self.run.shipped.as_ref().map_or("run", |shipped| shipped.id);
         let view = match figure.views {
-            _ if self.exports_as_shown() => "",
+            _ if self.exports_calm_view() => "",
             ExportViews::Both => "",
             ExportViews::Diagram => "-diagram",
             ExportViews::Arena => "-arena",
@@ -197,7 +197,7 @@ impl Shown {
     }
 
     /// The steps from which and to which a film goes.
-    pub fn film(&self) -> (u32, u32) {
+    pub fn film_range(&self) -> (u32, u32) {
         let last = self.recording().last();
         let to = self.view.picture.to.unwrap_or(last).min(last);
         (self.view.picture.from.unwrap_or(0).min(to), to)
@@ -205,7 +205,7 @@ impl Shown {
 
     /// Length of the film in milliseconds: the steps at their speed. A film of a single step lasts a second.
     pub fn film_length(&self) -> u32 {
-        let (from, to) = self.film();
+        let (from, to) = self.film_range();
         match u64::from(to - from) * 100_000 / u64::from(self.view.picture.pace.max(1)) {
             0 => 1_000,
             length => u32::try_from(length).unwrap_or(u32::MAX),
@@ -223,42 +223,53 @@ impl Shown {
             ExportColours::Theme(theme) => theme as usize,
             ExportColours::Greys => 3,
         };
-        let yes = ["no", "yes"];
+        let no_yes = ["no", "yes"];
         let is_calm = self.view.density == Density::Simple;
         let views: Vec<&str> = is_calm.then_some(AS_SHOWN).into_iter().chain(VIEWS).collect();
-        let view = if self.exports_as_shown() { 0 } else { figure.views as usize + usize::from(is_calm) };
+        let view = if self.exports_calm_view() { 0 } else { figure.views as usize + usize::from(is_calm) };
         let mut fields = vec![
-            choice("what", "which picture", field_id(ExportField::Views), words(&views), view),
-            choice("colours", "shapes tell all that hues tell", field_id(ExportField::Ink), words(&INKS), ink),
-            choice("size", "for what", field_id(ExportField::Format), formats, format.unwrap_or(FORMATS.len())),
-            number("width", "px, 200 to 4000", field_id(ExportField::Width), i64::from(figure.width), 0),
-            number("height", "px, 200 to 4000", field_id(ExportField::Height), i64::from(figure.height), 0),
-            choice(
+            choice_field("what", "which picture", field_id(ExportField::Views), to_strings(&views), view),
+            choice_field(
+                "colours",
+                "shapes tell all that hues tell",
+                field_id(ExportField::Ink),
+                to_strings(&COLOUR_LABELS),
+                ink,
+            ),
+            choice_field("size", "for what", field_id(ExportField::Format), formats, format.unwrap_or(FORMATS.len())),
+            number_field("width", "px, 200 to 4000", field_id(ExportField::Width), i64::from(figure.width), 0),
+            number_field("height", "px, 200 to 4000", field_id(ExportField::Height), i64::from(figure.height), 0),
+            choice_field(
                 "sharpness",
                 "of PNG and film",
                 field_id(ExportField::Sharpness),
-                words(&SHARPNESS),
+                to_strings(&SHARPNESS),
                 figure.sharpness as usize - 1,
             ),
-            choice(
+            choice_field(
                 "title and step",
                 "over the picture",
                 field_id(ExportField::Words),
-                words(&yes),
+                to_strings(&no_yes),
                 figure.words.into(),
             ),
-            choice(
+            choice_field(
                 "ground",
                 "behind the picture",
                 field_id(ExportField::Ground),
-                words(&["filled", "transparent"]),
+                to_strings(&["filled", "transparent"]),
                 figure.clear.into(),
             ),
         ];
         // The calm picture has words at its marks.
-        if !self.exports_as_shown() {
-            let legend =
-                choice("legend", "under the picture", field_id(ExportField::Legend), words(&yes), figure.legend.into());
+        if !self.exports_calm_view() {
+            let legend = choice_field(
+                "legend",
+                "under the picture",
+                field_id(ExportField::Legend),
+                to_strings(&no_yes),
+                figure.legend.into(),
+            );
             fields.insert(fields.len() - 1, legend);
         }
         fields
@@ -266,17 +277,17 @@ impl Shown {
 
     /// Fields for a film.
     pub fn film_fields(&self) -> Vec<FieldView> {
-        let (from, to) = self.film();
+        let (from, to) = self.film_range();
         let field_id = FieldId::Figure;
         vec![
-            number("from step", "as recorded", field_id(ExportField::From), i64::from(from), 0),
-            number("to step", "as recorded", field_id(ExportField::To), i64::from(to), 0),
-            number(
+            number_field("from step", "as recorded", field_id(ExportField::From), i64::from(from), 0),
+            number_field("to step", "as recorded", field_id(ExportField::To), i64::from(to), 0),
+            number_field(
                 "speed",
                 "events a second, 0.1 to 60",
                 field_id(ExportField::Pace),
                 i64::from(self.view.picture.pace),
-                HUNDREDTHS,
+                TWO_DECIMALS,
             ),
         ]
     }
@@ -284,19 +295,19 @@ impl Shown {
 
 impl Session {
     /// Sets a part of the picture. What cannot be is refused, and nothing changes.
-    pub(in crate::session) fn set_figure(&mut self, field_id: ExportField, text: &str) {
-        let digits = if field_id == ExportField::Pace { HUNDREDTHS } else { 0 };
-        let Some(mut value) = read(text, digits).and_then(|value| u32::try_from(value).ok()) else {
+    pub(in crate::session) fn set_export_field(&mut self, field_id: ExportField, text: &str) {
+        let digits = if field_id == ExportField::Pace { TWO_DECIMALS } else { 0 };
+        let Some(mut value) = parse_decimal(text, digits).and_then(|value| u32::try_from(value).ok()) else {
             return self.refuse(format!("“{text}” is no number that can stand here."));
         };
         if field_id == ExportField::Views && self.view.density == Density::Simple {
             self.view.exports_tools = value > 0;
-            let Some(place) = value.checked_sub(1) else { return };
-            value = place;
+            let Some(index) = value.checked_sub(1) else { return };
+            value = index;
         }
         let within = |range: &std::ops::RangeInclusive<u32>| range.contains(&value);
         let last = self.recording().last();
-        let (from, to) = self.film();
+        let (from, to) = self.film_range();
         let figure = &mut self.view.picture;
         match field_id {
             ExportField::Views => {
@@ -311,17 +322,21 @@ impl Session {
                     (figure.width, figure.height) = (*width, *height);
                 }
             }
-            ExportField::Width if within(&SIDES) => figure.width = value,
-            ExportField::Height if within(&SIDES) => figure.height = value,
+            ExportField::Width if within(&EXPORT_SIZE_RANGE) => figure.width = value,
+            ExportField::Height if within(&EXPORT_SIZE_RANGE) => figure.height = value,
             ExportField::Sharpness => figure.sharpness = value.min(2) + 1,
             ExportField::Words => figure.words = value == 1,
             ExportField::Legend => figure.legend = value == 1,
             ExportField::Ground => figure.clear = value == 1,
             ExportField::From if value <= to => figure.from = Some(value),
             ExportField::To if value >= from && value <= last => figure.to = Some(value),
-            ExportField::Pace if within(&PACES) => figure.pace = value,
+            ExportField::Pace if within(&PACE_RANGE) => figure.pace = value,
             ExportField::Width | ExportField::Height => {
-                self.refuse(format!("A picture is {} to {} px wide and high.", SIDES.start(), SIDES.end()));
+                self.refuse(format!(
+                    "A picture is {} to {} px wide and high.",
+                    EXPORT_SIZE_RANGE.start(),
+                    EXPORT_SIZE_RANGE.end()
+                ));
             }
             ExportField::From => self.refuse(format!("The film ends at step {to}; it cannot begin later.")),
             ExportField::To => {
@@ -379,6 +394,6 @@ mod tests {
         assert_eq!(session.view.picture.pace, 250);
         session.update(SessionMessage::Field(FieldId::Figure(ExportField::From), "3".to_owned()));
         session.update(SessionMessage::Field(FieldId::Figure(ExportField::To), "9".to_owned()));
-        assert_eq!(session.film(), (3, 9));
+        assert_eq!(session.film_range(), (3, 9));
     }
 }

@@ -12,7 +12,7 @@ use crate::sim::{Action, EventRow, Host, ProcessStatus, PropertyKind, PropertySt
 use crate::trace::NEVER;
 
 /// Most items of a list that the inspector shows: the last ones.
-const ITEMS: usize = 24;
+const MAX_LIST_ITEMS: usize = 24;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StatusTone {
@@ -92,7 +92,7 @@ impl Shown {
         }
         let world = self.world();
         let statuses = world.algorithm().properties().iter().zip(world.property_statuses());
-        let is_asked = self.limit().is_some();
+        let is_asked = self.reveal_limit().is_some();
         statuses
             .map(|(info, status)| {
                 let (state, sentence, event) = match status {
@@ -143,7 +143,7 @@ impl Shown {
             _ => self.playback.event,
         };
         let replayed = self.recording().replayed(event.min(self.playback.event));
-        let happened = replayed.step.row.at_process();
+        let event_process = replayed.step.row.at_process();
         let mut view = InspectorView {
             title: sentence::event(self.recording(), event.min(self.playback.event)),
             step: format!("step {}", event.min(self.playback.event)),
@@ -160,14 +160,14 @@ impl Shown {
         }
         let process = match self.selection.selection {
             Selection::Process(process) => Some(process),
-            _ => happened,
+            _ => event_process,
         };
         let Some(process) = process.filter(|process| process.0 < self.recording().plan().processes) else {
             return view;
         };
         view.process = Some(process);
-        if happened == Some(process) && self.lens.viewpoint().is_none() {
-            view.fields = self.logged(&replayed.step.row);
+        if event_process == Some(process) && self.lens.viewpoint().is_none() {
+            view.fields = self.logged_fields(&replayed.step.row);
         }
         // Of a selected event, what it changed; else how things stand at the playhead.
         let world = match self.selection.selection {
@@ -175,20 +175,20 @@ impl Shown {
             _ => self.world(),
         };
         view.standing = self.process_sentence(&world, process);
-        view.verbs = self.process_verbs(process);
+        view.verbs = self.process_buttons(process);
         if self.lens.viewpoint().is_some_and(|viewpoint| viewpoint.never_heard_of(process)) {
             return view;
         }
-        let before = if happened == Some(process) { replayed.before } else { world.clone() };
-        let earlier = self.variables(&before, process);
-        let now = self.variables(&world, process);
+        let before = if event_process == Some(process) { replayed.before } else { world.clone() };
+        let earlier = self.visible_variables(&before, process);
+        let now = self.visible_variables(&world, process);
         view.variables = changed_variables(&earlier, &now);
         if world.host(process).is_some_and(|host| host.state.is_none()) {
             let lost = earlier.iter().filter(|variable| !variable.durable);
             view.variables.extend(lost.map(|variable| VariableView {
                 name: variable.name,
                 value: String::new(),
-                was: Some(shown(&variable.value)),
+                was: Some(abridged_text(&variable.value)),
                 durable: false,
                 layer: variable.layer,
                 lost: true,
@@ -207,7 +207,7 @@ impl Shown {
     }
 
     /// What the program of a recorded run has logged beside an event.
-    fn logged(&self, row: &EventRow) -> Vec<VariableView> {
+    fn logged_fields(&self, row: &EventRow) -> Vec<VariableView> {
         let run = self.recording().algorithm().recorded().filter(|_| !row.has(flags::JOINED));
         let logged = run.map_or(Vec::new(), |run| run.logged_fields(row.timer));
         let field = |(name, value): (String, String)| VariableView {
@@ -248,7 +248,7 @@ impl Shown {
         format!("Link between {from} and {to}: {state}.")
     }
 
-    pub(in crate::session) fn variables(&self, world: &World, process: ProcessId) -> Vec<Variable> {
+    pub(in crate::session) fn visible_variables(&self, world: &World, process: ProcessId) -> Vec<Variable> {
         let mut variables = world.variables(process);
         variables.retain(|variable| !self.view.looks.folded || variable.layer == 0);
         variables
@@ -262,11 +262,11 @@ impl Shown {
         view.changes.clear();
         let ended = if input.has_ended(row) { format!(", ended at step {}", row.ended) } else { String::new() };
         view.step = format!("sent at step {}{ended}", row.sent);
-        view.fields = self.fields_of(serial);
-        let can = row.sent <= self.playback.event && !(row.ended != NEVER && row.ended <= self.playback.event);
+        view.fields = self.message_fields(serial);
+        let is_in_flight = row.sent <= self.playback.event && !(row.ended != NEVER && row.ended <= self.playback.event);
         let refused = |verb: QuickAction| {
             let action = self.action_for(verb).err();
-            action.or_else(|| (!can).then(|| "It is not in flight at this moment.".to_owned()))
+            action.or_else(|| (!is_in_flight).then(|| "It is not in flight at this moment.".to_owned()))
         };
         let held = self.world().message(row.id).is_some_and(|message| message.held);
         let verb = |name: &str, key, verb| QuickActionView {
@@ -285,8 +285,8 @@ impl Shown {
         let world = self.world();
         view.verbs.push(fault_button(&world, "Damage".to_owned(), "", Fault::Corrupt { message: row.id }));
         if self.lens.viewpoint().is_none() && world.host(row.id.from).is_some_and(Host::is_byzantine) {
-            let lies = world.algorithm().forgeries().iter().zip(0..);
-            view.verbs.extend(lies.map(|(name, forgery)| {
+            let forgeries = world.algorithm().forgeries().iter().zip(0..);
+            view.verbs.extend(forgeries.map(|(name, forgery)| {
                 fault_button(&world, format!("Forge: {name}"), "", Fault::Forge { message: row.id, forgery })
             }));
         }
@@ -294,7 +294,7 @@ impl Shown {
 
     /// The contents of a message: in flight they are at hand, otherwise its sending is played again. Of a forged one also
     /// what it was given to say.
-    fn fields_of(&self, serial: u32) -> Vec<VariableView> {
+    fn message_fields(&self, serial: u32) -> Vec<VariableView> {
         let recording = self.recording();
         let Some(row) = recording.message(serial) else { return Vec::new() };
         let algorithm = recording.algorithm();
@@ -302,13 +302,13 @@ impl Shown {
         let last = recording.world_at(row.ended.saturating_sub(1).max(row.sent));
         let now = self.world();
         let flying = now.message(row.id).or_else(|| last.message(row.id));
-        let given = (row.forged && self.lens.viewpoint().is_none() || flying.is_none())
+        let original = (row.forged && self.lens.viewpoint().is_none() || flying.is_none())
             .then(|| forged::original_message(recording, row));
-        let given = given.flatten().map(|(message, _)| algorithm.fields(&*message));
-        let said = flying.map(|message| algorithm.fields(&*message.payload));
+        let original = original.flatten().map(|(message, _)| algorithm.fields(&*message));
+        let actual = flying.map(|message| algorithm.fields(&*message.payload));
         let was = |field: &(&'static str, Value)| {
-            let before = given.iter().flatten().find(|before| before.0 == field.0 && before.1 != field.1);
-            before.map(|before| shown(&before.1))
+            let before = original.iter().flatten().find(|before| before.0 == field.0 && before.1 != field.1);
+            before.map(|before| abridged_text(&before.1))
         };
         let field = |field: &(&'static str, Value)| VariableView {
             name: field.0,
@@ -318,7 +318,7 @@ impl Shown {
             layer: 0,
             lost: false,
         };
-        said.as_ref().or(given.as_ref()).map_or(Vec::new(), |fields| fields.iter().map(field).collect())
+        actual.as_ref().or(original.as_ref()).map_or(Vec::new(), |fields| fields.iter().map(field).collect())
     }
 
     fn inspect_link(&self, from: ProcessId, to: ProcessId, view: &mut InspectorView) {
@@ -326,64 +326,64 @@ impl Shown {
         view.title = self.link_title(from, to);
         view.step = String::new();
         view.changes.clear();
-        let verb = |name: String, key, fault: Fault| fault_button(&world, name, key, fault);
+        let button = |name: String, key, fault: Fault| fault_button(&world, name, key, fault);
         view.verbs = vec![
-            verb("Cut".into(), "X", Fault::Cut { from, to, both: true }),
-            verb("Heal".into(), "R", Fault::Heal { from, to, both: true }),
-            verb(format!("Cut {from}→{to} only"), "", Fault::Cut { from, to, both: false }),
-            verb(format!("Cut {to}→{from} only"), "", Fault::Cut { from: to, to: from, both: false }),
-            verb(format!("Heal {from}→{to} only"), "", Fault::Heal { from, to, both: false }),
-            verb(format!("Heal {to}→{from} only"), "", Fault::Heal { from: to, to: from, both: false }),
+            button("Cut".into(), "X", Fault::Cut { from, to, both: true }),
+            button("Heal".into(), "R", Fault::Heal { from, to, both: true }),
+            button(format!("Cut {from}→{to} only"), "", Fault::Cut { from, to, both: false }),
+            button(format!("Cut {to}→{from} only"), "", Fault::Cut { from: to, to: from, both: false }),
+            button(format!("Heal {from}→{to} only"), "", Fault::Heal { from, to, both: false }),
+            button(format!("Heal {to}→{from} only"), "", Fault::Heal { from: to, to: from, both: false }),
             more_faults_button(),
         ];
     }
 
-    fn process_verbs(&self, process: ProcessId) -> Vec<QuickActionView> {
+    fn process_buttons(&self, process: ProcessId) -> Vec<QuickActionView> {
         let world = self.world();
         let status = world.host(process).map_or(ProcessStatus::Up, |host| host.status());
         let slow = world.host(process).is_some_and(|host| host.percent != 100);
-        let verb = |name: &str, key, action| action_button(&world, name.to_owned(), key, action);
-        let fault = |name: &str, key, fault| verb(name, key, Action::Fault(fault));
-        let mut verbs = Vec::new();
+        let button = |name: &str, key, action| action_button(&world, name.to_owned(), key, action);
+        let fault = |name: &str, key, fault| button(name, key, Action::Fault(fault));
+        let mut buttons = Vec::new();
         match status {
-            ProcessStatus::Crashed => verbs.push(fault("Recover", "R", Fault::Recover { process })),
-            _ => verbs.push(fault("Crash", "X", Fault::Crash { process })),
+            ProcessStatus::Crashed => buttons.push(fault("Recover", "R", Fault::Recover { process })),
+            _ => buttons.push(fault("Crash", "X", Fault::Crash { process })),
         }
         if status == ProcessStatus::Crashed && world.host(process).is_some_and(|host| host.stable.is_some()) {
-            verbs.push(fault("New disk", "F8", Fault::NewDisk { process }));
+            buttons.push(fault("New disk", "F8", Fault::NewDisk { process }));
         }
         match status {
-            ProcessStatus::Paused => verbs.push(fault("Resume", "H", Fault::Resume { process })),
-            _ => verbs.push(fault("Pause", "H", Fault::Pause { process })),
+            ProcessStatus::Paused => buttons.push(fault("Resume", "H", Fault::Resume { process })),
+            _ => buttons.push(fault("Pause", "H", Fault::Pause { process })),
         }
         let percent = if slow { 100 } else { 200 };
         let name = if slow { "Full speed" } else { "Half speed" };
-        verbs.push(fault(name, "L", Fault::Slow { process, percent }));
+        buttons.push(fault(name, "L", Fault::Slow { process, percent }));
         let timers = world.host(process).map(|host| host.timers.clone()).unwrap_or_default();
         for armed in timers {
             let name = match world.algorithm().recorded() {
                 Some(_) => "Go on now".to_owned(),
                 None => format!("Fire {} timer", world.algorithm().timer_name(armed.timer)),
             };
-            verbs.push(verb(&name, "T", Action::Fire { process, timer: armed.timer }));
+            buttons.push(button(&name, "T", Action::Fire { process, timer: armed.timer }));
         }
-        for (place, (offer, kind)) in world.offers_at(process).enumerate() {
+        for (index, (offer, kind)) in world.offers_at(process).enumerate() {
             let argument = kind.argument.map_or(0, |argument| argument.default);
-            let action = self.numbered(Action::Request { process, offer, argument });
+            let action = self.with_fresh_argument(Action::Request { process, offer, argument });
             let name = sentence::action(&**world.algorithm(), &action);
-            verbs.push(verb(&name, if place == 0 { "W" } else { "" }, action));
+            buttons.push(button(&name, if index == 0 { "W" } else { "" }, action));
         }
-        verbs.push(more_faults_button());
+        buttons.push(more_faults_button());
         let mut group: Set<ProcessId> = self.selection.group.clone();
         group.insert(process);
         let colluders: Vec<ProcessId> = group.into_iter().collect();
         let isolate = Fault::Isolate { group: colluders.clone() };
-        verbs.push(fault(&sentence::capital(&sentence::split(&colluders, world.plan().processes)), "", isolate));
+        buttons.push(fault(&sentence::capital(&sentence::split(&colluders, world.plan().processes)), "", isolate));
         // Chosen processes collude.
         let byzantine =
             |strategy| Fault::Byzantine { processes: colluders.clone(), to: Vec::new(), kind: None, strategy };
-        let lies = world.algorithm().forgeries().iter().zip(0..);
-        let mut strategies: Vec<(String, ByzantineStrategy)> = lies
+        let forgeries = world.algorithm().forgeries().iter().zip(0..);
+        let mut strategies: Vec<(String, ByzantineStrategy)> = forgeries
             .map(|(name, forgery)| (format!("Byzantine: send {name}"), ByzantineStrategy::Forge(forgery)))
             .collect();
         if !strategies.is_empty() {
@@ -393,12 +393,12 @@ impl Shown {
         if self.lens.viewpoint().is_none() && world.host(process).is_some_and(Host::is_byzantine) {
             strategies.push(("Follow the algorithm again".to_owned(), ByzantineStrategy::Honest));
         }
-        verbs.extend(strategies.into_iter().map(|(name, strategy)| fault(&name, "", byzantine(strategy))));
+        buttons.extend(strategies.into_iter().map(|(name, strategy)| fault(&name, "", byzantine(strategy))));
         for sends in 1..=3u32 {
             let name = if sends == 1 { "Crash after next send".to_owned() } else { format!("after {sends} sends") };
-            verbs.push(fault(&name, "", Fault::CrashAfterSends { process, sends, kind: None }));
+            buttons.push(fault(&name, "", Fault::CrashAfterSends { process, sends, kind: None }));
         }
-        verbs
+        buttons
     }
 
     /// Is this "break it" switch on?
@@ -454,10 +454,10 @@ fn more_faults_button() -> QuickActionView {
 
 /// A value for the inspector: a log of thousands of entries would cover everything else, and takes the browser long to
 /// lay out. Scripts get values whole.
-pub(in crate::session) fn shown(value: &Value) -> String {
+pub(in crate::session) fn abridged_text(value: &Value) -> String {
     match value {
-        Value::List(list) if list.len() > ITEMS => {
-            let (earlier, last) = list.split_at(list.len() - ITEMS);
+        Value::List(list) if list.len() > MAX_LIST_ITEMS => {
+            let (earlier, last) = list.split_at(list.len() - MAX_LIST_ITEMS);
             let last: Vec<String> = last.iter().map(ToString::to_string).collect();
             format!("[… {} earlier, {}]", earlier.len(), last.join(", "))
         }
@@ -471,10 +471,10 @@ fn changed_variables(before: &[Variable], after: &[Variable]) -> Vec<VariableVie
             .iter()
             .find(|other| (other.name, other.layer) == (variable.name, variable.layer))
             .map(|other| &other.value);
-        let was = earlier.filter(|earlier| **earlier != variable.value).map(shown);
+        let was = earlier.filter(|earlier| **earlier != variable.value).map(abridged_text);
         VariableView {
             name: variable.name,
-            value: shown(&variable.value),
+            value: abridged_text(&variable.value),
             was,
             durable: variable.durable,
             layer: variable.layer,
@@ -491,9 +491,9 @@ mod tests {
     #[test]
     fn the_end_of_a_long_list_is_shown_and_the_rest_counted() {
         let list = |length: i64| Value::List((0..length).map(Value::Number).collect());
-        assert_eq!(shown(&list(3)), "[0, 1, 2]");
-        assert!(shown(&list(24)).starts_with("[0, 1, "));
-        let long = shown(&list(9_000));
+        assert_eq!(abridged_text(&list(3)), "[0, 1, 2]");
+        assert!(abridged_text(&list(24)).starts_with("[0, 1, "));
+        let long = abridged_text(&list(9_000));
         assert!(long.starts_with("[… 8976 earlier, 8976, "), "{long}");
         assert!(long.ends_with(", 8999]"), "{long}");
     }

@@ -26,7 +26,7 @@ pub enum LaneMessage {
 
 impl Shown {
     /// The lanes by the groups of the playhead; if nothing is cut there, by those of the last cut before it.
-    fn grouped(&self) -> Option<LaneOrder> {
+    fn lanes_by_partition(&self) -> Option<LaneOrder> {
         use crate::sim::EventKind::Cut;
         let recording = self.recording();
         let interesting = recording.interesting();
@@ -38,8 +38,8 @@ impl Shown {
             .flatten()
             .map(|event| group_numbers(&recording.world_at(event)));
         let groups = groups.into_iter().find(|groups| !groups.is_empty())?;
-        let of = |process: ProcessId| groups.get(process.index()).copied().unwrap_or(0);
-        Some(self.view.looks.lanes.grouped(of, recording.plan().processes))
+        let group_of = |process: ProcessId| groups.get(process.index()).copied().unwrap_or(0);
+        Some(self.view.looks.lanes.grouped(group_of, recording.plan().processes))
     }
 
     /// The lanes as a row of choices: one for each process of a run that is not too large, and what concerns all.
@@ -63,13 +63,13 @@ impl Shown {
 
 impl Session {
     /// Arranges the lanes. The playhead and the selection stay.
-    pub(in crate::session) fn update_lanes(&mut self, act: LaneMessage) {
+    pub(in crate::session) fn update_lanes(&mut self, message: LaneMessage) {
         let count = self.recording().plan().processes;
         let order = &self.view.looks.lanes;
-        let (next, told) = match act {
+        let (next, notice) = match message {
             LaneMessage::ShowAll => (order.whole(count), "All lanes are shown.".to_owned()),
             LaneMessage::Drag(process, by) => (order.moved(process, by, count), String::new()),
-            LaneMessage::Group => match self.grouped() {
+            LaneMessage::Group => match self.lanes_by_partition() {
                 Some(next) if next == *order => (LaneOrder::default(), "Lanes stand in the usual order.".to_owned()),
                 Some(next) => (next, "Processes that can reach each other stand together.".to_owned()),
                 None => return self.refuse("No link is cut here, so there are no groups.".to_owned()),
@@ -78,7 +78,7 @@ impl Session {
                 let Selection::Process(process) = self.selection.selection else {
                     return self.refuse("Select a process first: its lane is the one that this changes.".to_owned());
                 };
-                match act {
+                match message {
                     LaneMessage::Move(_) if order.hides(process) => {
                         return self.refuse(format!("The lane of {process} is hidden. Show all lanes first."));
                     }
@@ -92,8 +92,8 @@ impl Session {
             }
         };
         self.view.looks.lanes = next;
-        if !told.is_empty() {
-            self.notify(told);
+        if !notice.is_empty() {
+            self.notify(notice);
         }
     }
 }

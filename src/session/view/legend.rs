@@ -12,26 +12,26 @@ use crate::sim::{DeliveryStatus, EventKind, EventRow, Host, ProcessStatus, Prope
 use crate::trace::MessageRow;
 
 /// Numbers of events before and after the playhead that count as visible until the diagram is laid out.
-const BEFORE: u32 = 60;
-const BEHIND: u32 = 30;
+const EVENTS_BEFORE: u32 = 60;
+const EVENTS_AFTER: u32 = 30;
 /// Most events with pins that are examined when a long run is zoomed out.
-const PINS: usize = 2_500;
+const MAX_PINNED_EVENTS: usize = 2_500;
 /// Most kinds of message that are named for one family.
-const NAMES: usize = 4;
+const MAX_KIND_NAMES: usize = 4;
 
 impl Shown {
     /// The marks that can be seen round the playhead, weightiest first.
     pub fn legend(&self) -> Vec<LegendEntry> {
         let mut marks = Set::new();
         let input = self.scene_input(self.playback.event as f32, None, 1.0);
-        let (from, to, level) = self.visible_marks(&input);
+        let (from, to, level) = self.visible_range_and_level(&input);
         self.add_overlay_marks(&mut marks);
         let recording = self.recording();
         if level == DetailLevel::Density {
             marks.insert(LegendMark::Density);
             let events = recording.interesting();
             let first = events.partition_point(|event| *event < from);
-            let seen = events[first..].iter().take_while(|event| **event <= to).take(PINS);
+            let seen = events[first..].iter().take_while(|event| **event <= to).take(MAX_PINNED_EVENTS);
             seen.filter_map(|event| recording.row(*event)).for_each(|row| add_pins(&mut marks, row));
         } else {
             for (_, row) in recording.rows(from, to).filter(|(_, row)| input.shows(row)) {
@@ -44,13 +44,13 @@ impl Shown {
             }
         }
         let kinds = recording.algorithm().kinds();
-        let mut named = |row: &MessageRow| marks.extend(mark_of(family_of(kinds, row)));
+        let mut add_family_mark = |row: &MessageRow| marks.extend(mark_of(family_of(kinds, row)));
         // The arena shows what is on its way, whatever there is room for in the diagram.
         let flying = messages_in_flight(&input.world).filter_map(|message| recording.message(message.serial));
-        flying.for_each(&mut named);
+        flying.for_each(&mut add_family_mark);
         if level >= DetailLevel::Marks {
             let sent = || recording.sent_between(from, to).filter_map(|serial| recording.message(serial));
-            sent().for_each(&mut named);
+            sent().for_each(&mut add_family_mark);
             sent().for_each(|row| add_delivery_marks(&mut marks, row));
         }
         add_state_marks(&mut marks, &input);
@@ -62,15 +62,15 @@ impl Shown {
     }
 
     /// The first and the last event that the diagram shows, and with how much of each.
-    fn visible_marks(&self, input: &SceneInput<'_>) -> (u32, u32, DetailLevel) {
-        let Some(shown) = self.shown() else {
+    fn visible_range_and_level(&self, input: &SceneInput<'_>) -> (u32, u32, DetailLevel) {
+        let Some(extent) = self.last_extent() else {
             return (
-                self.playback.event.saturating_sub(BEFORE),
-                self.playback.event.saturating_add(BEHIND),
+                self.playback.event.saturating_sub(EVENTS_BEFORE),
+                self.playback.event.saturating_add(EVENTS_AFTER),
                 DetailLevel::Words,
             );
         };
-        let geometry = DiagramGeometry::of(input, shown.view, shown.size.0, shown.size.1);
+        let geometry = DiagramGeometry::of(input, extent.view, extent.size.0, extent.size.1);
         let (from, to) = input.time_scale().visible_events(&geometry);
         let level = geometry.level(input.time_scale().steps_between(from, to));
         (from, to, if geometry.is_crowded() { level.min(DetailLevel::Ticks) } else { level })
@@ -81,9 +81,9 @@ impl Shown {
         if self.view.looks.cone {
             marks.extend([LegendMark::Past, LegendMark::Future, LegendMark::Concurrent]);
         }
-        if let Some(drawn) = self.causal_overlay() {
-            marks.extend(drawn.pair.is_some().then_some(LegendMark::Pinned));
-            marks.extend(drawn.cut.as_ref().filter(|cut| !cut.torn.is_empty()).map(|_| LegendMark::Torn));
+        if let Some(overlay) = self.causal_overlay() {
+            marks.extend(overlay.pair.is_some().then_some(LegendMark::Pinned));
+            marks.extend(overlay.cut.as_ref().filter(|cut| !cut.torn.is_empty()).map(|_| LegendMark::Torn));
         }
         marks.extend(self.comparison.ghost.is_some().then_some(LegendMark::Ghost));
         marks.extend(self.lens.process.is_some().then_some(LegendMark::Unknown));
@@ -118,20 +118,20 @@ impl Shown {
             let names: Vec<&str> = kinds.map(|kind| kind.name).collect();
             return match names.len() {
                 0 => mark.words().to_owned(),
-                1..=NAMES => names.join(", "),
-                more => format!("{} and {} more", names[..NAMES - 1].join(", "), more + 1 - NAMES),
+                1..=MAX_KIND_NAMES => names.join(", "),
+                more => format!("{} and {} more", names[..MAX_KIND_NAMES - 1].join(", "), more + 1 - MAX_KIND_NAMES),
             };
         }
-        let named = |host: &Host, style| {
+        let role_name = |host: &Host, style| {
             let role = world.algorithm().role(&**host.state.as_ref()?);
             (role.style == style).then_some(role.name)
         };
         // Nobody may play this part now, but somebody did or will, on this screen.
         let elsewhere = |style| {
             let (event, row) = self.recording().rows(from, to).find(|(_, row)| row.role == style)?;
-            named(self.recording().world_at(event).host(row.at_process()?)?, style)
+            role_name(self.recording().world_at(event).host(row.at_process()?)?, style)
         };
-        let role = |style| world.hosts().iter().find_map(|host| named(host, style)).or_else(|| elsewhere(style));
+        let role = |style| world.hosts().iter().find_map(|host| role_name(host, style)).or_else(|| elsewhere(style));
         let style = match mark {
             LegendMark::Asks => RoleStyle::Candidate,
             LegendMark::Leads => RoleStyle::Leader,
@@ -258,12 +258,12 @@ fn add_state_marks(marks: &mut Set<LegendMark>, input: &SceneInput<'_>) {
             marks.extend((!host.timers.is_empty()).then_some(LegendMark::TimerLeft));
             let summary = world.algorithm().summary(&**state, input.process_count());
             marks.extend((!summary.pips.is_empty() && input.viewpoint().is_none()).then_some(LegendMark::Votes));
-            let standing = |(cell, number): (&LogCell, u32)| match cell.settled {
+            let cell_mark = |(cell, number): (&LogCell, u32)| match cell.settled {
                 _ if number < summary.applied => LegendMark::Applied,
                 true => LegendMark::Settled,
                 false => LegendMark::Open,
             };
-            marks.extend(summary.cells.iter().zip(0..).map(standing));
+            marks.extend(summary.cells.iter().zip(0..).map(cell_mark));
             marks.extend((!erased(input, process, &summary).is_empty()).then_some(LegendMark::Erased));
         }
     }

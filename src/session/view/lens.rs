@@ -9,7 +9,7 @@ use std::rc::Rc;
 use crate::model::ProcessId;
 use crate::scene::input::scene_input::Selection;
 use crate::session::message::SessionMessage;
-use crate::session::run::ahead::Ahead;
+use crate::session::run::ahead::Lookahead;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::session::view::options::{OptionGroupView, OptionView};
@@ -62,7 +62,7 @@ impl Shown {
     }
 
     /// The sentence about the whole picture: whose knowledge it is, and how far that reaches.
-    pub fn horizon(&self) -> Option<String> {
+    pub fn lens_sentence(&self) -> Option<String> {
         let viewpoint = self.lens.viewpoint()?;
         let process = viewpoint.process;
         if !viewpoint.has_heard() {
@@ -91,10 +91,10 @@ impl Shown {
 
     /// Does this panel tell more than one process can know, or more than an open question allows?
     pub fn is_hidden_by_lens(&self, panel: Panel) -> bool {
-        let asks_ahead = matches!(panel, Panel::Sweep | Panel::Check);
-        self.limit().is_some() && asks_ahead
+        let explores_future = matches!(panel, Panel::Sweep | Panel::Check);
+        self.reveal_limit().is_some() && explores_future
             || self.lens.viewpoint().is_some()
-                && (asks_ahead || matches!(panel, Panel::Why | Panel::States | Panel::History | Panel::Forks))
+                && (explores_future || matches!(panel, Panel::Why | Panel::States | Panel::History | Panel::Forks))
     }
 }
 
@@ -102,7 +102,7 @@ impl Session {
     /// What the page shows: the whole run, what one process knows of it, or the past alone.
     pub fn visible(&self) -> &Shown {
         match (&self.lens_view, &self.past) {
-            (Some(seen), _) => &seen.shown,
+            (Some(lens_view), _) => &lens_view.shown,
             (None, Some(past)) => past,
             (None, None) => self,
         }
@@ -110,19 +110,19 @@ impl Session {
 
     /// Turns the lens on for the selected process, or turns it off.
     pub(in crate::session) fn toggle_lens(&mut self) {
-        let at = |event: u32| self.recording().row(event).and_then(EventRow::at_process);
+        let process_at = |event: u32| self.recording().row(event).and_then(EventRow::at_process);
         let chosen = match self.selection.selection {
             _ if self.lens.process.is_some() => None,
             Selection::Process(process) => Some(process),
-            Selection::Event(event) => at(event),
-            _ => at(self.playback.event),
+            Selection::Event(event) => process_at(event),
+            _ => process_at(self.playback.event),
         };
         self.see_as(chosen.or((self.lens.process.is_none()).then_some(ProcessId(0))));
     }
 
     pub(in crate::session) fn see_as(&mut self, process: Option<ProcessId>) {
-        let there = |process: &ProcessId| process.0 < self.recording().plan().processes;
-        self.lens.process = process.filter(there).filter(|_| self.recording().first() == 0);
+        let exists = |process: &ProcessId| process.0 < self.recording().plan().processes;
+        self.lens.process = process.filter(exists).filter(|_| self.recording().first() == 0);
         self.diagram.scroll = None;
         self.playback.jumps += 1;
         let text = match self.lens.process {
@@ -157,7 +157,7 @@ impl Session {
             SessionMessage::Playback(PlaybackMessage::Tick(_)) => {
                 self.apply(message);
                 if !self.playback.playing {
-                    self.say_silence(process);
+                    self.notify_process_idle(process);
                 }
             }
             SessionMessage::Select(SelectionMessage::Next(_))
@@ -167,10 +167,10 @@ impl Session {
                 self.apply(message);
             }
             SessionMessage::Causality(CausalityMessage::Pin) => {
-                let own = self.lens_view.as_ref().and_then(|seen| seen.known.events.last().copied());
+                let last_known = self.lens_view.as_ref().and_then(|lens_view| lens_view.known.events.last().copied());
                 let event = match self.selection.selection {
                     Selection::Event(event) => Some(event),
-                    _ => own,
+                    _ => last_known,
                 };
                 self.causality.pinned = if self.causality.pinned == event { None } else { event };
             }
@@ -181,9 +181,9 @@ impl Session {
                 self.refuse(text);
             }
             message if message.moves_diagram() => {
-                if let (SessionMessage::Diagram(message), Some(seen)) = (message, &mut self.lens_view) {
-                    seen.shown.update_diagram(message);
-                    let diagram = seen.shown.diagram.clone();
+                if let (SessionMessage::Diagram(message), Some(lens_view)) = (message, &mut self.lens_view) {
+                    lens_view.shown.update_diagram(message);
+                    let diagram = lens_view.shown.diagram.clone();
                     self.diagram = diagram;
                 }
             }
@@ -191,32 +191,32 @@ impl Session {
         }
     }
 
-    fn say_silence(&mut self, process: ProcessId) {
+    fn notify_process_idle(&mut self, process: ProcessId) {
         self.notify(format!("Nothing more happens at {process}."));
     }
 
     /// To the next event of the process that is of this kind, or to the one before.
     fn step_to_own_event(&mut self, process: ProcessId, forward: bool, wanted: impl Fn(&EventRow) -> bool) {
         let own = |recording: &Recording, from: u32| {
-            let history = recording.causal_order();
-            let lane = history.events_of(process);
+            let order = recording.causal_order();
+            let lane = order.events_of(process);
             let is_wanted = |own: &&u32| recording.row(**own).is_some_and(&wanted);
             lane[lane.partition_point(|own| *own < from)..].iter().find(is_wanted).copied()
         };
         if !forward {
-            let (recording, history) = (self.recording(), self.recording().causal_order());
-            let lane = history.events_of(process);
+            let (recording, order) = (self.recording(), self.recording().causal_order());
+            let lane = order.events_of(process);
             let here = lane.partition_point(|own| *own <= self.playback.event).saturating_sub(1);
             let is_wanted = |own: &&u32| recording.row(**own).is_some_and(&wanted);
             let event = lane[..here].iter().rfind(is_wanted).copied().unwrap_or(0);
-            drop(history);
+            drop(order);
             return self.apply(SessionMessage::Playback(PlaybackMessage::Seek(event)));
         }
         match self.search_ahead(self.playback.event + 1, own) {
-            Ahead::Found(event) => self.apply(SessionMessage::Playback(PlaybackMessage::Seek(event))),
-            Ahead::Ends | Ahead::GoesOn => {
+            Lookahead::Found(event) => self.apply(SessionMessage::Playback(PlaybackMessage::Seek(event))),
+            Lookahead::RunEnded | Lookahead::LimitReached => {
                 self.playback.playing = false;
-                self.say_silence(process);
+                self.notify_process_idle(process);
             }
         }
     }
@@ -225,29 +225,33 @@ impl Session {
     pub(in crate::session) fn refresh_lens(&mut self, process: ProcessId, moved: bool) {
         let earlier = self.lens_view.take();
         let own = |recording: &Recording| {
-            let history = recording.causal_order();
-            let lane = history.events_of(process);
+            let order = recording.causal_order();
+            let lane = order.events_of(process);
             lane[..lane.partition_point(|own| *own <= self.playback.event)].last().copied()
         };
-        if let Some(seen) =
-            earlier.as_ref().filter(|seen| !moved && seen.known.events.last().copied() == own(self.recording()))
+        if let Some(lens_view) = earlier
+            .as_ref()
+            .filter(|lens_view| !moved && lens_view.known.events.last().copied() == own(self.recording()))
         {
-            let unchanged =
-                (seen.shown.playback.playing, seen.shown.view.speed) == (self.playback.playing, self.view.speed);
-            if unchanged && seen.known.viewpoint().process == process {
+            let unchanged = (lens_view.shown.playback.playing, lens_view.shown.view.speed)
+                == (self.playback.playing, self.view.speed);
+            if unchanged && lens_view.known.viewpoint().process == process {
                 self.lens_view = earlier;
                 return;
             }
         }
-        let known =
-            self.recording().knowledge_of(process, self.playback.event, earlier.as_ref().map(|seen| &seen.known));
+        let known = self.recording().knowledge_of(
+            process,
+            self.playback.event,
+            earlier.as_ref().map(|lens_view| &lens_view.known),
+        );
         let Some(known) = known else {
             self.lens.process = None;
             return;
         };
         let shown = self.known_to(process, &known);
         if let Some(earlier) = earlier {
-            shown.diagram.shown.set(earlier.shown.diagram.shown.get());
+            shown.diagram.last_extent.set(earlier.shown.diagram.last_extent.get());
         }
         self.lens_view = Some(LensView { known, shown });
     }
@@ -255,13 +259,13 @@ impl Session {
     /// Translates a message about the shown session into one about the whole run.
     pub fn to_whole_run(&self, message: SessionMessage) -> SessionMessage {
         let Some(LensView { known, .. }) = &self.lens_view else { return message };
-        let event = |place: u32| known.events.get(place as usize).copied().unwrap_or(self.playback.event);
+        let event = |known_event: u32| known.events.get(known_event as usize).copied().unwrap_or(self.playback.event);
         match message {
-            SessionMessage::Playback(PlaybackMessage::Seek(place)) => {
-                SessionMessage::Playback(PlaybackMessage::Seek(event(place)))
+            SessionMessage::Playback(PlaybackMessage::Seek(known_event)) => {
+                SessionMessage::Playback(PlaybackMessage::Seek(event(known_event)))
             }
-            SessionMessage::Select(SelectionMessage::Select(Selection::Event(place))) => {
-                SessionMessage::Select(SelectionMessage::Select(Selection::Event(event(place))))
+            SessionMessage::Select(SelectionMessage::Select(Selection::Event(known_event))) => {
+                SessionMessage::Select(SelectionMessage::Select(Selection::Event(event(known_event))))
             }
             SessionMessage::Select(SelectionMessage::Select(Selection::Message(serial))) => {
                 let serial = known.serial_in(self.recording(), serial);

@@ -88,15 +88,15 @@ pub struct ViewOptions {
 impl ViewOptions {
     /// View options of the same person for another run. What a document keeps, and what was unfolded and moved, comes
     /// from `run`.
-    pub(in crate::session) fn over(self, run: &ViewOptions) -> ViewOptions {
+    pub(in crate::session) fn carried_over_to(self, run: &ViewOptions) -> ViewOptions {
         let ViewOptions { axis, lanes, stamp, quiet, unfolded, arrangement, moving, charts, .. } = run.clone();
         ViewOptions { axis, lanes, stamp, quiet, unfolded, arrangement, moving, charts, ..self }
     }
 
     /// View options for the same run under other settings, perhaps with another number of processes.
-    pub(in crate::session) fn of_plan(&self, before: u16, processes: u16) -> ViewOptions {
+    pub(in crate::session) fn for_changed_plan(&self, old_processes: u16, processes: u16) -> ViewOptions {
         let mut looks = ViewOptions { unfolded: Set::new(), ..self.clone() };
-        if processes != before {
+        if processes != old_processes {
             looks.lanes = LaneOrder::default();
             looks.arrangement.moved.retain(|process, _| process.0 < processes);
         }
@@ -104,7 +104,7 @@ impl ViewOptions {
     }
 
     /// Part of the view options that a document keeps.
-    pub(in crate::session) fn view(&self) -> DocumentView {
+    pub(in crate::session) fn to_document_view(&self) -> DocumentView {
         let axis = (self.axis != TimeAxis::Step).then(|| self.axis.name().to_owned());
         let stamps = (self.stamp != TimestampKind::None).then(|| self.stamp.name().to_owned());
         let (layout, moved) = self.arrangement.written();
@@ -140,12 +140,16 @@ pub struct OptionView {
 
 impl Shown {
     /// The choices that there are for this run.
-    pub fn looks(&self) -> Vec<OptionGroupView> {
+    pub fn option_groups(&self) -> Vec<OptionGroupView> {
         let mut views = vec![OptionGroupView {
             name: "Time axis",
             options: TimeAxis::ALL
                 .map(|axis| {
-                    option(axis.name(), self.view.looks.axis == axis, SessionMessage::View(ViewMessage::SetAxis(axis)))
+                    option_view(
+                        axis.name(),
+                        self.view.looks.axis == axis,
+                        SessionMessage::View(ViewMessage::SetAxis(axis)),
+                    )
                 })
                 .into(),
         }];
@@ -153,12 +157,12 @@ impl Shown {
             name: "Network layout",
             options: ArenaLayout::ALL.map(|layout| self.layout_option(layout)).into(),
         });
-        views.extend(self.moving_view());
+        views.extend(self.move_options());
         views.push(OptionGroupView {
             name: "Timestamps",
             options: TimestampKind::ALL
                 .map(|stamp| {
-                    option(
+                    option_view(
                         stamp.name(),
                         self.view.looks.stamp == stamp,
                         SessionMessage::View(ViewMessage::SetTimestamps(stamp)),
@@ -166,21 +170,26 @@ impl Shown {
                 })
                 .into(),
         });
-        views.push(switch(
+        views.push(toggle_group(
             "Quiet stretches",
             ["in full", "folded"],
             self.view.looks.quiet,
             SessionMessage::View(ViewMessage::ToggleQuiet),
         ));
         views.push(self.lane_choices());
-        views.push(switch("Time runs", ["right", "down"], self.is_vertical(), SessionMessage::View(ViewMessage::Turn)));
-        views.push(switch(
+        views.push(toggle_group(
+            "Time runs",
+            ["right", "down"],
+            self.is_vertical(),
+            SessionMessage::View(ViewMessage::Turn),
+        ));
+        views.push(toggle_group(
             "Causality",
             ["under the pointer", "always shown"],
             self.view.looks.cone,
             SessionMessage::Causality(CausalityMessage::Cone),
         ));
-        views.push(switch(
+        views.push(toggle_group(
             "Charts",
             ["hidden", "under the diagram"],
             self.view.looks.charts,
@@ -193,30 +202,34 @@ impl Shown {
             SessionMessage::View(ViewMessage::ToggleCode)
         };
         let code = [
-            option("folded", !docked, fold),
-            option("pseudocode", docked && !source, SessionMessage::View(ViewMessage::ToggleCode)),
-            option("Rust source", docked && source, SessionMessage::View(ViewMessage::ToggleSource)),
+            option_view("folded", !docked, fold),
+            option_view("pseudocode", docked && !source, SessionMessage::View(ViewMessage::ToggleCode)),
+            option_view("Rust source", docked && source, SessionMessage::View(ViewMessage::ToggleSource)),
         ];
         views.push(OptionGroupView { name: "Code", options: code.into() });
-        views.push(switch(
+        views.push(toggle_group(
             "Fault script",
             ["hidden", "as tracks"],
             self.view.looks.tracks,
             SessionMessage::View(ViewMessage::ToggleTracks),
         ));
         let theme = |theme: Theme| {
-            option(theme.name(), self.view.looks.theme == theme, SessionMessage::View(ViewMessage::SetTheme(theme)))
+            option_view(
+                theme.name(),
+                self.view.looks.theme == theme,
+                SessionMessage::View(ViewMessage::SetTheme(theme)),
+            )
         };
         views.push(OptionGroupView { name: "Theme", options: Theme::ALL.map(theme).into() });
         if self.run.branches.list().len() > 1 {
             let ghost = SessionMessage::Compare(CompareMessage::Ghost);
-            views.push(switch("Replaced future", ["hidden", "dotted"], self.comparison.ghost.is_some(), ghost));
+            views.push(toggle_group("Replaced future", ["hidden", "dotted"], self.comparison.ghost.is_some(), ghost));
         }
         if self.recording().plan().processes <= 9 {
             views.push(self.lenses());
         }
         if self.layers().len() > 1 {
-            views.push(switch(
+            views.push(toggle_group(
                 "Layers",
                 ["all", "the upper one"],
                 self.view.looks.folded,
@@ -236,18 +249,21 @@ impl Session {
     }
 }
 
-pub(in crate::session) fn option(name: &str, chosen: bool, message: SessionMessage) -> OptionView {
+pub(in crate::session) fn option_view(name: &str, chosen: bool, message: SessionMessage) -> OptionView {
     OptionView { name: name.to_owned(), chosen, message }
 }
 
 /// Two options between which one message changes.
-pub(in crate::session) fn switch(
+pub(in crate::session) fn toggle_group(
     name: &'static str,
     names: [&str; 2],
     on: bool,
     message: SessionMessage,
 ) -> OptionGroupView {
-    OptionGroupView { name, options: vec![option(names[0], !on, message.clone()), option(names[1], on, message)] }
+    OptionGroupView {
+        name,
+        options: vec![option_view(names[0], !on, message.clone()), option_view(names[1], on, message)],
+    }
 }
 
 impl Session {
@@ -264,7 +280,7 @@ impl Session {
             ViewMessage::NextAxis => self.set_axis(self.view.looks.axis.next()),
             ViewMessage::SetTimestamps(stamp) => self.set_stamp(stamp),
             ViewMessage::NextTimestamps => self.set_stamp(self.view.looks.stamp.next()),
-            ViewMessage::ToggleQuiet => self.toggle_quiet(),
+            ViewMessage::ToggleQuiet => self.toggle_quiet_folding(),
             ViewMessage::Unfold(first) => self.unfold(first),
             ViewMessage::Lane(message) => self.update_lanes(message),
             ViewMessage::Turn => self.view.looks.turned = Some(!self.is_vertical()),

@@ -65,7 +65,7 @@ impl Session {
                 self.playback.playing = false;
                 self.workspace.explore.open();
             }
-            PanelMessage::Close => self.close(),
+            PanelMessage::Close => self.close_topmost(),
             PanelMessage::Dismiss => self.feedback.notice = None,
             PanelMessage::Say(text) => self.notify(text),
         }

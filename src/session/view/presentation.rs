@@ -43,17 +43,17 @@ pub struct Presentation {
     /// The answers of the open question are framed: the next press plays on without one.
     pub framed: bool,
     /// The speaker's notes have a window of their own.
-    pub notes: bool,
+    pub shows_notes: bool,
     /// The hands for each answer are counted.
-    pub votes: bool,
+    pub counts_votes: bool,
     /// The theme and the density to which the presenter comes back.
-    before: (Theme, Density),
+    previous_view: (Theme, Density),
 }
 
 impl Presentation {
     /// Whether something lies over the picture, which Escape takes away before it ends the presentation.
     pub fn is_covered(self) -> bool {
-        self.curtain || self.votes || self.code
+        self.curtain || self.counts_votes || self.code
     }
 }
 
@@ -94,7 +94,7 @@ impl Shown {
             _ => {
                 let (recording, event) = (self.recording(), self.playback.event);
                 // What somebody has written beside the step says more than the program can.
-                let note = self.noted().iter().find(|(at, _)| *at == event).map(|(_, text)| text.clone());
+                let note = self.all_notes().iter().find(|(at, _)| *at == event).map(|(_, text)| text.clone());
                 let text = note
                     .or_else(|| consequence::consequence(&recording.replayed(event)))
                     .unwrap_or_else(|| sentence::event(recording, event));
@@ -108,15 +108,23 @@ impl Session {
     pub(in crate::session) fn toggle_presentation(&mut self) {
         match self.view.presenting.take() {
             Some(presenting) => {
-                (self.view.looks.theme, self.view.density) = presenting.before;
+                (self.view.looks.theme, self.view.density) = presenting.previous_view;
                 self.leave_lecture();
             }
             None => {
                 let before = (self.view.looks.theme, self.view.density);
                 let (curtain, spot, code, framed, notes, votes) = (false, false, false, false, false, false);
-                self.view.presenting = Some(Presentation { curtain, spot, code, framed, notes, votes, before });
+                self.view.presenting = Some(Presentation {
+                    curtain,
+                    spot,
+                    code,
+                    framed,
+                    shows_notes: notes,
+                    counts_votes: votes,
+                    previous_view: before,
+                });
                 // Only all tools can show two forks at once.
-                if self.questions.asked.is_some() || self.comparison.compare.is_none() {
+                if self.questions.active.is_some() || self.comparison.compare.is_none() {
                     self.view.density = Density::Simple;
                 }
                 self.view.looks.theme = Theme::Projector;
@@ -126,7 +134,7 @@ impl Session {
     }
 
     /// Closes or ends what lies uppermost, one thing at a time; where there is nothing, the selection is cleared.
-    pub(in crate::session) fn close(&mut self) {
+    pub(in crate::session) fn close_topmost(&mut self) {
         if self.stop_opening() {
             return;
         }
@@ -145,7 +153,7 @@ impl Session {
             && self.causality.slide.take().is_none()
             && self.causality.explained.take().is_none()
             && self.comparison.compare.take().is_none()
-            && (self.selection.selection != Selection::Nothing || self.workspace.labs.late.take().is_none())
+            && (self.selection.selection != Selection::Nothing || self.workspace.labs.too_late.take().is_none())
         {
             self.selection.selection = Selection::Nothing;
         }
@@ -154,7 +162,7 @@ impl Session {
     /// Leaves the presentation, or first closes what lies over it. Returns whether there was one.
     fn leave_presentation(&mut self) -> bool {
         if let Some(presenting) = &mut self.view.presenting {
-            for cover in [&mut presenting.votes, &mut presenting.code] {
+            for cover in [&mut presenting.counts_votes, &mut presenting.code] {
                 if !presenting.curtain && std::mem::take(cover) {
                     return true;
                 }
@@ -174,11 +182,11 @@ impl Session {
     pub(in crate::session) fn toggle_curtain(&mut self) {
         let Some(presenting) = &mut self.view.presenting else { return };
         presenting.curtain = !presenting.curtain;
-        let is_drawn = presenting.curtain;
+        let is_blank = presenting.curtain;
         // What was on its way to an answer goes on when it can be seen again.
         let is_coming = |phase: Phase| matches!(phase, Phase::Coming | Phase::Running);
-        let goes_on = self.questions.asked.as_ref().is_some_and(|asked| is_coming(asked.phase));
-        self.playback.playing = goes_on && !is_drawn;
+        let resumes = self.questions.active.as_ref().is_some_and(|asked| is_coming(asked.phase));
+        self.playback.playing = resumes && !is_blank;
     }
 
     pub(in crate::session) fn toggle_spotlight(&mut self) {
@@ -191,10 +199,10 @@ impl Session {
 
 impl Session {
     /// Turns something on or off while the run is presented.
-    fn toggle_flag(&mut self, what: fn(&mut Presentation) -> &mut bool) {
+    fn toggle_flag(&mut self, flag: fn(&mut Presentation) -> &mut bool) {
         if let Some(presenting) = &mut self.view.presenting {
-            let what = what(presenting);
-            *what = !*what;
+            let flag = flag(presenting);
+            *flag = !*flag;
         }
     }
 
@@ -206,8 +214,8 @@ impl Session {
             PresentMessage::On => self.next_story_step(),
             PresentMessage::Back => self.previous_story_step(),
             PresentMessage::Code => self.toggle_flag(|presenting| &mut presenting.code),
-            PresentMessage::Notes => self.toggle_flag(|presenting| &mut presenting.notes),
-            PresentMessage::Votes => self.toggle_flag(|presenting| &mut presenting.votes),
+            PresentMessage::Notes => self.toggle_flag(|presenting| &mut presenting.shows_notes),
+            PresentMessage::Votes => self.toggle_flag(|presenting| &mut presenting.counts_votes),
         }
     }
 }
@@ -243,7 +251,7 @@ mod tests {
             let message = session.presenter_key(key).expect("a remote's key");
             session.update(message);
         }
-        assert_eq!(Some(&session.playback.event), session.steps().iter().find(|step| **step > event));
+        assert_eq!(Some(&session.playback.event), session.remote_stops().iter().find(|step| **step > event));
         assert!(!session.caption().headline && !session.caption().text.is_empty());
         for (key, drawn) in [("b", true), (".", false)] {
             let message = session.presenter_key(key).expect("a remote's key");

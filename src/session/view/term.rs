@@ -7,9 +7,9 @@ use crate::session::shown::Shown;
 use crate::sim::World;
 
 /// Most lines of the pseudocode that are shown.
-const LINES: usize = 4;
+const MAX_LINES: usize = 4;
 /// Most events of the process that are searched for the last change.
-const MOST_SEARCHED: usize = 300;
+const MAX_SEARCHED_EVENTS: usize = 300;
 
 /// Explanation of a name of the algorithm.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -39,23 +39,27 @@ impl Shown {
     }
 
     fn lines_about(&self, name: &str) -> Vec<&str> {
-        let part = |letter: char| letter.is_alphanumeric() || letter == '-';
-        let has = |text: &str| text.split(|letter| !part(letter)).any(|word| word.eq_ignore_ascii_case(name));
+        let is_name_char = |letter: char| letter.is_alphanumeric() || letter == '-';
+        let mentions_name =
+            |text: &str| text.split(|letter| !is_name_char(letter)).any(|word| word.eq_ignore_ascii_case(name));
         let lines = self.card().pseudocode.iter().map(|line| line.text.trim());
-        lines.filter(|text| has(text)).take(LINES).collect()
+        lines.filter(|text| mentions_name(text)).take(MAX_LINES).collect()
     }
 
     fn last_change(&self, process: ProcessId, name: &'static str) -> Option<(u32, String)> {
         let value = |world: &World| -> Option<Value> {
-            self.variables(world, process).into_iter().find(|variable| variable.name == name).map(|found| found.value)
+            self.visible_variables(world, process)
+                .into_iter()
+                .find(|variable| variable.name == name)
+                .map(|found| found.value)
         };
         let (recording, now) = (self.recording(), value(&self.world())?);
         let history = recording.causal_order();
         let lane = history.events_of(process);
         let until = lane.partition_point(|event| *event <= self.playback.event);
-        let own = lane[..until].iter().rev().copied().filter(|event| *event > 0).take(MOST_SEARCHED);
+        let earlier_events = lane[..until].iter().rev().copied().filter(|event| *event > 0).take(MAX_SEARCHED_EVENTS);
         let changed = |event: &u32| value(&recording.world_at(event - 1)).as_ref() != Some(&now);
-        let event = own.into_iter().find(changed)?;
+        let event = earlier_events.into_iter().find(changed)?;
         drop(history);
         Some((event, consequence::outcome(recording, event, self.playback.event)))
     }

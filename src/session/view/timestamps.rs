@@ -15,7 +15,7 @@ use crate::sim::Plan;
 /// Cached timestamps, folds and found events of one branch, with its place, its decisions and its plan.
 #[derive(Default)]
 pub struct DiagramCache {
-    of: RefCell<Option<(usize, usize, Rc<Plan>)>>,
+    key: RefCell<Option<(usize, usize, Rc<Plan>)>>,
     timestamps: RefCell<TimestampCache>,
     folds: RefCell<Rc<FoldedStretches>>,
     /// Events that the filter of their list lets through.
@@ -24,19 +24,19 @@ pub struct DiagramCache {
 
 impl Shown {
     pub(in crate::session) fn diagram_cache(&self) -> &DiagramCache {
-        let (marks, recording) = (&self.caches.marks, self.recording());
+        let (cache, recording) = (&self.caches.diagram, self.recording());
         let plan = recording.plan();
-        let mut of = marks.of.borrow_mut();
-        let same = of.as_ref().is_some_and(|(branch, decisions, other)| {
+        let mut key = cache.key.borrow_mut();
+        let same = key.as_ref().is_some_and(|(branch, decisions, other)| {
             (*branch, *decisions) == (self.run.branch, recording.decisions().len()) && Rc::ptr_eq(other, plan)
         });
         if !same {
-            *of = Some((self.run.branch, recording.decisions().len(), plan.clone()));
-            marks.timestamps.take();
-            marks.found.take();
-            marks.folds.replace(Rc::new(FoldedStretches::new(self.view.looks.unfolded.clone())));
+            *key = Some((self.run.branch, recording.decisions().len(), plan.clone()));
+            cache.timestamps.take();
+            cache.found.take();
+            cache.folds.replace(Rc::new(FoldedStretches::new(self.view.looks.unfolded.clone())));
         }
-        marks
+        cache
     }
 
     /// The folded stretches of the step axis, if they are.
@@ -56,15 +56,15 @@ impl Shown {
     }
 
     /// The stamps that the algorithm is about.
-    pub(in crate::session) fn opening_stamp(&self) -> TimestampKind {
+    pub(in crate::session) fn default_stamp_kind(&self) -> TimestampKind {
         TimestampKind::default_for(&**self.recording().algorithm())
     }
 
     /// The stamps that another run shows when it takes the place of this one: its own, or those that the person has chosen.
-    pub(in crate::session) fn stamp_of(&self, next: &Shown) -> TimestampKind {
-        match next.opening_stamp() {
+    pub(in crate::session) fn stamp_kind_for(&self, next: &Shown) -> TimestampKind {
+        match next.default_stamp_kind() {
             // What this run opened with goes with it.
-            TimestampKind::None if self.view.looks.stamp == self.opening_stamp() => TimestampKind::None,
+            TimestampKind::None if self.view.looks.stamp == self.default_stamp_kind() => TimestampKind::None,
             TimestampKind::None => self.view.looks.stamp,
             opening => opening,
         }
@@ -78,13 +78,13 @@ impl Session {
     }
 
     /// Folds all quiet stretches, or none.
-    pub(in crate::session) fn toggle_quiet(&mut self) {
+    pub(in crate::session) fn toggle_quiet_folding(&mut self) {
         if self.view.looks.axis != TimeAxis::Step {
             return self.refuse("Only the axis of steps can be folded: the others are true to scale.".to_owned());
         }
         (self.view.looks.quiet, self.view.looks.unfolded, self.diagram.scroll) =
             (!self.view.looks.quiet, Set::new(), None);
-        self.caches.marks = DiagramCache::default();
+        self.caches.diagram = DiagramCache::default();
         let text = match self.view.looks.quiet {
             true => "Heartbeats and events of one process alone are folded. A click on a count unfolds it.",
             false => "Nothing is folded.",
@@ -95,6 +95,6 @@ impl Session {
     /// Unfolds the stretch that begins at this event.
     pub(in crate::session) fn unfold(&mut self, first: u32) {
         self.view.looks.unfolded.insert(first);
-        self.caches.marks = DiagramCache::default();
+        self.caches.diagram = DiagramCache::default();
     }
 }

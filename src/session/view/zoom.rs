@@ -39,16 +39,16 @@ pub enum Zoom {
 
 impl Zoom {
     /// Zoom as a link keeps it: millionths of a pixel, 0 for the whole run, `None` for the usual zoom.
-    pub(in crate::session) fn kept(self) -> Option<u32> {
+    pub(in crate::session) fn to_link_value(self) -> Option<u32> {
         match self {
             Zoom::Usual => None,
             Zoom::Whole => Some(0),
-            Zoom::At(pixels) => Some(((pixels.clamp(0.0, LARGEST) * 1e6) as u32).max(1)),
+            Zoom::At(pixels) => Some(((pixels.clamp(0.0, MAX_STEP_PX) * 1e6) as u32).max(1)),
         }
     }
 
-    pub(in crate::session) fn of_kept(kept: Option<u32>) -> Zoom {
-        match kept {
+    pub(in crate::session) fn from_link_value(value: Option<u32>) -> Zoom {
+        match value {
             None => Zoom::Usual,
             Some(0) => Zoom::Whole,
             Some(millionths) => Zoom::At(millionths as f32 / 1e6),
@@ -63,21 +63,21 @@ pub struct DiagramState {
     /// The place at the edge of the diagram; `None` while it follows the playhead.
     pub scroll: Option<f32>,
     /// Last layout of the diagram.
-    pub(in crate::session) shown: Cell<Option<DiagramExtent>>,
+    pub(in crate::session) last_extent: Cell<Option<DiagramExtent>>,
 }
 
 /// Largest zoom, in pixels a step.
-pub const LARGEST: f32 = 240.0;
+pub const MAX_STEP_PX: f32 = 240.0;
 /// Least distance between steps when a run opens, px.
-const NARROWEST: f32 = 16.0;
+const MIN_STEP_PX: f32 = 16.0;
 /// Least distance between steps on a touch screen, px.
-const NARROWEST_FOR_TOUCH: f32 = 24.0;
+const MIN_TOUCH_STEP_PX: f32 = 24.0;
 /// Least distance between steps in a run of many processes, px.
-const CROWDED: f32 = 11.0 / 3.0;
+const CROWDED_STEP_PX: f32 = 11.0 / 3.0;
 /// Greatest distance between steps when a run opens, px.
-const WIDEST: f32 = LARGEST;
+const MAX_FIT_STEP_PX: f32 = MAX_STEP_PX;
 /// Zoom levels of keys and buttons, in pixels a step. Smaller levels halve the last.
-const LEVELS: [f32; 13] = [LARGEST, 170.0, 120.0, 84.0, 60.0, 48.0, 34.0, 23.0, 16.0, 11.0, 8.0, 5.5, 4.0];
+const ZOOM_LEVELS: [f32; 13] = [MAX_STEP_PX, 170.0, 120.0, 84.0, 60.0, 48.0, 34.0, 23.0, 16.0, 11.0, 8.0, 5.5, 4.0];
 
 /// Last layout of the diagram.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -94,182 +94,197 @@ pub struct DiagramExtent {
 
 impl Shown {
     /// Visible part and zoom of a diagram of this size.
-    pub fn geometry(&self, input: &SceneInput<'_>, width: f32, height: f32) -> DiagramExtent {
-        self.framed_as(self.view.looks.turned.unwrap_or(width < height), input, width, height)
+    pub fn diagram_extent(&self, input: &SceneInput<'_>, width: f32, height: f32) -> DiagramExtent {
+        self.oriented_extent(self.view.looks.turned.unwrap_or(width < height), input, width, height)
     }
 
     /// Visible part and zoom for time that runs down, or right.
-    pub fn framed_as(&self, vertical: bool, input: &SceneInput<'_>, width: f32, height: f32) -> DiagramExtent {
-        let room = ((if vertical { height } else { width }) - 100.0 * input.scale).max(1.0);
+    pub fn oriented_extent(&self, is_vertical: bool, input: &SceneInput<'_>, width: f32, height: f32) -> DiagramExtent {
+        let axis_px = ((if is_vertical { height } else { width }) - 100.0 * input.scale).max(1.0);
         let end = input.time_scale().end();
-        let least = (room / (end + 2.0)).clamp(f32::MIN_POSITIVE, WIDEST);
-        let usual = self.narrowest() * input.scale;
-        let mut per_step = self.pixels(least, usual);
-        let geometry = DiagramGeometry::of(input, Viewport { first: 0.0, per_step: 1.0, vertical }, width, height);
-        let (before, length) = geometry.plot_inset_and_length();
-        if self.diagram.zoom == Zoom::Usual && per_step == usual {
+        let fit_step_px = (axis_px / (end + 2.0)).clamp(f32::MIN_POSITIVE, MAX_FIT_STEP_PX);
+        let min_step_px = self.min_step_px() * input.scale;
+        let mut per_step = self.zoomed_step_px(fit_step_px, min_step_px);
+        let geometry =
+            DiagramGeometry::of(input, Viewport { first: 0.0, per_step: 1.0, vertical: is_vertical }, width, height);
+        let (margin_px, length) = geometry.plot_inset_and_length();
+        if self.diagram.zoom == Zoom::Usual && per_step == min_step_px {
             // As many whole steps as there is room for, so that the picture cuts no mark at either edge.
-            per_step = length / (length / usual).floor().max(1.0);
+            per_step = length / (length / min_step_px).floor().max(1.0);
         }
-        let places = geometry.steps() / per_step;
+        let visible_steps = geometry.steps() / per_step;
         let first = match self.diagram.scroll {
             Some(first) => first,
             None => {
                 // While a token flies the ground stays where it will be.
-                let first = follow(input.time_scale().position_of_event(input.moment.ceil()), end, places);
-                let fits = end + 2.0 <= places || per_step < usual || per_step >= 1.5 * usual;
-                if fits { first } else { first + before / per_step - 0.5 }
+                let first = follow(input.time_scale().position_of_event(input.moment.ceil()), end, visible_steps);
+                let fits = end + 2.0 <= visible_steps || per_step < min_step_px || per_step >= 1.5 * min_step_px;
+                if fits { first } else { first + margin_px / per_step - 0.5 }
             }
         };
-        let view = Viewport { first, per_step, vertical };
-        DiagramExtent { view, places, least, size: (width, height), scale: input.scale }
+        let view = Viewport { first, per_step, vertical: is_vertical };
+        DiagramExtent { view, places: visible_steps, least: fit_step_px, size: (width, height), scale: input.scale }
     }
 
     /// Least distance of steps in pixels, as long as nobody has zoomed the diagram.
-    pub(in crate::session) fn narrowest(&self) -> f32 {
-        if self.view.looks.touched { NARROWEST_FOR_TOUCH } else { NARROWEST }
+    pub(in crate::session) fn min_step_px(&self) -> f32 {
+        if self.view.looks.touched { MIN_TOUCH_STEP_PX } else { MIN_STEP_PX }
     }
 
-    /// Distance between steps at the chosen zoom, px. At `least` the whole run fits; at `usual` marks can be told apart.
-    pub(in crate::session) fn pixels(&self, least: f32, usual: f32) -> f32 {
-        let least = least.clamp(f32::MIN_POSITIVE, WIDEST);
+    /// Distance between steps at the chosen zoom, px. At `fit_step_px` the whole run fits; at `min_step_px` marks can be told apart.
+    pub(in crate::session) fn zoomed_step_px(&self, fit_step_px: f32, min_step_px: f32) -> f32 {
+        let fit_step_px = fit_step_px.clamp(f32::MIN_POSITIVE, MAX_FIT_STEP_PX);
         match self.diagram.zoom {
             // Many processes share out the steps among them, so each has few, and marks can stand closer.
-            Zoom::Usual if self.recording().plan().processes > 20 => least.max(CROWDED),
-            Zoom::Usual => least.max(usual),
-            Zoom::Whole => least,
-            Zoom::At(pixels) => pixels.clamp(least.min(LARGEST), LARGEST),
+            Zoom::Usual if self.recording().plan().processes > 20 => fit_step_px.max(CROWDED_STEP_PX),
+            Zoom::Usual => fit_step_px.max(min_step_px),
+            Zoom::Whole => fit_step_px,
+            Zoom::At(pixels) => pixels.clamp(fit_step_px.min(MAX_STEP_PX), MAX_STEP_PX),
         }
     }
 
     pub fn viewport(&self, input: &SceneInput<'_>, width: f32, height: f32) -> Viewport {
-        self.geometry(input, width, height).view
+        self.diagram_extent(input, width, height).view
     }
 
     /// Lays the diagram out in a size, and lets it show the events from one to another if they are given.
-    pub fn lay_out(&mut self, stretch: Option<(u32, u32)>, (width, height): (f32, f32), scale: f32) {
+    pub fn lay_out(&mut self, event_range: Option<(u32, u32)>, (width, height): (f32, f32), scale: f32) {
         let input = self.scene_input(self.playback.event as f32, None, scale);
-        let mut shown = self.geometry(&input, width, height);
-        if let Some((from, to)) = stretch {
+        let mut extent = self.diagram_extent(&input, width, height);
+        if let Some((from, to)) = event_range {
             let (from, to) =
                 (input.time_scale().position_of_event(from as f32), input.time_scale().position_of_event(to as f32));
-            let room = ((if shown.view.vertical { height } else { width }) - 100.0 * scale).max(1.0);
-            let per_step = (room / (to - from + 2.0)).clamp(f32::MIN_POSITIVE, WIDEST);
+            let axis_px = ((if extent.view.vertical { height } else { width }) - 100.0 * scale).max(1.0);
+            let per_step = (axis_px / (to - from + 2.0)).clamp(f32::MIN_POSITIVE, MAX_FIT_STEP_PX);
             drop(input);
             (self.diagram.zoom, self.diagram.scroll) = (Zoom::At(per_step), Some(from));
-            shown = self.geometry(&self.scene_input(self.playback.event as f32, None, scale), width, height);
+            extent = self.diagram_extent(&self.scene_input(self.playback.event as f32, None, scale), width, height);
         }
-        self.note_shown(shown);
+        self.set_last_extent(extent);
     }
 
     /// The diagram on the screen shows this: what zooming and shifting start from.
-    pub fn note_shown(&self, shown: DiagramExtent) {
-        self.diagram.shown.set(Some(shown));
+    pub fn set_last_extent(&self, extent: DiagramExtent) {
+        self.diagram.last_extent.set(Some(extent));
     }
 
     /// Last layout of the diagram. `None` before the first one.
-    pub fn shown(&self) -> Option<DiagramExtent> {
-        self.diagram.shown.get()
+    pub fn last_extent(&self) -> Option<DiagramExtent> {
+        self.diagram.last_extent.get()
     }
 
     /// To the next stop in this direction. While the diagram follows the playhead it goes on doing so, else the playhead
     /// stays where it is, or the middle if the playhead is out of sight.
-    pub(in crate::session) fn zoom(&mut self, by: i32) {
-        let Some(shown) = self.diagram.shown.get() else { return };
-        let mut pixels = shown.view.per_step;
+    pub(in crate::session) fn zoom_by(&mut self, by: i32) {
+        let Some(extent) = self.diagram.last_extent.get() else { return };
+        let mut pixels = extent.view.per_step;
         for _ in 0..by.unsigned_abs() {
-            pixels = next(pixels, by > 0);
+            pixels = next_zoom_level(pixels, by > 0);
         }
         if self.diagram.scroll.is_none() {
-            self.diagram.zoom = Zoom::At(pixels.clamp(shown.least.min(LARGEST), LARGEST));
+            self.diagram.zoom = Zoom::At(pixels.clamp(extent.least.min(MAX_STEP_PX), MAX_STEP_PX));
             return;
         }
-        let head = self.time_scale().position_of_event(self.playback.event as f32);
-        let first = shown.view.first;
-        let at = if (first..=first + shown.places).contains(&head) { head } else { first + shown.places / 2.0 };
-        self.zoom_at(pixels / shown.view.per_step, at);
+        let playhead = self.time_scale().position_of_event(self.playback.event as f32);
+        let first = extent.view.first;
+        let anchor =
+            if (first..=first + extent.places).contains(&playhead) { playhead } else { first + extent.places / 2.0 };
+        self.zoom_at(pixels / extent.view.per_step, anchor);
     }
 
     /// Does time run down on the screen?
     pub(in crate::session) fn is_vertical(&self) -> bool {
-        self.view.looks.turned.unwrap_or_else(|| self.diagram.shown.get().is_some_and(|shown| shown.view.vertical))
+        self.view
+            .looks
+            .turned
+            .unwrap_or_else(|| self.diagram.last_extent.get().is_some_and(|extent| extent.view.vertical))
     }
 
-    /// Zooms by the factor `times`. The place `at` on the time axis stays where it is.
-    pub(in crate::session) fn zoom_at(&mut self, times: f32, at: f32) {
-        let Some(shown @ DiagramExtent { view, places, least, .. }) = self.diagram.shown.get() else { return };
-        if !(times > 0.0 && times.is_finite() && at.is_finite()) {
+    /// Zooms by the factor `factor`. The place `anchor` on the time axis stays where it is.
+    pub(in crate::session) fn zoom_at(&mut self, factor: f32, anchor: f32) {
+        let Some(extent @ DiagramExtent { view, places: visible_steps, least: fit_step_px, .. }) =
+            self.diagram.last_extent.get()
+        else {
+            return;
+        };
+        if !(factor > 0.0 && factor.is_finite() && anchor.is_finite()) {
             return;
         }
-        let per_step = (view.per_step * times).clamp(least.min(LARGEST), LARGEST);
-        let smaller = view.per_step / per_step;
+        let per_step = (view.per_step * factor).clamp(fit_step_px.min(MAX_STEP_PX), MAX_STEP_PX);
+        let span_ratio = view.per_step / per_step;
         self.diagram.zoom = Zoom::At(per_step);
         self.scroll_to(
-            at - (at - view.first) * smaller,
-            DiagramExtent { view: Viewport { per_step, ..view }, places: places * smaller, ..shown },
+            anchor - (anchor - view.first) * span_ratio,
+            DiagramExtent { view: Viewport { per_step, ..view }, places: visible_steps * span_ratio, ..extent },
         );
     }
 
     /// Shifts the diagram along its time axis.
     pub(in crate::session) fn pan(&mut self, pixels: f32) {
-        let Some(shown) = self.diagram.shown.get() else { return };
-        self.scroll_to(shown.view.first + pixels / shown.view.per_step, shown);
+        let Some(extent) = self.diagram.last_extent.get() else { return };
+        self.scroll_to(extent.view.first + pixels / extent.view.per_step, extent);
     }
 
     /// Scrolls by quarters of the visible part.
-    pub(in crate::session) fn page(&mut self, quarters: i32) {
-        let Some(shown) = self.diagram.shown.get() else { return };
-        self.scroll_to(shown.view.first + shown.places * quarters as f32 / 4.0, shown);
+    pub(in crate::session) fn scroll_by_quarters(&mut self, quarters: i32) {
+        let Some(extent) = self.diagram.last_extent.get() else { return };
+        self.scroll_to(extent.view.first + extent.places * quarters as f32 / 4.0, extent);
     }
 
     /// The first and the last event that the diagram shows.
-    pub fn window(&self) -> (u32, u32) {
+    pub fn visible_event_range(&self) -> (u32, u32) {
         let last = self.recording().last();
-        let Some(drawn) = self.diagram.shown.get() else { return (0, last) };
+        let Some(last_extent) = self.diagram.last_extent.get() else { return (0, last) };
         // The playhead may have moved since that picture.
-        let now = || {
-            self.geometry(&self.scene_input(self.playback.event as f32, None, drawn.scale), drawn.size.0, drawn.size.1)
+        let current_extent = || {
+            self.diagram_extent(
+                &self.scene_input(self.playback.event as f32, None, last_extent.scale),
+                last_extent.size.0,
+                last_extent.size.1,
+            )
         };
-        let DiagramExtent { view, places, .. } = if self.comparison.compare.is_some() { drawn } else { now() };
+        let DiagramExtent { view, places: visible_steps, .. } =
+            if self.comparison.compare.is_some() { last_extent } else { current_extent() };
         let time_scale = self.time_scale();
         let lanes = if time_scale.axis.is_shared() { 1 } else { self.recording().plan().processes };
         let time_scale = &time_scale;
-        let edges = |place| ProcessId::all(lanes).map(move |process| time_scale.first_event_at(process, place));
-        let (from, to) = (edges(view.first).min().unwrap_or(0), edges(view.first + places).max().unwrap_or(last));
+        let edges = |position| ProcessId::all(lanes).map(move |process| time_scale.first_event_at(process, position));
+        let (from, to) =
+            (edges(view.first).min().unwrap_or(0), edges(view.first + visible_steps).max().unwrap_or(last));
         (from.min(last), to.min(last))
     }
 
     /// Brings an event to the middle.
-    pub(in crate::session) fn centre(&mut self, event: u32) {
-        let Some(shown) = self.diagram.shown.get() else { return };
-        let place = self.time_scale().position_of_event(event as f32);
-        self.scroll_to(place - shown.places / 2.0, shown);
+    pub(in crate::session) fn centre_on(&mut self, event: u32) {
+        let Some(extent) = self.diagram.last_extent.get() else { return };
+        let position = self.time_scale().position_of_event(event as f32);
+        self.scroll_to(position - extent.places / 2.0, extent);
     }
 
     /// Scrolls there, as far as there is something to be seen.
-    fn scroll_to(&mut self, first: f32, shown: DiagramExtent) {
+    fn scroll_to(&mut self, first: f32, extent: DiagramExtent) {
         if !first.is_finite() {
             return;
         }
         let end = self.time_scale().end();
-        let first = first.clamp((end - shown.places).min(0.0), end.max(0.0));
-        self.diagram.zoom = Zoom::At(shown.view.per_step);
+        let first = first.clamp((end - extent.places).min(0.0), end.max(0.0));
+        self.diagram.zoom = Zoom::At(extent.view.per_step);
         self.diagram.scroll = Some(first);
-        self.diagram.shown.set(Some(DiagramExtent { view: Viewport { first, ..shown.view }, ..shown }));
+        self.diagram.last_extent.set(Some(DiagramExtent { view: Viewport { first, ..extent.view }, ..extent }));
     }
 
     /// The whole run; when it is shown already, the usual size again.
-    pub(in crate::session) fn fit(&mut self) {
+    pub(in crate::session) fn toggle_fit(&mut self) {
         let whole = self.diagram.zoom == Zoom::Whole;
         (self.diagram.zoom, self.diagram.scroll) = (if whole { Zoom::Usual } else { Zoom::Whole }, None);
     }
 }
 
 /// The next stop that is larger, or smaller.
-fn next(pixels: f32, larger: bool) -> f32 {
-    let smallest = LEVELS[LEVELS.len() - 1];
+fn next_zoom_level(pixels: f32, larger: bool) -> f32 {
+    let smallest = ZOOM_LEVELS[ZOOM_LEVELS.len() - 1];
     if larger {
-        if let Some(level) = LEVELS.iter().rev().find(|level| **level > pixels * 1.02) {
+        if let Some(level) = ZOOM_LEVELS.iter().rev().find(|level| **level > pixels * 1.02) {
             // Below the smallest level the stops are its halves.
             let mut level = *level;
             while level <= smallest && level / 2.0 > pixels * 1.02 {
@@ -277,9 +292,9 @@ fn next(pixels: f32, larger: bool) -> f32 {
             }
             return level;
         }
-        return LARGEST;
+        return MAX_STEP_PX;
     }
-    if let Some(level) = LEVELS.iter().find(|level| **level < pixels * 0.98) {
+    if let Some(level) = ZOOM_LEVELS.iter().find(|level| **level < pixels * 0.98) {
         return *level;
     }
     let mut level = smallest;
@@ -292,12 +307,12 @@ fn next(pixels: f32, larger: bool) -> f32 {
 impl Shown {
     pub(in crate::session) fn update_diagram(&mut self, message: DiagramMessage) {
         match message {
-            DiagramMessage::Zoom(by) => self.zoom(by),
-            DiagramMessage::ZoomAt { times, at } => self.zoom_at(times, at),
+            DiagramMessage::Zoom(by) => self.zoom_by(by),
+            DiagramMessage::ZoomAt { times, at: anchor } => self.zoom_at(times, anchor),
             DiagramMessage::Pan(pixels) => self.pan(pixels),
-            DiagramMessage::Page(quarters) => self.page(quarters),
-            DiagramMessage::Centre(event) => self.centre(event),
-            DiagramMessage::Fit => self.fit(),
+            DiagramMessage::Page(quarters) => self.scroll_by_quarters(quarters),
+            DiagramMessage::Centre(event) => self.centre_on(event),
+            DiagramMessage::Fit => self.toggle_fit(),
             DiagramMessage::Follow => (self.diagram.scroll, self.diagram.zoom) = (None, Zoom::Usual),
         }
     }
@@ -311,14 +326,15 @@ mod tests {
     const SIZE: (f32, f32) = (1046.0, 384.0);
 
     fn laid_out(session: &Session) -> Viewport {
-        let shown = session.geometry(&session.scene_input(session.playback.event as f32, None, 1.0), SIZE.0, SIZE.1);
-        session.note_shown(shown);
-        shown.view
+        let extent =
+            session.diagram_extent(&session.scene_input(session.playback.event as f32, None, 1.0), SIZE.0, SIZE.1);
+        session.set_last_extent(extent);
+        extent.view
     }
 
     /// Position of a place in the picture.
-    fn along(view: Viewport, place: f32) -> f32 {
-        DiagramGeometry::new(view, SIZE.0, SIZE.1, 5, 1.0).along(place)
+    fn along(view: Viewport, position: f32) -> f32 {
+        DiagramGeometry::new(view, SIZE.0, SIZE.1, 5, 1.0).along(position)
     }
 
     fn long() -> Session {
@@ -336,10 +352,10 @@ mod tests {
         let end = session.recording().last() as f32;
         assert!(along(laid_out(&session), end) <= SIZE.0, "the last event is in the picture");
         let mut stops = 0;
-        while last < LARGEST {
+        while last < MAX_STEP_PX {
             session.update(DiagramMessage::Zoom(1));
             let now = laid_out(&session).per_step;
-            assert!(now > last && now <= last.max(LEVELS[LEVELS.len() - 1] / 2.0) * 2.0, "{last} {now}");
+            assert!(now > last && now <= last.max(ZOOM_LEVELS[ZOOM_LEVELS.len() - 1] / 2.0) * 2.0, "{last} {now}");
             (last, stops) = (now, stops + 1);
         }
         assert!((12..30).contains(&stops), "{stops}");
@@ -359,11 +375,11 @@ mod tests {
             laid_out(&session);
             session.update(DiagramMessage::Pan(-40.0));
             let view = laid_out(&session);
-            let at = view.first + 21.0;
-            let before = along(view, at);
+            let anchor = view.first + 21.0;
+            let before = along(view, anchor);
             for times in [1.3, 2.0, 0.5, 0.9, 1.7] {
-                session.update(DiagramMessage::ZoomAt { times, at });
-                let after = along(laid_out(&session), at);
+                session.update(DiagramMessage::ZoomAt { times, at: anchor });
+                let after = along(laid_out(&session), anchor);
                 assert!((after - before).abs() < 0.6, "{axis:?}: {before} {after}");
             }
         }
@@ -381,15 +397,15 @@ mod tests {
         session.update(DiagramMessage::Pan(-1e9));
         assert_eq!(laid_out(&session).first, 0.0);
         session.update(DiagramMessage::Centre(700));
-        let shown = session.shown().expect("laid out");
-        assert_eq!(shown.view.first + shown.places / 2.0, 700.0);
+        let extent = session.last_extent().expect("laid out");
+        assert_eq!(extent.view.first + extent.places / 2.0, 700.0);
         session.update(DiagramMessage::Page(1));
-        assert_eq!(session.shown().expect("laid out").view.first, shown.view.first + shown.places / 4.0);
+        assert_eq!(session.last_extent().expect("laid out").view.first, extent.view.first + extent.places / 4.0);
         session.update(PlaybackMessage::Step(1));
         assert_eq!(session.diagram.scroll, None);
         session.update(DiagramMessage::Follow);
         assert_eq!(session.diagram.zoom, Zoom::Usual);
-        assert!((NARROWEST..1.02 * NARROWEST).contains(&laid_out(&session).per_step));
+        assert!((MIN_STEP_PX..1.02 * MIN_STEP_PX).contains(&laid_out(&session).per_step));
     }
 
     #[test]
@@ -397,7 +413,7 @@ mod tests {
         let mut session = long();
         let per_step = |session: &Session, (width, height): (f32, f32)| {
             session
-                .geometry(&session.scene_input(session.playback.event as f32, None, 1.0), width, height)
+                .diagram_extent(&session.scene_input(session.playback.event as f32, None, 1.0), width, height)
                 .view
                 .per_step
         };
@@ -412,13 +428,14 @@ mod tests {
     fn the_first_turn_on_a_narrow_screen_turns() {
         let mut session = Session::landing();
         let narrow = |session: &Session| {
-            let shown = session.geometry(&session.scene_input(session.playback.event as f32, None, 1.0), 390.0, 440.0);
-            session.note_shown(shown);
-            shown.view.vertical
+            let extent =
+                session.diagram_extent(&session.scene_input(session.playback.event as f32, None, 1.0), 390.0, 440.0);
+            session.set_last_extent(extent);
+            extent.view.vertical
         };
         assert!(narrow(&session), "as the screen's shape suggests");
         let down = |session: &Session| {
-            let views = session.looks();
+            let views = session.option_groups();
             let view = views.iter().find(|view| view.name == "Time runs").expect("a choice");
             view.options.iter().find(|option| option.chosen).map(|option| option.name.clone())
         };
@@ -450,7 +467,7 @@ mod tests {
         let view = laid_out(&session);
         assert!(along(view, 0.0) > 0.0 && along(view, session.recording().last() as f32) < SIZE.0);
         session.update(DiagramMessage::Fit);
-        assert!((NARROWEST..1.02 * NARROWEST).contains(&laid_out(&session).per_step));
+        assert!((MIN_STEP_PX..1.02 * MIN_STEP_PX).contains(&laid_out(&session).per_step));
     }
 
     /// Thousands of heartbeats that take the room of a few steps: the whole run is in sight, with a count for each stretch.
@@ -468,12 +485,12 @@ mod tests {
         session.update(DiagramMessage::Fit);
         assert!(!crowded(&session), "the counts are drawn");
         let end = session.recording().last();
-        assert_eq!(session.window(), (0, end));
+        assert_eq!(session.visible_event_range(), (0, end));
         session.update(PlaybackMessage::Seek(2_000));
         laid_out(&session);
-        assert_eq!(session.window(), (0, end));
+        assert_eq!(session.visible_event_range(), (0, end));
         session.update(ViewMessage::ToggleQuiet);
-        assert!(crowded(&session) && session.window() == (0, end));
+        assert!(crowded(&session) && session.visible_event_range() == (0, end));
     }
 
     /// A run that is too long for the picture shows whole marks at both edges, at any step of it.
@@ -493,14 +510,14 @@ mod tests {
                     let edges = [geometry.along(view.first) - before, geometry.along(view.first) - before + length];
                     let radius = 8.0 * geometry.glyph_scale() - 0.01;
                     let is_cut = |event: u32| {
-                        let at = geometry.along(input.time_scale().position_of_event(event as f32));
-                        edges.iter().any(|edge| (at - edge).abs() < radius)
+                        let anchor = geometry.along(input.time_scale().position_of_event(event as f32));
+                        edges.iter().any(|edge| (anchor - edge).abs() < radius)
                     };
                     (0..=session.recording().last()).filter(|event| is_cut(*event)).count()
                 };
-                let shown = session.geometry(&input, width, height);
-                assert_eq!(cut(shown.view), 0, "{width} x {height}, step {event}: {shown:?}");
-                cut_by_zoom += cut(Viewport { first: shown.view.first + 0.5, ..shown.view });
+                let extent = session.diagram_extent(&input, width, height);
+                assert_eq!(cut(extent.view), 0, "{width} x {height}, step {event}: {extent:?}");
+                cut_by_zoom += cut(Viewport { first: extent.view.first + 0.5, ..extent.view });
             }
         }
         assert!(cut_by_zoom > 0, "elsewhere some are");

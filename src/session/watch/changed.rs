@@ -7,16 +7,16 @@ use crate::sim::{PropertyStatus, World, flags};
 use crate::trace::Recording;
 
 /// Numbers of events after the end of a story at which its properties are looked at again.
-const LATER: [u32; 3] = [10, 30, 200];
+const SETTLING_EVENTS: [u32; 3] = [10, 30, 200];
 
 /// The run as it was before somebody changed it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OriginalView {
     pub branch: usize,
     /// How it ended: “as it was: B leads”.
-    pub words: String,
+    pub label: String,
     /// Place of the last mark that both runs share, from 0.
-    pub mark: usize,
+    pub last_shared_index: usize,
 }
 
 /// State of a run at its end, as far as it is compared.
@@ -26,7 +26,7 @@ struct Ending {
     /// The role of each process, `None` for one that is down.
     roles: Vec<Option<(String, RoleStyle)>>,
     /// Each property that something good happens, with whether it has, and why not.
-    reached: Vec<(String, bool, String)>,
+    liveness: Vec<(String, bool, String)>,
 }
 
 impl Ending {
@@ -42,20 +42,20 @@ impl Ending {
         Ending {
             leaders: processes().filter(|process| world.style(*process) == RoleStyle::Leader).collect(),
             roles: processes().map(role).collect(),
-            reached: reached.collect(),
+            liveness: reached.collect(),
         }
     }
 
     /// Who leads in the end, if anybody does.
-    fn words(&self) -> Option<String> {
-        (!self.leaders.is_empty()).then(|| leading(&self.leaders))
+    fn leaders_text(&self) -> Option<String> {
+        (!self.leaders.is_empty()).then(|| leaders_phrase(&self.leaders))
     }
 
     /// What is different from the end of the run as it was, the weightiest first.
-    fn differs_from(&self, was: &Ending) -> Option<String> {
+    fn describe_difference(&self, was: &Ending) -> Option<String> {
         if self.leaders != was.leaders {
             return Some(match (was.leaders.as_slice(), self.leaders.as_slice()) {
-                ([], leaders) => format!("Now {}.", leading(leaders)),
+                ([], leaders) => format!("Now {}.", leaders_phrase(leaders)),
                 (_, []) => "In the end nobody leads.".to_owned(),
                 ([old], [one, other]) if old == one || old == other => {
                     format!(
@@ -63,12 +63,12 @@ impl Ending {
                         if old == one { other } else { one }
                     )
                 }
-                (_, leaders) => format!("In the end {} instead.", leading(leaders)),
+                (_, leaders) => format!("In the end {} instead.", leaders_phrase(leaders)),
             });
         }
-        let status = |name: &str| was.reached.iter().find(|(other, ..)| other == name).map(|(_, reached, _)| *reached);
-        let turned = self.reached.iter().find(|(name, reached, _)| status(name).is_some_and(|was| was != *reached));
-        if let Some((name, reached, why)) = turned {
+        let status = |name: &str| was.liveness.iter().find(|(other, ..)| other == name).map(|(_, reached, _)| *reached);
+        let flipped = self.liveness.iter().find(|(name, reached, _)| status(name).is_some_and(|was| was != *reached));
+        if let Some((name, reached, why)) = flipped {
             let name = sentence::capital(name);
             let full = format!("“{name}” does not come true. {}", sentence::with_full_stop(sentence::capital(why)));
             return Some(match reached {
@@ -79,11 +79,11 @@ impl Ending {
                 false => full,
             });
         }
-        self.other_role(was)
+        self.role_difference(was)
     }
 
     /// The first role that some processes have at the end, and that they did not have before.
-    fn other_role(&self, was: &Ending) -> Option<String> {
+    fn role_difference(&self, was: &Ending) -> Option<String> {
         let changed = |process: &ProcessId| {
             let (is, was) = (self.roles.get(process.index())?.as_ref()?, was.roles.get(process.index())?.as_ref()?);
             (is != was && !is.0.is_empty() && !was.0.is_empty()).then(|| (is.0.clone(), was.0.clone()))
@@ -97,33 +97,33 @@ impl Ending {
 }
 
 /// “B leads”, “B and C lead”.
-fn leading(leaders: &[ProcessId]) -> String {
+fn leaders_phrase(leaders: &[ProcessId]) -> String {
     format!("{} {}", sentence::names(leaders), if leaders.len() == 1 { "leads" } else { "lead" })
 }
 
 impl Shown {
     /// The run that was changed, by its branch, and the last event that both share.
-    fn original(&self) -> Option<(usize, u32)> {
+    fn fork_point(&self) -> Option<(usize, u32)> {
         self.run.branches.get(self.run.branch).parent
     }
 
     /// Did the last event change the run?
     pub(in crate::session) fn has_just_changed(&self) -> bool {
-        self.original().is_some_and(|(_, shared)| self.playback.event == shared + 1)
+        self.fork_point().is_some_and(|(_, shared)| self.playback.event == shared + 1)
     }
 
     /// What was done, and how the run ended before.
-    pub(in crate::session) fn changed_line(&self) -> Option<String> {
-        let (branch, shared) = self.original()?;
-        let told = telling::narrate(self.recording(), shared + 1);
-        let done = told.split([':', ',']).next().unwrap_or_default().trim_end_matches('.');
-        let before = self.end_of(branch).map(|end| format!(" Without that: {}", sentence::with_full_stop(end)));
+    pub(in crate::session) fn change_summary(&self) -> Option<String> {
+        let (branch, shared) = self.fork_point()?;
+        let event_text = telling::narrate(self.recording(), shared + 1);
+        let done = event_text.split([':', ',']).next().unwrap_or_default().trim_end_matches('.');
+        let before = self.ending_text(branch).map(|end| format!(" Without that: {}", sentence::with_full_stop(end)));
         Some(format!("{done}.{}", before.unwrap_or_default()))
     }
 
     /// How a branch ended, in the words of its story if it has one.
-    fn end_of(&self, branch: usize) -> Option<String> {
-        self.story_of(branch).map(|story| story.end.to_owned()).or_else(|| self.ending(branch).words())
+    fn ending_text(&self, branch: usize) -> Option<String> {
+        self.story_of(branch).map(|story| story.end.to_owned()).or_else(|| self.ending(branch).leaders_text())
     }
 
     fn ending(&self, branch: usize) -> Ending {
@@ -136,10 +136,10 @@ impl Shown {
     fn settled_ending(&self, branch: usize) -> Ending {
         let (recording, end) = (&self.run.branches.get(branch).recording, self.end_of_branch(branch));
         let mut ending = self.ending(branch);
-        for later in LATER {
+        for later in SETTLING_EVENTS {
             let later = Ending::of(&recording.world_at(end.saturating_add(later).min(recording.last())));
-            for (name, reached, _) in &mut ending.reached {
-                *reached |= later.reached.iter().any(|(other, reached, _)| other == name && *reached);
+            for (name, reached, _) in &mut ending.liveness {
+                *reached |= later.liveness.iter().any(|(other, reached, _)| other == name && *reached);
             }
         }
         ending
@@ -147,50 +147,56 @@ impl Shown {
 
     /// What came of the change: what is different at the end, or that nothing is.
     pub(in crate::session) fn outcome_of_change(&self) -> Option<String> {
-        let (branch, shared) = self.original()?;
-        let (was, is) = (self.settled_ending(branch), self.settled_ending(self.run.branch));
-        let differs = is.differs_from(&was).or_else(|| self.other_values(branch));
+        let (branch, shared) = self.fork_point()?;
+        let (original, changed) = (self.settled_ending(branch), self.settled_ending(self.run.branch));
+        let differs = changed.describe_difference(&original).or_else(|| self.value_difference(branch));
         let Some(differs) = differs else { return Some("In the end nothing changed.".to_owned()) };
-        let gap = (is.leaders != was.leaders).then(|| without_leader(self.recording(), shared, &was, &is)).flatten();
+        let gap = (changed.leaders != original.leaders)
+            .then(|| leaderless_time(self.recording(), shared, &original, &changed))
+            .flatten();
         let whole = gap.map(|gap| format!("{differs} For {gap} there was no leader."));
         Some(whole.filter(|whole| whole.chars().count() <= telling::MAX_SENTENCE_CHARS).unwrap_or(differs))
     }
 
     /// The first process that is up and holds something else than in another branch, once both runs have come to their ends.
-    fn other_values(&self, branch: usize) -> Option<String> {
+    fn value_difference(&self, branch: usize) -> Option<String> {
         let recording = |branch: usize| &self.run.branches.get(branch).recording;
         let both = [branch, self.run.branch];
         let ends = both.iter().filter_map(|branch| recording(*branch).row(self.end_of_branch(*branch)));
         let end = Time(ends.map(|row| row.at.0).max()?.saturating_add(1));
-        let [was, is] = both.map(|branch| recording(branch).world_at(recording(branch).last_event_before(end)));
-        ProcessId::all(is.plan().processes).find_map(|process| {
+        let [original, changed] =
+            both.map(|branch| recording(branch).world_at(recording(branch).last_event_before(end)));
+        ProcessId::all(changed.plan().processes).find_map(|process| {
             let values = |world: &World| {
                 let values = world.holdings(process)?.state_or_cells_text();
                 Some(if values.is_empty() { "nothing".to_owned() } else { values })
             };
-            let (was, is) = (values(&was)?, values(&is)?);
-            let whole = Some(format!("{process} in the end: {is}. As it was: {was}."));
+            let (original, changed) = (values(&original)?, values(&changed)?);
+            let whole = Some(format!("{process} in the end: {changed}. As it was: {original}."));
             let whole = whole.filter(|whole| whole.chars().count() <= telling::MAX_SENTENCE_CHARS);
-            (was != is)
+            (original != changed)
                 .then(|| whole.unwrap_or_else(|| format!("In the end {process} holds something else than before.")))
         })
     }
 
     /// The run as it was, for the second line of the story.
-    pub(in crate::session) fn original_view(&self, marks: &[u32]) -> Option<OriginalView> {
-        let (branch, shared) = self.original()?;
-        let mark = marks.partition_point(|mark| *mark <= shared).saturating_sub(1);
+    pub(in crate::session) fn original_view(&self, milestones: &[u32]) -> Option<OriginalView> {
+        let (branch, shared) = self.fork_point()?;
+        let mark = milestones.partition_point(|mark| *mark <= shared).saturating_sub(1);
         Some(OriginalView {
             branch,
-            words: self.ending(branch).words().map_or("as it was".to_owned(), |words| format!("as it was: {words}")),
-            mark,
+            label: self
+                .ending(branch)
+                .leaders_text()
+                .map_or("as it was".to_owned(), |text| format!("as it was: {text}")),
+            last_shared_index: mark,
         })
     }
 }
 
 /// Time from the crash of the only leader to the election of the next one.
-fn without_leader(recording: &Recording, shared: u32, was: &Ending, is: &Ending) -> Option<String> {
-    let ([old], [new]) = (was.leaders.as_slice(), is.leaders.as_slice()) else { return None };
+fn leaderless_time(recording: &Recording, shared: u32, original: &Ending, changed: &Ending) -> Option<String> {
+    let ([old], [new]) = (original.leaders.as_slice(), changed.leaders.as_slice()) else { return None };
     let rows = || (shared + 1..=recording.last()).filter_map(|event| recording.row(event));
     let crashed = rows().next().filter(|row| row.process == *old && row.kind.is_injected_fault());
     let is_elected =

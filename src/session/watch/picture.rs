@@ -15,7 +15,7 @@ impl Session {
     }
 
     /// Options for the picture of [`Session::calm_run`], without the ways to buttons. A run that is watched needs
-    /// [`Shown::watch_options`] as well.
+    /// [`Shown::add_watch_options`] as well.
     pub fn calm_options(&self, screen: Screen) -> Options {
         let shown = self.calm_run();
         let event = shown.playback.event;
@@ -25,14 +25,15 @@ impl Session {
                 // What a lesson marks has other numbers there.
                 return Options { screen, notes, ..Options::default() };
             }
-            let lit = self.beat_lit().iter().copied().filter(|lit| *lit <= event).collect();
-            let cuts = self.beat_cut().map(cut).into_iter().collect();
-            return Options { screen, notes, lit, cuts, ..Options::default() };
+            let highlighted =
+                self.beat_highlights().iter().copied().filter(|highlighted| *highlighted <= event).collect();
+            let cuts = self.beat_cut().map(lesson_cut).into_iter().collect();
+            return Options { screen, notes, lit: highlighted, cuts, ..Options::default() };
         };
         let is_past = matches!(question.phase, Phase::Running | Phase::Told);
         // In front of a room the run may go on without an answer.
         let is_answered = is_past && question.given.is_some();
-        let lit = if shown.is_beside(&question) { vec![event] } else { question.lit.clone() };
+        let highlighted = if shown.is_away_from(&question) { vec![event] } else { question.lit.clone() };
         Options {
             screen,
             notes: question.notes.iter().cloned().collect(),
@@ -41,9 +42,9 @@ impl Session {
             // Nobody is lit where the question does not stand.
             answered: is_answered || event < question.stop,
             choices: question.choices(),
-            cuts: question.cut.iter().map(|cut| drawn(cut, question.phase)).collect(),
-            chosen: question.answers.iter().find(|answer| answer.chosen).and_then(mark),
-            lit: lit.into_iter().filter(|lit| *lit <= event).collect(),
+            cuts: question.cut.iter().map(|cut| question_cut(cut, question.phase)).collect(),
+            chosen: question.answers.iter().find(|answer| answer.chosen).and_then(answer_target),
+            lit: highlighted.into_iter().filter(|highlighted| *highlighted <= event).collect(),
             ..Options::default()
         }
     }
@@ -51,14 +52,14 @@ impl Session {
 
 impl Shown {
     /// Makes the picture one that is watched: beyond now stands what the processes wait for or hold.
-    pub fn watch_options(&self, options: &mut Options) {
+    pub fn add_watch_options(&self, options: &mut Options) {
         let heading = explore::idea(self.run.entry.card.id).map_or(String::new(), |idea| idea.heading.to_owned());
-        let preview = self.selection.preview.clone().filter(|_| self.touched().is_some());
+        let preview = self.selection.preview.clone().filter(|_| self.touch_view().is_some());
         options.now_panel = Some(NowPanelOptions { heading, preview, ..NowPanelOptions::default() });
         options.lit.insert(self.playback.event);
         if self.is_violated_at(self.playback.event) {
             // How it came about.
-            options.kept_in_view.extend(self.story_marks());
+            options.kept_in_view.extend(self.story_milestones());
         }
         // A change stays in view until it is known what came of it.
         let changed = self.run.branches.get(self.run.branch).parent.map(|(_, shared)| shared + 1);
@@ -68,7 +69,7 @@ impl Shown {
     }
 
     /// Does somebody look at another step than that of the question or of its answer?
-    pub fn is_beside(&self, question: &QuestionView) -> bool {
+    pub fn is_away_from(&self, question: &QuestionView) -> bool {
         match question.phase {
             _ if self.lens.viewpoint().is_some() => false,
             Phase::Open => self.playback.event < question.stop,
@@ -86,12 +87,12 @@ impl QuestionView {
         if self.phase == Phase::Coming {
             return Vec::new();
         }
-        (1..).zip(&self.answers).filter_map(|(number, answer)| Some((mark(answer)?, number))).collect()
+        (1..).zip(&self.answers).filter_map(|(number, answer)| Some((answer_target(answer)?, number))).collect()
     }
 }
 
 /// The cut that a lesson asks for.
-fn cut((last, is_consistent): (Vec<u32>, bool)) -> Cut {
+fn lesson_cut((last, is_consistent): (Vec<u32>, bool)) -> Cut {
     let (kind, label) = match is_consistent {
         true => (CutKind::Consistent, "your cut"),
         false => (CutKind::Inconsistent, "your cut: inconsistent"),
@@ -100,7 +101,7 @@ fn cut((last, is_consistent): (Vec<u32>, bool)) -> Cut {
 }
 
 /// The mark of what an answer stands for. A process has a lane, and the way to its answer begins there.
-fn mark(answer: &AnswerView) -> Option<HitTarget> {
+fn answer_target(answer: &AnswerView) -> Option<HitTarget> {
     match answer.thing? {
         AnswerTarget::Event(event) => Some(HitTarget::Event(event)),
         AnswerTarget::Message(serial) => Some(HitTarget::Message(serial)),
@@ -109,7 +110,7 @@ fn mark(answer: &AnswerView) -> Option<HitTarget> {
 }
 
 /// The person's own cut, with its handles as long as it can be moved.
-fn drawn(cut: &DrawnCut, phase: Phase) -> Cut {
+fn question_cut(cut: &DrawnCut, phase: Phase) -> Cut {
     let kind = match cut.is_consistent {
         None => CutKind::Open,
         Some(true) => CutKind::Consistent,

@@ -10,18 +10,18 @@ use crate::session::{Phase, QuestionMessage, SessionMessage};
 /// Number of runs of one algorithm after which its summary is offered.
 const ENOUGH_RUNS: usize = 3;
 /// Most sentences of a summary: the last ones that were seen.
-const MOST_SENTENCES: usize = 6;
+const MAX_SENTENCES: usize = 6;
 
 /// Runs and questions that the person has seen to their end.
 #[derive(Clone, Debug, Default)]
-pub struct Seen {
-    all: Vec<SeenThing>,
+pub struct ViewingHistory {
+    items: Vec<SeenItem>,
     /// The place at which a summary is shown: the opened run, its branch and event.
-    summed_up: Option<(u32, usize, u32)>,
+    summary_at: Option<(u32, usize, u32)>,
 }
 
 #[derive(Clone, Debug)]
-struct SeenThing {
+struct SeenItem {
     algorithm: String,
     scenario: String,
     /// Place of a question in its scenario; `None` for a run.
@@ -31,24 +31,24 @@ struct SeenThing {
     was_wrong: bool,
 }
 
-impl Seen {
-    fn of<'a>(&'a self, algorithm: &'a str) -> impl Iterator<Item = &'a SeenThing> {
-        self.all.iter().filter(move |thing| thing.algorithm == algorithm)
+impl ViewingHistory {
+    fn of_algorithm<'a>(&'a self, algorithm: &'a str) -> impl Iterator<Item = &'a SeenItem> {
+        self.items.iter().filter(move |item| item.algorithm == algorithm)
     }
 
     /// Was this question of an algorithm answered already?
     pub(in crate::session) fn has_question(&self, algorithm: &str, next: &QuestionRef) -> bool {
         let algorithm = next.algorithm.as_deref().unwrap_or(algorithm);
-        self.of(algorithm).any(|thing| thing.scenario == next.scenario && thing.question == Some(next.index))
+        self.of_algorithm(algorithm).any(|item| item.scenario == next.scenario && item.question == Some(next.index))
     }
 
     /// Keeps what was seen last of a run or a question.
-    fn add(&mut self, new: SeenThing) {
-        let is_same = |thing: &SeenThing| {
-            (&thing.algorithm, &thing.scenario, thing.question) == (&new.algorithm, &new.scenario, new.question)
+    fn add(&mut self, new: SeenItem) {
+        let is_same = |item: &SeenItem| {
+            (&item.algorithm, &item.scenario, item.question) == (&new.algorithm, &new.scenario, new.question)
         };
-        self.all.retain(|thing| !is_same(thing));
-        self.all.push(new);
+        self.items.retain(|item| !is_same(item));
+        self.items.push(new);
     }
 }
 
@@ -58,9 +58,9 @@ pub struct SummaryView {
     /// Name of the algorithm.
     pub name: String,
     /// What it is about, in one sentence.
-    pub learnt: String,
+    pub takeaway: String,
     /// A sentence for each run or question, and whether the answer was wrong.
-    pub seen: Vec<(String, bool)>,
+    pub outcomes: Vec<(String, bool)>,
     /// The algorithm to look at next, and the message that opens its first run.
     pub next: Option<(String, SessionMessage)>,
     /// The laboratory that asks the question behind it.
@@ -68,16 +68,16 @@ pub struct SummaryView {
 }
 
 impl Shown {
-    fn shown_place(&self) -> (u32, usize, u32) {
+    fn playhead_key(&self) -> (u32, usize, u32) {
         (self.run.opened, self.run.branch, self.playback.event)
     }
 
     /// The summary, as long as nothing else was done since it was asked for.
     pub(in crate::session) fn summary(&self) -> Option<SummaryView> {
-        self.view.seen.summed_up.filter(|place| *place == self.shown_place())?;
+        self.view.seen.summary_at.filter(|key| *key == self.playhead_key())?;
         let (card, algorithm) = (self.run.entry.card, self.recording().algorithm());
         let seen: Vec<(String, bool)> =
-            self.view.seen.of(card.id).map(|thing| (thing.sentence.clone(), thing.was_wrong)).collect();
+            self.view.seen.of_algorithm(card.id).map(|item| (item.sentence.clone(), item.was_wrong)).collect();
         let next = catalog::find(algorithm.next_algorithm()).and_then(|entry| {
             let first = (entry.scenarios)().first()?.id.to_owned();
             let next = QuestionRef { algorithm: Some(entry.card.id.to_owned()), scenario: first, index: 0 };
@@ -85,8 +85,8 @@ impl Shown {
         });
         Some(SummaryView {
             name: card.name.to_owned(),
-            learnt: algorithm.takeaway().to_owned(),
-            seen: seen[seen.len().saturating_sub(MOST_SENTENCES)..].to_vec(),
+            takeaway: algorithm.takeaway().to_owned(),
+            outcomes: seen[seen.len().saturating_sub(MAX_SENTENCES)..].to_vec(),
             next,
             laboratory: LabKind::for_algorithm(card.id),
         })
@@ -94,38 +94,39 @@ impl Shown {
 
     /// Were enough runs of this algorithm seen to sum them up?
     pub(in crate::session) fn has_seen_enough(&self) -> bool {
-        self.view.seen.of(self.run.entry.card.id).filter(|thing| thing.question.is_none()).count() >= ENOUGH_RUNS
+        self.view.seen.of_algorithm(self.run.entry.card.id).filter(|item| item.question.is_none()).count()
+            >= ENOUGH_RUNS
     }
 
     /// The run or the question that ends here, if one does.
-    fn ends_here(&self) -> Option<SeenThing> {
+    fn item_ending_here(&self) -> Option<SeenItem> {
         let shipped = self.run.shipped.as_ref()?;
         let (algorithm, scenario) = (self.run.entry.card.id.to_owned(), shipped.id.to_owned());
-        if let Some(asked) = &self.questions.asked {
-            let judged = asked.judged.as_ref().filter(|_| asked.phase == Phase::Told)?;
+        if let Some(asked) = &self.questions.active {
+            let judged = asked.judgement.as_ref().filter(|_| asked.phase == Phase::Told)?;
             let (sentence, was_wrong) = (judged.sentence.clone(), judged.is_right == Some(false));
-            return Some(SeenThing { algorithm, scenario, question: Some(asked.index), sentence, was_wrong });
+            return Some(SeenItem { algorithm, scenario, question: Some(asked.index), sentence, was_wrong });
         }
-        let story = self.story_told()?;
+        let story = self.shown_story()?;
         let is_end = self.playback.event == story.ends_at && self.playback.event > 0;
         let sentence = story.end.to_owned();
-        is_end.then_some(SeenThing { algorithm, scenario, question: None, sentence, was_wrong: false })
+        is_end.then_some(SeenItem { algorithm, scenario, question: None, sentence, was_wrong: false })
     }
 }
 
 impl Session {
     /// Remembers what has come to its end.
-    pub(in crate::session) fn note_seen(&mut self) {
-        if let Some(thing) = self.ends_here() {
-            self.view.seen.add(thing);
+    pub(in crate::session) fn record_seen(&mut self) {
+        if let Some(item) = self.item_ending_here() {
+            self.view.seen.add(item);
         }
     }
 
     /// Shows the summary of the algorithm.
-    pub(in crate::session) fn sum_up(&mut self) {
-        self.questions.asked = None;
+    pub(in crate::session) fn show_summary(&mut self) {
+        self.questions.active = None;
         self.playback.playing = false;
-        self.view.seen.summed_up = Some(self.shown_place());
+        self.view.seen.summary_at = Some(self.playhead_key());
         if !self.is_watched() {
             let (name, learnt) = (self.run.entry.card.name, self.recording().algorithm().takeaway().to_owned());
             self.notify(format!("That was {name}. {learnt}"));

@@ -16,18 +16,18 @@ use crate::sim::{Action, ProcessStatus};
 use crate::trace::MessageRow;
 
 /// Most requests that are offered at a process.
-const REQUESTS: usize = 3;
+const MAX_REQUESTS: usize = 3;
 
 /// Most processes and rules that *What if…?* lists.
-const CRASHES: usize = 7;
-const RULES: usize = 4;
+const MAX_CRASH_CHOICES: usize = 7;
+const MAX_RULE_CHOICES: usize = 4;
 
 /// Choices for what is touched.
 #[derive(Clone, Debug, PartialEq)]
 pub struct TouchView {
     pub name: String,
     /// State or content in a few words.
-    pub about: String,
+    pub description: String,
     /// Groups of choices: what clients ask, what breaks, how to look at it.
     pub groups: Vec<Vec<TouchChoice>>,
 }
@@ -39,9 +39,9 @@ pub struct TouchChoice {
     pub icon: GlyphKind,
     pub message: SessionMessage,
     /// Whether the run goes on with it.
-    pub acts: bool,
+    pub plays_on: bool,
     /// Reason why it is impossible now.
-    pub refused: Option<String>,
+    pub refusal: Option<String>,
     /// What it would do: “2 messages on their way to B would be lost.”
     pub effect: Option<String>,
     /// The key that does the same at once, as it is shown.
@@ -56,7 +56,7 @@ pub struct RequestValue {
     pub offer: u8,
     pub name: String,
     pub range: RangeInclusive<u32>,
-    pub now: u32,
+    pub current: u32,
 }
 
 impl TouchChoice {
@@ -70,12 +70,12 @@ impl TouchChoice {
 
     /// A choice that changes nothing in the run.
     pub(in crate::session) fn new(name: String, icon: GlyphKind, message: SessionMessage) -> TouchChoice {
-        TouchChoice { name, icon, message, acts: false, refused: None, effect: None, key: None, value: None }
+        TouchChoice { name, icon, message, plays_on: false, refusal: None, effect: None, key: None, value: None }
     }
 
     /// The run is played on after it.
-    pub(in crate::session) fn going_on(self) -> TouchChoice {
-        TouchChoice { acts: true, ..self }
+    pub(in crate::session) fn then_play(self) -> TouchChoice {
+        TouchChoice { plays_on: true, ..self }
     }
 
     fn with_effect(self, effect: Option<String>) -> TouchChoice {
@@ -85,42 +85,44 @@ impl TouchChoice {
 
 impl Shown {
     /// Choices for the process or the message that is selected.
-    pub fn touched(&self) -> Option<TouchView> {
+    pub fn touch_view(&self) -> Option<TouchView> {
         match self.selection.selection {
-            Selection::Process(process) => Some(self.touched_process(process)),
-            Selection::Message(serial) => self.touched_message(serial),
-            Selection::Link(from, to) => Some(self.touched_between(from, to)),
+            Selection::Process(process) => Some(self.process_menu(process)),
+            Selection::Message(serial) => self.message_menu(serial),
+            Selection::Link(from, to) => Some(self.link_menu(from, to)),
             _ => None,
         }
     }
 
     /// For a message that has arrived: the last event after which something could be done to it.
-    pub fn last_on_its_way(&self, mark: HitTarget) -> Option<u32> {
+    pub fn last_event_in_flight(&self, mark: HitTarget) -> Option<u32> {
         let HitTarget::Message(serial) = mark else { return None };
         let row = self.recording().message(serial).filter(|_| self.lens.process.is_none())?;
         (row.sent < row.ended && row.ended <= self.playback.event).then(|| row.ended - 1)
     }
 
     /// A choice that lets something happen in the run.
-    pub(in crate::session) fn choice(&self, name: String, icon: GlyphKind, action: Action) -> TouchChoice {
+    pub(in crate::session) fn action_choice(&self, name: String, icon: GlyphKind, action: Action) -> TouchChoice {
         let refused = self.world().refusal(&action).map(|refusal| refusal.to_string());
-        TouchChoice { refused, ..TouchChoice::new(name, icon, ActMessage::Action(action).into()).going_on() }
+        TouchChoice { refusal: refused, ..TouchChoice::new(name, icon, ActMessage::Action(action).into()).then_play() }
     }
 
     /// Adds its key to a choice. `key` is the default one; the person's own takes its place.
-    fn keyed(&self, choice: TouchChoice, key: &str) -> TouchChoice {
-        TouchChoice { key: Some(self.view.keymap.shown(key)), ..choice }
+    fn with_shortcut(&self, choice: TouchChoice, key: &str) -> TouchChoice {
+        TouchChoice { key: Some(self.view.keymap.key_label(key)), ..choice }
     }
 
-    fn touched_process(&self, process: ProcessId) -> TouchView {
+    fn process_menu(&self, process: ProcessId) -> TouchView {
         let world = self.world();
         let status = world.host(process).map_or(ProcessStatus::Up, |host| host.status());
-        let fault = |name: String, icon, key, fault| self.keyed(self.choice(name, icon, Action::Fault(fault)), key);
+        let fault = |name: String, icon, key, fault| {
+            self.with_shortcut(self.action_choice(name, icon, Action::Fault(fault)), key)
+        };
         let crash = || {
             let choice = fault(format!("Crash {process}"), GlyphKind::Crash, "x", Fault::Crash { process });
-            choice.with_effect(self.lost_by_crash(process))
+            choice.with_effect(self.crash_loss_text(process))
         };
-        let breaks = match status {
+        let faults = match status {
             ProcessStatus::Crashed => {
                 let back =
                     fault(format!("Let {process} come back"), GlyphKind::Recover, "r", Fault::Recover { process });
@@ -145,58 +147,65 @@ impl Shown {
             ],
         };
         let heals = world.has_obstacles().then(|| {
-            self.choice("Let all links work again".to_owned(), GlyphKind::IconRelease, Action::Fault(Fault::HealAll))
+            self.action_choice(
+                "Let all links work again".to_owned(),
+                GlyphKind::IconRelease,
+                Action::Fault(Fault::HealAll),
+            )
         });
-        let sees = LensMessage::SeeAs(Some(process));
-        let sees =
-            TouchChoice::new(format!("See only what {process} knows"), GlyphKind::IconEye, SessionMessage::Lens(sees));
-        let sees = self.keyed(sees, "Shift+e");
-        let asks = if status == ProcessStatus::Up { self.requests_of(process) } else { Vec::new() };
-        let groups = [asks, breaks.into_iter().chain(heals).collect(), vec![sees]];
+        let see_as = LensMessage::SeeAs(Some(process));
+        let see_as = TouchChoice::new(
+            format!("See only what {process} knows"),
+            GlyphKind::IconEye,
+            SessionMessage::Lens(see_as),
+        );
+        let see_as = self.with_shortcut(see_as, "Shift+e");
+        let requests = if status == ProcessStatus::Up { self.request_choices(process) } else { Vec::new() };
+        let groups = [requests, faults.into_iter().chain(heals).collect(), vec![see_as]];
         TouchView {
             name: process.to_string(),
-            about: world.role(process).map_or(String::new(), |role| role.name.to_owned()),
+            description: world.role(process).map_or(String::new(), |role| role.name.to_owned()),
             groups: groups.into_iter().filter(|group: &Vec<TouchChoice>| !group.is_empty()).collect(),
         }
     }
 
     /// What a client can ask of this process.
-    pub(in crate::session) fn requests_of(&self, process: ProcessId) -> Vec<TouchChoice> {
+    pub(in crate::session) fn request_choices(&self, process: ProcessId) -> Vec<TouchChoice> {
         let world = self.world();
-        let offers = world.offers_at(process).take(REQUESTS);
+        let offers = world.offers_at(process).take(MAX_REQUESTS);
         let request = |(offer, kind): (u8, &crate::sim::RequestKind<&str>)| {
             let argument = kind.argument.map_or(0, |argument| argument.default);
-            let mut action = self.numbered(Action::Request { process, offer, argument });
+            let mut action = self.with_fresh_argument(Action::Request { process, offer, argument });
             let mut value = None;
             if let (Some(bounds), Action::Request { argument, .. }) = (kind.argument, &mut action) {
-                let typed = self.selection.value.filter(|(typed_for, _)| *typed_for == offer);
+                let typed = self.selection.request_value.filter(|(typed_for, _)| *typed_for == offer);
                 *argument = typed.map_or(*argument, |(_, typed)| typed.clamp(bounds.min, bounds.max));
                 value = Some(RequestValue {
                     offer,
                     name: bounds.name.to_owned(),
                     range: bounds.min..=bounds.max,
-                    now: *argument,
+                    current: *argument,
                 });
             }
-            let asked = sentence::action(&**world.algorithm(), &action);
-            let here = format!(" at {process}");
-            let name = sentence::capital(asked.strip_suffix(&here).unwrap_or(&asked));
-            TouchChoice { value, ..self.choice(name, GlyphKind::Invoke, action) }
+            let request_text = sentence::action(&**world.algorithm(), &action);
+            let suffix = format!(" at {process}");
+            let name = sentence::capital(request_text.strip_suffix(&suffix).unwrap_or(&request_text));
+            TouchChoice { value, ..self.action_choice(name, GlyphKind::Invoke, action) }
         };
         // Of those that would be refused one is enough, and only where no other is possible.
         let (possible, mut refused): (Vec<_>, Vec<_>) =
-            offers.map(request).partition(|choice| choice.refused.is_none());
+            offers.map(request).partition(|choice| choice.refusal.is_none());
         refused.truncate(1);
         if possible.is_empty() { refused } else { possible }
     }
 
     /// What could have been otherwise in the whole run, in groups with a heading.
-    pub fn what_if(&self) -> Vec<(&'static str, Vec<TouchChoice>)> {
+    pub fn what_if_choices(&self) -> Vec<(&'static str, Vec<TouchChoice>)> {
         let (world, plan, card) = (self.world(), self.recording().plan(), self.run.entry.card);
         let up = ProcessId::all(plan.processes)
             .filter(|process| world.host(*process).is_some_and(|host| host.status() != ProcessStatus::Crashed));
         let crash = |process| {
-            self.choice(format!("{process} crashes"), GlyphKind::Crash, Action::Fault(Fault::Crash { process }))
+            self.action_choice(format!("{process} crashes"), GlyphKind::Crash, Action::Fault(Fault::Crash { process }))
         };
         let next = messages_in_flight(&world).next_back().map(|message| message.id);
         let lost = next.map(|message| {
@@ -206,21 +215,22 @@ impl Shown {
                 Fault::Drop { message },
             )
         });
-        let acted = self.recording().row(self.playback.event).and_then(|row| row.at_process()).unwrap_or(ProcessId(0));
+        let last_active =
+            self.recording().row(self.playback.event).and_then(|row| row.at_process()).unwrap_or(ProcessId(0));
         let others = lost.into_iter().chain([
-            (format!("{acted} is paused"), GlyphKind::Pause, Fault::Pause { process: acted }),
+            (format!("{last_active} is paused"), GlyphKind::Pause, Fault::Pause { process: last_active }),
             (
-                format!("{acted} is cut off from the others"),
+                format!("{last_active} is cut off from the others"),
                 GlyphKind::IconKnife,
-                Fault::Isolate { group: vec![acted] },
+                Fault::Isolate { group: vec![last_active] },
             ),
         ]);
-        let others = others.map(|(name, icon, fault)| self.choice(name, icon, Action::Fault(fault)));
-        let now = up.take(CRASHES).map(crash).chain(others).collect();
-        let again = |name: String, icon, setting| {
-            TouchChoice::new(name, icon, RunMessage::Configure(setting).into()).going_on()
+        let others = others.map(|(name, icon, fault)| self.action_choice(name, icon, Action::Fault(fault)));
+        let from_here = up.take(MAX_CRASH_CHOICES).map(crash).chain(others).collect();
+        let restart = |name: String, icon, setting| {
+            TouchChoice::new(name, icon, RunMessage::Configure(setting).into()).then_play()
         };
-        let mut anew = vec![again(
+        let mut restarts = vec![restart(
             "delays and timers are drawn anew".to_owned(),
             GlyphKind::IconTurn,
             SetupMessage::Seed(plan.seed.wrapping_add(1)),
@@ -228,27 +238,27 @@ impl Shown {
         let range = card.processes;
         if plan.processes < range.max {
             let more = SetupMessage::Processes(plan.processes + 1);
-            anew.push(again("there is one process more".to_owned(), GlyphKind::IconPlus, more));
+            restarts.push(restart("there is one process more".to_owned(), GlyphKind::IconPlus, more));
         }
         if plan.processes > range.min {
             let fewer = SetupMessage::Processes(plan.processes - 1);
-            anew.push(again("there is one process less".to_owned(), GlyphKind::IconClose, fewer));
+            restarts.push(restart("there is one process less".to_owned(), GlyphKind::IconClose, fewer));
         }
-        let rules = card.variants.iter().take(RULES).map(|variant| {
+        let rules = card.variants.iter().take(MAX_RULE_CHOICES).map(|variant| {
             let is_out = self.has_variant(variant.id);
             let name = if is_out {
                 format!("with the rule “{}”", variant.rule)
             } else {
                 format!("without “{}”", variant.rule)
             };
-            again(name, GlyphKind::IconTurn, SetupMessage::Variant(variant.id.to_owned(), !is_out))
+            restart(name, GlyphKind::IconTurn, SetupMessage::Variant(variant.id.to_owned(), !is_out))
         });
-        let all = [("From here on", now), ("From the start, if", anew), ("From the start", rules.collect())];
+        let all = [("From here on", from_here), ("From the start, if", restarts), ("From the start", rules.collect())];
         all.into_iter().filter(|(_, choices): &(_, Vec<TouchChoice>)| !choices.is_empty()).collect()
     }
 
     /// What a crash would lose besides the memory of the process.
-    fn lost_by_crash(&self, process: ProcessId) -> Option<String> {
+    fn crash_loss_text(&self, process: ProcessId) -> Option<String> {
         let world = self.world();
         let messages = messages_in_flight(&world).filter_map(|message| self.recording().message(message.serial));
         match messages.filter(|row| row.id.to == process).count() {
@@ -259,7 +269,7 @@ impl Shown {
     }
 
     /// Choices for the space between two processes: the network is split there.
-    fn touched_between(&self, from: ProcessId, to: ProcessId) -> TouchView {
+    fn link_menu(&self, from: ProcessId, to: ProcessId) -> TouchView {
         let processes = self.recording().plan().processes;
         let (group, others): (Vec<ProcessId>, Vec<ProcessId>) =
             ProcessId::all(processes).partition(|process| *process <= from.min(to));
@@ -270,18 +280,18 @@ impl Shown {
             None => "Neither side is a majority.".to_owned(),
         };
         let name = format!("Split here: {} | {}", sentence::names(&group), sentence::names(&others));
-        let split = self.choice(name, GlyphKind::IconKnife, Action::Fault(Fault::Isolate { group }));
+        let split = self.action_choice(name, GlyphKind::IconKnife, Action::Fault(Fault::Isolate { group }));
         let cut = Action::Fault(Fault::Cut { from, to, both: true });
-        let cut = self.choice(format!("Cut only {from} from {to}"), GlyphKind::IconKnife, cut);
+        let cut = self.action_choice(format!("Cut only {from} from {to}"), GlyphKind::IconKnife, cut);
         TouchView {
             name: format!("Between {from} and {to}"),
-            about: String::new(),
-            groups: vec![vec![split.with_effect(Some(effect)), self.keyed(cut, "x")]],
+            description: String::new(),
+            groups: vec![vec![split.with_effect(Some(effect)), self.with_shortcut(cut, "x")]],
         }
     }
 
     /// Delay after which a message comes later than whatever its receiver does next. A shorter one would change nothing.
-    fn later(&self, row: &MessageRow) -> Option<u64> {
+    fn reordering_delay(&self, row: &MessageRow) -> Option<u64> {
         let recording = self.recording();
         let arrival = recording.row(row.ended)?;
         let next = (row.ended + 1..=recording.last()).filter_map(|event| recording.row(event));
@@ -289,25 +299,27 @@ impl Shown {
         Some(next.at.since(arrival.at) + MILLISECOND)
     }
 
-    fn touched_message(&self, serial: u32) -> Option<TouchView> {
+    fn message_menu(&self, serial: u32) -> Option<TouchView> {
         let row = self.recording().message(serial)?;
         let message = row.id;
-        let fault =
-            |name: &str, icon, key, fault| self.keyed(self.choice(name.to_owned(), icon, Action::Fault(fault)), key);
-        let arrives = self.choice("Let it arrive now".to_owned(), GlyphKind::IconNext, Action::Deliver { message });
+        let fault = |name: &str, icon, key, fault| {
+            self.with_shortcut(self.action_choice(name.to_owned(), icon, Action::Fault(fault)), key)
+        };
+        let arrives =
+            self.action_choice("Let it arrive now".to_owned(), GlyphKind::IconNext, Action::Deliver { message });
         let later = self
-            .later(row)
+            .reordering_delay(row)
             .map(|micros| fault("Let it come later", GlyphKind::IconDelay, "l", Fault::Delay { message, micros }));
-        let breaks = [
+        let faults = [
             fault("Lose it", GlyphKind::Lost, "x", Fault::Drop { message }),
             fault("Hold it back", GlyphKind::IconHold, "h", Fault::Hold { message }),
             fault("Let it come twice", GlyphKind::IconDuplicate, "u", Fault::Duplicate { message }),
         ];
-        let group = [self.keyed(arrives, "Enter")].into_iter().chain(later).chain(breaks);
-        let group = group.filter(|choice| choice.refused.is_none()).collect::<Vec<_>>();
+        let group = [self.with_shortcut(arrives, "Enter")].into_iter().chain(later).chain(faults);
+        let group = group.filter(|choice| choice.refusal.is_none()).collect::<Vec<_>>();
         (!group.is_empty()).then(|| TouchView {
             name: format!("{} to {}", message.from, message.to),
-            about: sentence::message_title(self.recording(), row),
+            description: sentence::message_title(self.recording(), row),
             groups: vec![group],
         })
     }

@@ -15,26 +15,26 @@ use crate::session::shown::Shown;
 use crate::session::watch::changed::OriginalView;
 use crate::session::watch::summary::SummaryView;
 use crate::session::watch::touch::TouchChoice;
-use crate::session::{LateMessage, PlaybackMessage, QuestionMessage, RunMessage, SetupMessage};
+use crate::session::{PlaybackMessage, QuestionMessage, RunMessage, SetupMessage, TooLateMessage};
 use crate::sim::{Action, EventKind, EventRow, ProcessStatus, flags};
 
 /// Most processes whose state a screen reader is given.
-const MOST_READ_OUT: usize = 12;
+const MAX_SPOKEN_PROCESSES: usize = 12;
 
 /// The run as it is watched at this moment.
 #[derive(Clone, Debug, PartialEq)]
 pub struct WatchView {
     /// Small line: what has been changed, or the title of the run.
-    pub line: String,
+    pub context_line: String,
     /// Rules that are left out, in the words of the algorithm's card.
-    pub without: Vec<&'static str>,
+    pub disabled_rules: Vec<&'static str>,
     /// What happened in this step, and why.
     pub sentence: String,
     /// At the start: what the algorithm is for, and what the run begins with.
-    pub start: Vec<String>,
-    pub marks: Vec<MarkView>,
+    pub introduction: Vec<String>,
+    pub milestones: Vec<MilestoneView>,
     /// What can be done next, the first as the one to try.
-    pub ways: Vec<WayView>,
+    pub suggestions: Vec<SuggestionView>,
     /// Heading over what each process waits for or holds.
     pub heading: &'static str,
     pub can_undo: bool,
@@ -46,33 +46,33 @@ pub struct WatchView {
 
 /// Mark of the story.
 #[derive(Clone, Debug, PartialEq)]
-pub struct MarkView {
+pub struct MilestoneView {
     pub event: u32,
     /// A few words; none for what is still to come.
-    pub words: String,
-    pub sign: GlyphKind,
+    pub label: String,
+    pub glyph: GlyphKind,
     pub is_past: bool,
-    pub is_here: bool,
+    pub is_current: bool,
 }
 
 /// What can be done next.
 #[derive(Clone, Debug, PartialEq)]
-pub struct WayView {
+pub struct SuggestionView {
     pub choice: TouchChoice,
     /// What it does to the run: “change this run”.
-    pub about: String,
+    pub description: String,
     /// The lane on which it stands.
     pub process: Option<ProcessId>,
 }
 
 impl Shown {
     /// The title of the run, and what the reader has done to it.
-    fn watched_line(&self) -> String {
-        self.changed_line().unwrap_or_else(|| self.run.title.clone())
+    fn context_line(&self) -> String {
+        self.change_summary().unwrap_or_else(|| self.run.title.clone())
     }
 
     fn watched_sentence(&self, event: u32) -> String {
-        match self.story_told() {
+        match self.shown_story() {
             Some(story) if event == 0 => story.question.to_owned(),
             Some(story) if event == story.ends_at => story.end.to_owned(),
             None if event > 0 && event == self.story_end() && !self.is_violated_at(event) => {
@@ -94,7 +94,7 @@ impl Shown {
     /// What stands on now and beyond it, for a screen reader: a line for each of the first processes.
     pub fn processes_in_words(&self) -> Vec<String> {
         let world = self.world();
-        let is_known = |process: &ProcessId| self.lens.process.is_none_or(|seen| seen == *process);
+        let is_known = |process: &ProcessId| self.lens.process.is_none_or(|viewer| viewer == *process);
         let line = |process: ProcessId| {
             let Some(role) = world.role(process) else { return format!("{process} is down.") };
             let held = world.holdings_or_summary(process).unwrap_or_default();
@@ -104,55 +104,60 @@ impl Shown {
             let waits = due.map(|due| format!("next timer in {}", short::short_duration(due.since(world.now()))));
             parts.into_iter().chain(waits).filter(|part| !part.is_empty()).collect::<Vec<_>>().join(", ") + "."
         };
-        ProcessId::all(world.plan().processes).filter(is_known).take(MOST_READ_OUT).map(line).collect()
+        ProcessId::all(world.plan().processes).filter(is_known).take(MAX_SPOKEN_PROCESSES).map(line).collect()
     }
 
     pub(super) fn is_violated_at(&self, event: u32) -> bool {
         self.recording().row(event).is_some_and(|row| row.has(flags::VIOLATION))
     }
 
-    fn mark_view(&self, mark: u32, event: u32, passed: u32) -> MarkView {
-        let is_past = mark <= event;
-        let words = match self.recording().row(mark).filter(|_| is_past) {
-            _ if mark == 0 => "start".to_owned(),
-            Some(row) => self.mark_words(mark, row),
+    fn milestone_view(&self, milestone: u32, event: u32, last_passed: u32) -> MilestoneView {
+        let is_past = milestone <= event;
+        let label = match self.recording().row(milestone).filter(|_| is_past) {
+            _ if milestone == 0 => "start".to_owned(),
+            Some(row) => self.milestone_label(milestone, row),
             None => String::new(),
         };
-        let sign = self.recording().row(mark).map_or(GlyphKind::Local, sign);
-        MarkView { event: mark, words, sign, is_past, is_here: mark == passed }
+        let sign = self.recording().row(milestone).map_or(GlyphKind::Local, milestone_glyph);
+        MilestoneView { event: milestone, label, glyph: sign, is_past, is_current: milestone == last_passed }
     }
 
-    fn mark_words(&self, event: u32, row: &EventRow) -> String {
+    fn milestone_label(&self, event: u32, row: &EventRow) -> String {
         let input = SceneInput::at(self.recording(), event, &FontTable);
-        let words = simple::event_text(&input, event);
+        let label = simple::event_text(&input, event);
         match row.at_process() {
-            Some(process) if row.kind != EventKind::Request && !words.is_empty() => format!("{process} {words}"),
-            _ => words,
+            Some(process) if row.kind != EventKind::Request && !label.is_empty() => format!("{process} {label}"),
+            _ => label,
         }
     }
 
     /// What can be done next: at the end three ways on, before it the next mark and one act; nothing while the run plays. Each frame asks for it.
-    pub fn ways_on(&self) -> Vec<WayView> {
+    pub fn suggestions(&self) -> Vec<SuggestionView> {
         let (event, end) = (self.playback.event, self.story_end());
         if event == 0 || self.playback.playing || self.lens.viewpoint().is_some() {
             return Vec::new();
         }
         if self.recording().plan().program.is_some() {
-            return self.next_request().into_iter().collect();
+            return self.suggest_request().into_iter().collect();
         }
         if self.is_violated_at(event) {
-            return self.with_rule().into_iter().chain([too_late()]).chain(self.next_run()).collect();
+            return self
+                .suggest_restoring_rule()
+                .into_iter()
+                .chain([suggest_too_late()])
+                .chain(self.suggest_next_run())
+                .collect();
         }
         let world = self.world();
         let leader = ProcessId::all(world.plan().processes).find(|process| world.style(*process) == RoleStyle::Leader);
-        let own = self.recording().row(event).and_then(EventRow::at_process);
+        let last_active = self.recording().row(event).and_then(EventRow::at_process);
         let is_up =
             |process: &ProcessId| world.host(*process).is_some_and(|host| host.status() != ProcessStatus::Crashed);
         let down = ProcessId::all(world.plan().processes).find(|process| !is_up(process));
-        let up = leader.or(own).filter(is_up).or_else(|| ProcessId::all(world.plan().processes).find(is_up));
-        let fault = |process: ProcessId, name: String, icon, fault| WayView {
-            choice: self.choice(name, icon, Action::Fault(fault)),
-            about: "change this run".to_owned(),
+        let up = leader.or(last_active).filter(is_up).or_else(|| ProcessId::all(world.plan().processes).find(is_up));
+        let fault = |process: ProcessId, name: String, icon, fault| SuggestionView {
+            choice: self.action_choice(name, icon, Action::Fault(fault)),
+            description: "change this run".to_owned(),
             process: Some(process),
         };
         let change = match (down, up) {
@@ -171,56 +176,60 @@ impl Shown {
         };
         if event < end {
             let play = TouchChoice::new("Go on".to_owned(), GlyphKind::IconPlay, PlaybackMessage::TogglePlay.into());
-            let play = WayView { choice: play, about: "to what matters next".to_owned(), process: None };
-            return [play].into_iter().chain(change).filter(|way| way.choice.refused.is_none()).collect();
+            let play = SuggestionView { choice: play, description: "to what matters next".to_owned(), process: None };
+            return [play].into_iter().chain(change).filter(|suggestion| suggestion.choice.refusal.is_none()).collect();
         }
-        let asked = up.map(|process| (process, self.requests_of(process)));
+        let asked = up.map(|process| (process, self.request_choices(process)));
         let request = asked.and_then(|(process, choices)| {
-            let choice = choices.into_iter().find(|choice| choice.refused.is_none())?;
-            Some(WayView { choice, about: "go on with this run".to_owned(), process: Some(process) })
+            let choice = choices.into_iter().find(|choice| choice.refusal.is_none())?;
+            Some(SuggestionView { choice, description: "go on with this run".to_owned(), process: Some(process) })
         });
-        let next = if self.has_seen_enough() { Some(self.to_summary()) } else { self.next_run() };
-        change.into_iter().chain(request).filter(|way| way.choice.refused.is_none()).chain(next).collect()
+        let next = if self.has_seen_enough() { Some(self.suggest_summary()) } else { self.suggest_next_run() };
+        change.into_iter().chain(request).filter(|suggestion| suggestion.choice.refusal.is_none()).chain(next).collect()
     }
 
     /// The same run with the rule that was left out.
-    fn with_rule(&self) -> Option<WayView> {
+    fn suggest_restoring_rule(&self) -> Option<SuggestionView> {
         let rule = self.run.entry.card.variants.iter().find(|variant| self.has_variant(variant.id))?;
         let message: SessionMessage = RunMessage::Configure(SetupMessage::Variant(rule.id.to_owned(), false)).into();
-        let choice = TouchChoice::new("With the rule".to_owned(), GlyphKind::IconTurn, message).going_on();
-        Some(WayView { choice, about: "the same run again".to_owned(), process: None })
+        let choice = TouchChoice::new("With the rule".to_owned(), GlyphKind::IconTurn, message).then_play();
+        Some(SuggestionView { choice, description: "the same run again".to_owned(), process: None })
     }
 
-    fn to_summary(&self) -> WayView {
-        let message = QuestionMessage::SumUp.into();
+    fn suggest_summary(&self) -> SuggestionView {
+        let message = QuestionMessage::ShowSummary.into();
         let choice = TouchChoice::new("What was learnt".to_owned(), GlyphKind::IconTick, message);
-        WayView { choice, about: format!("after these runs of {}", self.run.entry.card.name), process: None }
+        SuggestionView {
+            choice,
+            description: format!("after these runs of {}", self.run.entry.card.name),
+            process: None,
+        }
     }
 
     /// The run that follows in the list of this algorithm.
-    pub fn next_run(&self) -> Option<WayView> {
+    pub fn suggest_next_run(&self) -> Option<SuggestionView> {
         let (entry, shipped) = (self.run.entry, self.run.shipped.as_ref()?);
         let all = (entry.scenarios)();
-        let place = all.iter().position(|other| other.id == shipped.id)?;
-        let next = all.get(place + 1)?;
+        let index = all.iter().position(|other| other.id == shipped.id)?;
+        let next = all.get(index + 1)?;
         let (algorithm, scenario) = (Some(entry.card.id.to_owned()), next.id.to_owned());
         let message: SessionMessage = QuestionMessage::Open(QuestionRef { algorithm, scenario, index: 0 }).into();
         let choice = TouchChoice::new(next.title.to_owned(), GlyphKind::IconPlay, message);
-        Some(WayView { choice, about: format!("next run of {}", entry.card.name), process: None })
+        Some(SuggestionView { choice, description: format!("next run of {}", entry.card.name), process: None })
     }
 }
 
 /// Way to the moment from which on a violation was likely.
-fn too_late() -> WayView {
-    let message = LateMessage::Ask.into();
+fn suggest_too_late() -> SuggestionView {
+    let message = TooLateMessage::Ask.into();
     let choice = TouchChoice::new("When was it too late?".to_owned(), GlyphKind::IconSearch, message);
-    WayView { choice, about: "many runs from each moment".to_owned(), process: None }
+    SuggestionView { choice, description: "many runs from each moment".to_owned(), process: None }
 }
 
 impl Session {
     /// The run for somebody who watches it; none while a question or a lesson is open.
     pub fn watch_view(&self) -> Option<WatchView> {
-        let mut view = self.is_watched().then(|| self.visible().watched(self.undo.can_undo()))?;
+        let mut view = self.is_watched().then(|| self.visible().build_watch_view(self.undo.can_undo()))?;
         if let Some(question) = self.lecture_question() {
             view.sentence = question;
         }
@@ -229,13 +238,13 @@ impl Session {
 }
 
 impl Shown {
-    fn watched(&self, can_undo: bool) -> WatchView {
-        let marks = self.story_marks();
+    fn build_watch_view(&self, can_undo: bool) -> WatchView {
+        let milestones = self.story_milestones();
         let event = self.playback.event;
-        let passed = marks.iter().rfind(|mark| **mark <= event).copied().unwrap_or(0);
+        let last_passed = milestones.iter().rfind(|milestone| **milestone <= event).copied().unwrap_or(0);
         // Nobody reads a sentence while events go by.
-        let told = if self.playback.playing { passed } else { event };
-        let story = self.story_told();
+        let described_event = if self.playback.playing { last_passed } else { event };
+        let story = self.shown_story();
         let idea = explore::idea(self.run.entry.card.id);
         let start = match (event, idea) {
             (0, Some(idea)) => {
@@ -244,24 +253,27 @@ impl Shown {
             (0, None) => vec![self.card().purpose.to_owned()],
             _ => Vec::new(),
         };
-        let without = self.run.entry.card.variants.iter().filter(|variant| self.has_variant(variant.id));
+        let disabled_rules = self.run.entry.card.variants.iter().filter(|variant| self.has_variant(variant.id));
         WatchView {
-            line: self.watched_line(),
-            without: without.map(|variant| variant.rule).collect(),
-            sentence: self.watched_sentence(told),
-            start,
-            marks: marks.iter().map(|mark| self.mark_view(*mark, event, passed)).collect(),
-            ways: self.ways_on(),
+            context_line: self.context_line(),
+            disabled_rules: disabled_rules.map(|variant| variant.rule).collect(),
+            sentence: self.watched_sentence(described_event),
+            introduction: start,
+            milestones: milestones
+                .iter()
+                .map(|milestone| self.milestone_view(*milestone, event, last_passed))
+                .collect(),
+            suggestions: self.suggestions(),
             heading: idea.map_or("", |idea| idea.heading),
             can_undo,
-            original: self.original_view(&marks),
+            original: self.original_view(&milestones),
             summary: self.summary(),
         }
     }
 }
 
 /// Sign of an event in the story.
-fn sign(row: &EventRow) -> GlyphKind {
+fn milestone_glyph(row: &EventRow) -> GlyphKind {
     match row.kind {
         _ if row.has(flags::VIOLATION) => GlyphKind::Violation,
         _ if row.has(flags::CRASHED) => GlyphKind::Crash,

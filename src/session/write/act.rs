@@ -9,8 +9,8 @@ use crate::session::message::SessionMessage;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::session::write::difference::LineShift;
-use crate::session::write::examples::{EXAMPLE_PROGRAMS, name_of};
-use crate::session::write::kept::{KeptProgram, KeptPrograms};
+use crate::session::write::examples::{EXAMPLE_PROGRAMS, algorithm_name_in};
+use crate::session::write::kept::{SavedProgram, SavedPrograms};
 use crate::session::{BranchMessage, LessonMessage, Panel};
 use crate::sim::Plan;
 
@@ -20,24 +20,24 @@ pub enum WriteMessage {
     /// Shows the program that was open last, or programs to begin with.
     Show,
     /// Shows all programs, or puts them away.
-    List,
+    ToggleList,
     /// The text as somebody has typed it.
     Type(String),
     /// Writes what the first mistake asks for.
-    Mend,
+    ApplyCorrection,
     /// Opens a program that comes with the page, by its place.
-    Example(usize),
+    OpenExample(usize),
     /// Opens a program of the person's own, by its place.
     Open(usize),
     Delete(usize),
     /// Goes on with the program that is open.
-    Begin,
+    CloseList,
     /// Shows the run of a shipped algorithm with its algorithm as a program, if there is one.
-    Change,
+    ChangeAlgorithm,
     /// Looks at all events of a line, counted from 1; the same line again ends that.
-    Line(u16),
+    SelectLine(u16),
     /// Back to the step.
-    Step,
+    DeselectLine,
     Undo,
     /// Searches for a run that breaks a promise. The text allows faults: “crashes=1”.
     FindBug(String),
@@ -48,7 +48,7 @@ pub enum WriteMessage {
     /// Explains a violated property, by its place.
     Explain(u8),
     /// Programs that the browser has kept of earlier visits.
-    Recall(String),
+    RestoreSaved(String),
 }
 
 /// Text that cannot be read, while the run goes on with the one before it.
@@ -57,7 +57,7 @@ pub struct ProgramDraft {
     pub text: String,
     pub mistakes: Vec<Mistake>,
     /// Text of the program that runs. With another one the draft is out of date.
-    pub instead_of: String,
+    pub running_text: String,
 }
 
 /// A run that a search has found.
@@ -66,7 +66,7 @@ pub struct FoundBug {
     /// Number of states that were searched.
     pub states: u64,
     /// The person's own run, as the text of a file.
-    pub own: String,
+    pub original_run: String,
 }
 
 /// What is written, beside the run that it has.
@@ -74,17 +74,17 @@ pub struct FoundBug {
 pub struct WritingPanel {
     pub(in crate::session) draft: Option<ProgramDraft>,
     pub(in crate::session) is_choosing: bool,
-    pub kept: KeptPrograms,
+    pub saved: SavedPrograms,
     /// Program that was deleted last, with its place.
-    pub(in crate::session) deleted: Option<(usize, KeptProgram)>,
+    pub(in crate::session) deleted: Option<(usize, SavedProgram)>,
     /// Line in which somebody types: all letters of it are one change to undo.
-    pub(in crate::session) typed: Option<u16>,
+    pub(in crate::session) edited_line: Option<u16>,
     /// Number of the search that was begun here.
-    pub(in crate::session) search: Option<u32>,
+    pub(in crate::session) search_number: Option<u32>,
     /// Plan, with its program, that this search is about.
-    pub(in crate::session) searched: Option<Rc<Plan>>,
+    pub(in crate::session) searched_plan: Option<Rc<Plan>>,
     /// Text that could not be read yet when another program was opened.
-    pub(in crate::session) abandoned: Option<String>,
+    pub(in crate::session) abandoned_draft: Option<String>,
     pub(in crate::session) bug: Option<FoundBug>,
 }
 
@@ -107,40 +107,40 @@ impl Session {
     }
 
     /// The draft, unless the run has another program by now.
-    pub(in crate::session) fn unread_text(&self) -> Option<&ProgramDraft> {
+    pub(in crate::session) fn invalid_draft(&self) -> Option<&ProgramDraft> {
         let draft = self.workspace.writing.draft.as_ref();
-        draft.filter(|draft| draft.instead_of == self.program_text())
+        draft.filter(|draft| draft.running_text == self.program_text())
     }
 
     pub(in crate::session) fn update_writing(&mut self, message: WriteMessage) {
         match message {
             WriteMessage::Show => self.show_writing(),
-            WriteMessage::List => self.workspace.writing.is_choosing = !self.workspace.writing.is_choosing,
-            WriteMessage::Begin => self.workspace.writing.is_choosing = false,
-            WriteMessage::Change => self.change_algorithm(),
+            WriteMessage::ToggleList => self.workspace.writing.is_choosing = !self.workspace.writing.is_choosing,
+            WriteMessage::CloseList => self.workspace.writing.is_choosing = false,
+            WriteMessage::ChangeAlgorithm => self.change_algorithm(),
             WriteMessage::Type(text) => self.type_program(text),
-            WriteMessage::Mend => self.mend(),
-            WriteMessage::Example(place) => {
-                if let Some(example) = EXAMPLE_PROGRAMS.get(place) {
-                    self.keep_program();
-                    self.workspace.writing.kept.open = None;
+            WriteMessage::ApplyCorrection => self.apply_correction(),
+            WriteMessage::OpenExample(index) => {
+                if let Some(example) = EXAMPLE_PROGRAMS.get(index) {
+                    self.save_program();
+                    self.workspace.writing.saved.open_name = None;
                     self.open_program(example.text);
                     self.workspace.writing.is_choosing = true;
                 }
             }
-            WriteMessage::Open(place) => self.open_kept(place),
-            WriteMessage::Delete(place) => {
-                let removed = self.workspace.writing.kept.remove(place);
+            WriteMessage::Open(index) => self.open_saved_program(index),
+            WriteMessage::Delete(index) => {
+                let removed = self.workspace.writing.saved.remove(index);
                 if let Some(program) = removed {
                     self.notify(format!("“{}” is deleted. Undo brings it back.", program.name));
-                    self.workspace.writing.deleted = Some((place, program));
+                    self.workspace.writing.deleted = Some((index, program));
                 }
             }
-            WriteMessage::Line(line) => {
+            WriteMessage::SelectLine(line) => {
                 self.selection.line = Some(line).filter(|line| self.selection.line != Some(*line));
                 self.playback.playing = false;
             }
-            WriteMessage::Step => self.selection.line = None,
+            WriteMessage::DeselectLine => self.selection.line = None,
             WriteMessage::Undo => self.undo_writing(),
             WriteMessage::FindBug(faults) => self.find_bug(&faults),
             WriteMessage::AllowOvertaking => {
@@ -152,7 +152,7 @@ impl Session {
                 self.causality.explained = None;
                 self.explain(property);
             }
-            WriteMessage::Recall(text) => self.workspace.writing.kept.recall(&text),
+            WriteMessage::RestoreSaved(text) => self.workspace.writing.saved.load_json(&text),
         }
     }
 
@@ -161,12 +161,12 @@ impl Session {
         if self.workspace.learning.open.is_some() {
             self.update_lesson(LessonMessage::Leave);
         }
-        if self.recording().plan().program.is_none() || self.questions.asked.is_some() {
-            if self.workspace.writing.kept.list.is_empty() {
+        if self.recording().plan().program.is_none() || self.questions.active.is_some() {
+            if self.workspace.writing.saved.list.is_empty() {
                 self.open_program(EXAMPLE_PROGRAMS[0].text);
                 self.workspace.writing.is_choosing = true;
             } else {
-                self.open_kept(0);
+                self.open_saved_program(0);
             }
         }
         self.view.density = Density::Simple;
@@ -174,12 +174,12 @@ impl Session {
 
     /// Opens a program with the run that it begins with.
     fn open_program(&mut self, text: &str) {
-        let unread = self.unread_text().map(|draft| draft.text.clone());
-        self.open(text);
+        let draft_text = self.invalid_draft().map(|draft| draft.text.clone());
+        self.open_text(text);
         self.record_ahead();
         self.show_program();
-        if unread.is_some() {
-            self.workspace.writing.abandoned = unread;
+        if draft_text.is_some() {
+            self.workspace.writing.abandoned_draft = draft_text;
             self.notify(
                 "Your text could not be read yet, so it is not among your programs. Undo brings it back.".to_owned(),
             );
@@ -190,41 +190,41 @@ impl Session {
     pub(in crate::session) fn show_program(&mut self) {
         (self.view.density, self.view.panel) = (Density::Simple, Panel::None);
         let writing = &mut self.workspace.writing;
-        (writing.draft, writing.typed, writing.bug) = (None, None, None);
+        (writing.draft, writing.edited_line, writing.bug) = (None, None, None);
     }
 
-    fn open_kept(&mut self, place: usize) {
-        let Some(program) = self.workspace.writing.kept.list.get(place).cloned() else { return };
-        self.keep_program();
+    fn open_saved_program(&mut self, index: usize) {
+        let Some(program) = self.workspace.writing.saved.list.get(index).cloned() else { return };
+        self.save_program();
         self.open_program(&program.run);
         let writing = &mut self.workspace.writing;
-        (writing.kept.open, writing.is_choosing) = (Some(program.name), false);
+        (writing.saved.open_name, writing.is_choosing) = (Some(program.name), false);
     }
 
     /// Keeps the person's own program where it stands. Examples that nobody has changed are there anyway.
-    pub(in crate::session) fn keep_program(&mut self) {
-        if self.workspace.writing.kept.open.is_none() || self.recording().plan().program.is_none() {
+    pub(in crate::session) fn save_program(&mut self) {
+        if self.workspace.writing.saved.open_name.is_none() || self.recording().plan().program.is_none() {
             return;
         }
-        let (name, run) = (name_of(self.program_text()).to_owned(), self.fragment());
+        let (name, run) = (algorithm_name_in(self.program_text()).to_owned(), self.fragment());
         if !run.is_empty() {
-            self.workspace.writing.kept.keep(&name, run);
+            self.workspace.writing.saved.save(&name, run);
         }
     }
 
     fn type_program(&mut self, text: String) {
         self.workspace.writing.is_choosing = false;
-        (self.workspace.writing.deleted, self.workspace.writing.abandoned) = (None, None);
-        if name_of(&text) != name_of(self.program_text()) {
+        (self.workspace.writing.deleted, self.workspace.writing.abandoned_draft) = (None, None);
+        if algorithm_name_in(&text) != algorithm_name_in(self.program_text()) {
             // The steps of a bug say nothing of another algorithm.
             self.leave_bug();
         }
-        let own = self.program_text().to_owned();
-        if text == own {
+        let running_text = self.program_text().to_owned();
+        if text == running_text {
             self.workspace.writing.draft = None;
             return;
         }
-        let shift = LineShift::between(&own, &text);
+        let shift = LineShift::between(&running_text, &text);
         let refused = match program::parse_program(&text) {
             Ok(program) => match self.with_other_program(&program) {
                 Ok(next) => {
@@ -238,7 +238,7 @@ impl Session {
             },
             Err(mistakes) => Some(mistakes),
         };
-        let draft = refused.map(|mistakes| ProgramDraft { text, mistakes, instead_of: own });
+        let draft = refused.map(|mistakes| ProgramDraft { text, mistakes, running_text });
         self.workspace.writing.draft = draft;
     }
 
@@ -247,20 +247,20 @@ impl Session {
         next.selection.line = self.selection.line.and_then(|line| shift.to_new(line));
         let line = shift.first_changed().filter(|_| shift.is_one_line());
         let writing = &mut self.workspace.writing;
-        let goes_on = line.is_some() && writing.typed == line && self.undo.can_undo();
-        writing.typed = line;
+        let is_same_edit = line.is_some() && writing.edited_line == line && self.undo.can_undo();
+        writing.edited_line = line;
         // The first change makes it a program of the person's own.
-        writing.kept.open.get_or_insert_default();
-        if goes_on {
-            self.replace(next);
+        writing.saved.open_name.get_or_insert_default();
+        if is_same_edit {
+            self.replace_run(next);
         } else {
-            self.set_up(next);
+            self.replace_run_with_undo(next);
         }
-        self.keep_program();
+        self.save_program();
     }
 
-    fn mend(&mut self) {
-        let mended = self.unread_text().and_then(|draft| {
+    fn apply_correction(&mut self) {
+        let mended = self.invalid_draft().and_then(|draft| {
             let mistake = draft.mistakes.iter().find(|mistake| mistake.correction().is_some())?;
             corrected(&draft.text, mistake)
         });
@@ -272,17 +272,17 @@ impl Session {
     /// Takes back the last change, of the programs, the text or the run.
     fn undo_writing(&mut self) {
         let writing = &mut self.workspace.writing;
-        writing.typed = None;
-        if let Some((place, program)) = writing.deleted.take() {
-            writing.kept.put_back(place, program);
-        } else if let Some(text) = writing.abandoned.take() {
-            writing.kept.open = None;
+        writing.edited_line = None;
+        if let Some((index, program)) = writing.deleted.take() {
+            writing.saved.put_back(index, program);
+        } else if let Some(text) = writing.abandoned_draft.take() {
+            writing.saved.open_name = None;
             self.type_program(text);
-        } else if self.unread_text().is_some() {
+        } else if self.invalid_draft().is_some() {
             self.workspace.writing.draft = None;
         } else {
             self.update_branches(BranchMessage::Undo);
-            self.keep_program();
+            self.save_program();
         }
     }
 }
@@ -290,10 +290,10 @@ impl Session {
 /// The text with the correction of a mistake.
 fn corrected(text: &str, mistake: &Mistake) -> Option<String> {
     let correction = mistake.correction()?;
-    let place = mistake.place;
+    let location = mistake.place;
     let mut lines: Vec<String> = text.split('\n').map(str::to_owned).collect();
-    let line = lines.get_mut(usize::from(place.line).checked_sub(1)?)?;
-    let (from, length) = (usize::from(place.column).checked_sub(1)?, usize::from(place.length));
+    let line = lines.get_mut(usize::from(location.line).checked_sub(1)?)?;
+    let (from, length) = (usize::from(location.column).checked_sub(1)?, usize::from(location.length));
     let letters: Vec<char> = line.chars().collect();
     let (before, after) = (letters.get(..from)?, letters.get(from + length..)?);
     *line = before.iter().copied().chain(correction.chars()).chain(after.iter().copied()).collect();

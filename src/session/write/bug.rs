@@ -6,14 +6,14 @@ use crate::session::{CheckJob, CheckMessage, PropertyReply};
 use crate::sim::{Action, PropertyStatus};
 
 /// Timers that fire in a search where faults are allowed too.
-const TIMERS: u8 = 3;
+const TIMER_BUDGET: u8 = 3;
 /// Requests in such a search, at most.
-const REQUESTS: usize = 3;
+const MAX_REQUESTS: usize = 3;
 
 impl Session {
     /// Begins a search. `faults` is a budget such as “crashes=1”; without one the run's own faults are enough.
     pub(in crate::session) fn find_bug(&mut self, faults: &str) {
-        if self.unread_text().is_some() {
+        if self.invalid_draft().is_some() {
             return self.refuse("The search waits until the program can be read.".to_owned());
         }
         self.leave_bug();
@@ -23,42 +23,42 @@ impl Session {
                 broken.violation.sentence.trim_end_matches('.')
             ));
         }
-        self.workspace.writing.searched = Some(self.recording().plan().clone());
+        self.workspace.writing.searched_plan = Some(self.recording().plan().clone());
         let script = &self.recording().plan().script;
-        let asked = script.iter().filter(|entry| matches!(entry.act, Action::Request { .. })).count();
+        let request_count = script.iter().filter(|entry| matches!(entry.act, Action::Request { .. })).count();
         let budget = match faults {
             "" => String::new(),
-            faults => format!("{faults},timers={TIMERS},requests={}", asked.clamp(2, REQUESTS)),
+            faults => format!("{faults},timers={TIMER_BUDGET},requests={}", request_count.clamp(2, MAX_REQUESTS)),
         };
         self.playback.playing = false;
         self.workspace.checks = self.workspace.checks.with_defaults();
         self.workspace.checks.budget = budget;
-        self.ask_tool(|tools| tools.checks.update(CheckMessage::Start, &tools.shown));
+        self.update_tool(|tools| tools.checks.update(CheckMessage::Start, &tools.shown));
         let started = self.workspace.checks.last.as_ref().filter(|check| check.running).map(|check| check.number);
-        (self.workspace.writing.search, self.selection.line) = (started, None);
+        (self.workspace.writing.search_number, self.selection.line) = (started, None);
     }
 
     /// The search that was begun here, as long as program and settings are those that it is about.
-    pub(super) fn own_search(&self) -> Option<&CheckJob> {
+    pub(super) fn bug_search_job(&self) -> Option<&CheckJob> {
         let writing = &self.workspace.writing;
-        let is_current = writing.searched.as_ref() == Some(self.recording().plan());
-        self.workspace.checks.last.as_ref().filter(|check| is_current && writing.search == Some(check.number))
+        let is_current = writing.searched_plan.as_ref() == Some(self.recording().plan());
+        self.workspace.checks.last.as_ref().filter(|check| is_current && writing.search_number == Some(check.number))
     }
 
     /// Bounds within which that search found nothing: “in any order, with at most 3 timers, 2 requests”.
-    pub(super) fn searched_within(&self) -> String {
+    pub(super) fn search_bounds_text(&self) -> String {
         let covered =
-            self.own_search().into_iter().flat_map(|check| &check.news.answers).find_map(|reply| match reply {
+            self.bug_search_job().into_iter().flat_map(|check| &check.news.answers).find_map(|reply| match reply {
                 PropertyReply::Nothing(covered) => Some(covered),
                 _ => None,
             });
         let Some(covered) = covered else { return String::new() };
-        let bound = |(what, most): (&str, &str)| match (what, most) {
+        let bound = |(what, max): (&str, &str)| match (what, max) {
             ("crashes", "1") => "1 crash".to_owned(),
             ("recoveries", "1") => "1 recovery".to_owned(),
             ("drops", "1") => "1 lost message".to_owned(),
             ("early", "1") => "1 early message".to_owned(),
-            _ => format!("{most} {what}"),
+            _ => format!("{max} {what}"),
         };
         let bounds: Vec<String> =
             covered.budget.split(',').filter_map(|part| part.split_once('=')).map(bound).collect();
@@ -71,36 +71,37 @@ impl Session {
     }
 
     /// After news of a search: opens what it has found, if it was begun here.
-    pub(in crate::session) fn follow_search(&mut self) {
-        let Some(check) = self.own_search().filter(|check| !check.running) else { return };
+    pub(in crate::session) fn open_found_bug(&mut self) {
+        let Some(check) = self.bug_search_job().filter(|check| !check.running) else { return };
         let length = |reply: &PropertyReply| match reply {
             PropertyReply::Found { events: events @ 1.., .. } => Some(*events),
             _ => None,
         };
         let found = check.news.answers.iter().enumerate().filter_map(|(goal, reply)| Some((length(reply)?, goal)));
         let Some((_, goal)) = found.min() else { return };
-        let (states, own) = (check.news.states, self.document().to_json().unwrap_or_default());
-        let open = self.workspace.writing.kept.open.clone();
-        self.ask_tool(|tools| tools.checks.update(CheckMessage::Open(goal), &tools.shown));
+        let (states, original_run) = (check.news.states, self.document().to_json().unwrap_or_default());
+        let open = self.workspace.writing.saved.open_name.clone();
+        self.update_tool(|tools| tools.checks.update(CheckMessage::Open(goal), &tools.shown));
         let writing = &mut self.workspace.writing;
-        (writing.bug, writing.search, writing.kept.open) = (Some(FoundBug { states, own }), None, open);
-        self.explain_here();
+        (writing.bug, writing.search_number, writing.saved.open_name) =
+            (Some(FoundBug { states, original_run }), None, open);
+        self.explain_at_playhead();
     }
 
     /// Explains the property that the event at the playhead violates.
-    fn explain_here(&mut self) {
+    fn explain_at_playhead(&mut self) {
         let (world, event) = (self.world(), self.playback.event);
         let broken = |status: PropertyStatus| matches!(status, PropertyStatus::Broken { event: at, .. } if at == event);
         let property = world.property_statuses().into_iter().position(broken);
-        self.causality.explained = property.and_then(|place| u8::try_from(place).ok());
+        self.causality.explained = property.and_then(|index| u8::try_from(index).ok());
     }
 
     /// Back to the run that was searched.
     pub(in crate::session) fn leave_bug(&mut self) {
         if let Some(bug) = self.workspace.writing.bug.take() {
-            let (text, open) = (self.program_text().to_owned(), self.workspace.writing.kept.open.clone());
-            self.open(&bug.own);
-            self.workspace.writing.kept.open = open;
+            let (text, open) = (self.program_text().to_owned(), self.workspace.writing.saved.open_name.clone());
+            self.open_text(&bug.original_run);
+            self.workspace.writing.saved.open_name = open;
             // What was changed since then stays.
             if text != self.program_text() {
                 self.update_writing(super::act::WriteMessage::Type(text));

@@ -11,7 +11,7 @@ use crate::model::{Map, Parameter, Variant};
 use crate::program::{self, ALGORITHM_ID, ParameterDeclaration, Program, ProgramText};
 use crate::session::LessonMessage;
 use crate::session::session::Session;
-use crate::session::write::examples::twin;
+use crate::session::write::examples::equivalent_program;
 use crate::sim::{CURRENT_RULES, Plan};
 use crate::trace::Recording;
 
@@ -32,7 +32,11 @@ fn name_in_program(parameter: &Parameter) -> String {
 }
 
 /// Run of a shipped algorithm with the program that is its twin, and what of its settings the program does not have.
-pub fn with_twin(mut document: Document, entry: &CatalogEntry, program: &Program) -> (Document, Vec<MissingSetting>) {
+pub fn with_equivalent_program(
+    mut document: Document,
+    entry: &CatalogEntry,
+    program: &Program,
+) -> (Document, Vec<MissingSetting>) {
     let plan = &document.plan;
     let mut missing = Vec::new();
     if !entry.algorithm(plan).corrections(plan.rules_version()).is_empty() {
@@ -44,12 +48,13 @@ pub fn with_twin(mut document: Document, entry: &CatalogEntry, program: &Program
     for parameter in entry.card.parameters {
         let value = plan.parameters.get(parameter.name).copied().unwrap_or(parameter.default);
         let name = name_in_program(parameter);
-        let known = program.parameters.iter().find(|known| known.name.name == name);
-        let usual = known.map_or(parameter.default, |known| known.default / known.unit());
-        let takes =
-            |known: &ParameterDeclaration| (known.min / known.unit()..=known.max / known.unit()).contains(&value);
-        match known.is_some_and(takes) {
-            _ if value == usual => {}
+        let declared = program.parameters.iter().find(|declared| declared.name.name == name);
+        let default_value = declared.map_or(parameter.default, |declared| declared.default / declared.unit());
+        let accepts_value = |declared: &ParameterDeclaration| {
+            (declared.min / declared.unit()..=declared.max / declared.unit()).contains(&value)
+        };
+        match declared.is_some_and(accepts_value) {
+            _ if value == default_value => {}
             true => _ = parameters.insert(name, value),
             false => missing.push(MissingSetting::Parameter(parameter.name)),
         }
@@ -76,34 +81,36 @@ fn first_difference(one: &Recording, other: &Recording) -> Option<u32> {
 impl Session {
     /// Shows the same run at the same step with its algorithm as a program, which can be changed. Undo leads back.
     pub(in crate::session) fn change_algorithm(&mut self) {
-        if self.limit().is_some() {
+        if self.reveal_limit().is_some() {
             return self.refuse("A question is open: answer it first, then change the algorithm.".to_owned());
         }
         if self.recording().plan().program.is_some() {
             return; // It is a program already.
         }
         let entry = self.run.entry;
-        let Some(program) = twin(entry.card.id).and_then(|example| program::parse_program(example.text).ok()) else {
+        let Some(program) =
+            equivalent_program(entry.card.id).and_then(|example| program::parse_program(example.text).ok())
+        else {
             let name = self.card().name.to_owned();
             return self.refuse(format!("There is no program of “{name}” yet: begin with an example under Write."));
         };
-        let (document, missing) = with_twin(self.document(), entry, &program);
+        let (document, missing) = with_equivalent_program(self.document(), entry, &program);
         let next = match self.replay_document(&document) {
             Ok(next) => next,
             Err(why) => return self.refuse(why),
         };
-        let apart = first_difference(self.recording(), next.recording());
+        let diverges_at = first_difference(self.recording(), next.recording());
         if self.workspace.learning.open.is_some() {
             self.update_lesson(LessonMessage::Leave);
         }
-        self.set_up(next);
+        self.replace_run_with_undo(next);
         self.show_program();
         let writing = &mut self.workspace.writing;
-        (writing.kept.open, writing.is_choosing) = (None, false);
+        (writing.saved.open_name, writing.is_choosing) = (None, false);
         if !missing.is_empty() {
             let missing: Vec<String> = missing.iter().map(ToString::to_string).collect();
             self.notify(format!("The program differs from this run: {}.", missing.join("; ").trim_end_matches('.')));
-        } else if let Some(event) = apart {
+        } else if let Some(event) = diverges_at {
             self.notify(format!("The program does something else here from step {event} on."));
         }
     }

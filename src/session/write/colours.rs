@@ -5,12 +5,12 @@ use crate::program::Program;
 
 /// Kind of a piece of a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum CodePiece {
+pub enum HighlightKind {
     Plain,
     /// Word of the language.
-    Key,
+    Keyword,
     /// Quoted text or a remark.
-    Said,
+    StringOrComment,
     Message,
     /// Word that a process can be, and that has a look of its own.
     Phase,
@@ -24,7 +24,7 @@ pub struct ColouredWords {
 }
 
 /// Words that begin a part or a line. Inside a line they are names, or as plain as in a book.
-const KEYS: [&str; 35] = [
+const KEYWORDS: [&str; 35] = [
     "algorithm",
     "run",
     "assumes",
@@ -71,35 +71,37 @@ impl ColouredWords {
     }
 
     /// Pieces of a line, which together are the line.
-    pub fn pieces<'a>(&self, line: &'a str) -> Vec<(CodePiece, &'a str)> {
-        let mut pieces: Vec<(CodePiece, &str)> = Vec::new();
-        let (mut rest, mut is_first, mut is_part) = (line, true, false);
-        while let Some(sign) = rest.chars().next() {
+    pub fn pieces<'a>(&self, line: &'a str) -> Vec<(HighlightKind, &'a str)> {
+        let mut pieces: Vec<(HighlightKind, &str)> = Vec::new();
+        let (mut rest, mut is_first, mut expects_keyword) = (line, true, false);
+        while let Some(first_char) = rest.chars().next() {
             let is_name = |letter: char| letter.is_alphanumeric() || letter == '_';
-            let (kind, length) = match sign {
-                '#' => (CodePiece::Said, rest.len()),
-                '"' => (CodePiece::Said, rest[1..].find('"').map_or(rest.len(), |end| end + 2)),
+            let (kind, length) = match first_char {
+                '#' => (HighlightKind::StringOrComment, rest.len()),
+                '"' => (HighlightKind::StringOrComment, rest[1..].find('"').map_or(rest.len(), |end| end + 2)),
                 letter if is_name(letter) => {
                     let length = rest.find(|letter| !is_name(letter)).unwrap_or(rest.len());
                     let word = &rest[..length];
-                    let is_key = KEYS.contains(&word) && (is_first || is_part || word == "when");
+                    let is_keyword = KEYWORDS.contains(&word) && (is_first || expects_keyword || word == "when");
                     // “on start”, “after every event”, “clients see”.
-                    is_part = is_key && (is_first || is_part) && ["on", "after", "every", "clients"].contains(&word);
+                    expects_keyword = is_keyword
+                        && (is_first || expects_keyword)
+                        && ["on", "after", "every", "clients"].contains(&word);
                     is_first = false;
                     let kind = match word {
-                        _ if self.messages.contains(word) => CodePiece::Message,
-                        _ if self.phases.contains(word) => CodePiece::Phase,
-                        _ if is_key => CodePiece::Key,
-                        _ => CodePiece::Plain,
+                        _ if self.messages.contains(word) => HighlightKind::Message,
+                        _ if self.phases.contains(word) => HighlightKind::Phase,
+                        _ if is_keyword => HighlightKind::Keyword,
+                        _ => HighlightKind::Plain,
                     };
                     (kind, length)
                 }
-                sign => (CodePiece::Plain, sign.len_utf8()),
+                first_char => (HighlightKind::Plain, first_char.len_utf8()),
             };
             let (piece, after) = rest.split_at(length);
             match pieces.last_mut() {
                 // Both lie in the same line, one after the other.
-                Some((CodePiece::Plain, last)) if kind == CodePiece::Plain => {
+                Some((HighlightKind::Plain, last)) if kind == HighlightKind::Plain => {
                     let from = line.len() - rest.len() - last.len();
                     *last = &line[from..line.len() - after.len()];
                 }
@@ -123,22 +125,28 @@ mod tests {
         let coloured = |line| {
             let pieces = words.pieces(line);
             assert_eq!(pieces.iter().map(|(_, piece)| *piece).collect::<String>(), line);
-            pieces.into_iter().filter(|(kind, _)| *kind != CodePiece::Plain).collect::<Vec<_>>()
+            pieces.into_iter().filter(|(kind, _)| *kind != HighlightKind::Plain).collect::<Vec<_>>()
         };
         assert_eq!(
             coloured("on request enter when phase == held:  # “é”"),
             [
-                (CodePiece::Key, "on"),
-                (CodePiece::Key, "request"),
-                (CodePiece::Key, "when"),
-                (CodePiece::Phase, "held"),
-                (CodePiece::Said, "# “é”"),
+                (HighlightKind::Keyword, "on"),
+                (HighlightKind::Keyword, "request"),
+                (HighlightKind::Keyword, "when"),
+                (HighlightKind::Phase, "held"),
+                (HighlightKind::StringOrComment, "# “é”"),
             ]
         );
-        assert_eq!(coloured("    send ASK to others"), [(CodePiece::Key, "send"), (CodePiece::Message, "ASK")]);
-        assert_eq!(coloured("    run = state + 1"), [(CodePiece::Key, "run")]);
-        assert_eq!(coloured("on start:"), [(CodePiece::Key, "on"), (CodePiece::Key, "start")]);
-        assert_eq!(coloured("always \"open"), [(CodePiece::Key, "always"), (CodePiece::Said, "\"open")]);
+        assert_eq!(
+            coloured("    send ASK to others"),
+            [(HighlightKind::Keyword, "send"), (HighlightKind::Message, "ASK")]
+        );
+        assert_eq!(coloured("    run = state + 1"), [(HighlightKind::Keyword, "run")]);
+        assert_eq!(coloured("on start:"), [(HighlightKind::Keyword, "on"), (HighlightKind::Keyword, "start")]);
+        assert_eq!(
+            coloured("always \"open"),
+            [(HighlightKind::Keyword, "always"), (HighlightKind::StringOrComment, "\"open")]
+        );
         assert_eq!(coloured("€ é ü"), []);
     }
 }

@@ -4,11 +4,11 @@
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LineShift {
     /// Number of lines that are the same at the beginning.
-    before: usize,
+    common_prefix: usize,
     /// Number of lines that are the same at the end.
-    after: usize,
-    old: usize,
-    new: usize,
+    common_suffix: usize,
+    old_len: usize,
+    new_len: usize,
 }
 
 impl LineShift {
@@ -17,33 +17,33 @@ impl LineShift {
         let before = old.iter().zip(&new).take_while(|(old, new)| old == new).count();
         let rest = old[before..].iter().rev().zip(new[before..].iter().rev());
         let after = rest.take_while(|(old, new)| old == new).count();
-        LineShift { before, after, old: old.len(), new: new.len() }
+        LineShift { common_prefix: before, common_suffix: after, old_len: old.len(), new_len: new.len() }
     }
 
     /// Place of a line of the old text in the new one; `None` if it has changed.
     pub fn to_new(&self, line: u16) -> Option<u16> {
         let line = usize::from(line);
-        if line <= self.before {
+        if line <= self.common_prefix {
             return u16::try_from(line).ok();
         }
-        let from_end = self.old.checked_sub(line)?;
-        if from_end < self.after { u16::try_from(self.new - from_end).ok() } else { None }
+        let from_end = self.old_len.checked_sub(line)?;
+        if from_end < self.common_suffix { u16::try_from(self.new_len - from_end).ok() } else { None }
     }
 
     /// Place of a line of the new text in the old one; `None` if it has changed.
     pub fn to_old(&self, line: u16) -> Option<u16> {
-        LineShift { old: self.new, new: self.old, ..*self }.to_new(line)
+        LineShift { old_len: self.new_len, new_len: self.old_len, ..*self }.to_new(line)
     }
 
     /// First line of the new text that has changed; `None` where both are the same.
     pub fn first_changed(&self) -> Option<u16> {
-        let is_same = self.before == self.new && self.old == self.new;
-        (!is_same).then(|| u16::try_from(self.before + 1).unwrap_or(u16::MAX))
+        let is_same = self.common_prefix == self.new_len && self.old_len == self.new_len;
+        (!is_same).then(|| u16::try_from(self.common_prefix + 1).unwrap_or(u16::MAX))
     }
 
     /// Whether only this line differs.
     pub fn is_one_line(&self) -> bool {
-        self.old == self.new && self.before + self.after + 1 == self.new
+        self.old_len == self.new_len && self.common_prefix + self.common_suffix + 1 == self.new_len
     }
 }
 

@@ -8,7 +8,7 @@ pub struct ExampleProgram {
     /// What it is about: a chapter of the course.
     pub chapter: &'static str,
     /// Id of the algorithm in the catalogue that it is, if there is one.
-    pub twin: Option<&'static str>,
+    pub equivalent_to: Option<&'static str>,
     pub text: &'static str,
 }
 
@@ -17,7 +17,7 @@ macro_rules! examples {
         &[$(ExampleProgram {
             file: concat!("examples/programs/", $name, ".orr"),
             chapter: $chapter,
-            twin: $twin,
+            equivalent_to: $twin,
             text: include_str!(concat!("../../../examples/programs/", $name, ".orr")),
         }),*]
     };
@@ -37,7 +37,7 @@ pub const EXAMPLE_PROGRAMS: &[ExampleProgram] = examples! {
 };
 
 /// Further programs that do the same as a shipped algorithm.
-pub const OTHER_TWINS: &[ExampleProgram] = examples! {
+pub const OTHER_EQUIVALENTS: &[ExampleProgram] = examples! {
     "lamport-clock": "Clocks and time", Some("lamport-clock");
     "vector-clock": "Clocks and time", Some("vector-clock");
     "bully": "Leader election", Some("bully");
@@ -56,28 +56,28 @@ pub const OTHER_TWINS: &[ExampleProgram] = examples! {
 
 /// All programs that come with Orrery.
 pub fn all() -> impl Iterator<Item = &'static ExampleProgram> {
-    EXAMPLE_PROGRAMS.iter().chain(OTHER_TWINS)
+    EXAMPLE_PROGRAMS.iter().chain(OTHER_EQUIVALENTS)
 }
 
 /// Program that does the same as the algorithm with this id, if there is one.
-pub fn twin(algorithm: &str) -> Option<&'static ExampleProgram> {
-    all().find(|program| program.twin == Some(algorithm))
+pub fn equivalent_program(algorithm: &str) -> Option<&'static ExampleProgram> {
+    all().find(|program| program.equivalent_to == Some(algorithm))
 }
 
 impl ExampleProgram {
     /// Title: the name that the program gives itself.
     pub fn name(&self) -> &'static str {
-        name_of(self.text)
+        algorithm_name_in(self.text)
     }
 
     /// Number of lines that say something.
-    pub fn lines(&self) -> usize {
+    pub fn line_count(&self) -> usize {
         self.text.lines().filter(|line| !line.trim().is_empty() && !line.starts_with('#')).count()
     }
 }
 
 /// Name that a text gives its algorithm, whether the rest of it can be read or not.
-pub fn name_of(text: &str) -> &str {
+pub fn algorithm_name_in(text: &str) -> &str {
     let named = text.lines().find_map(|line| line.trim_start().strip_prefix("algorithm"));
     let name = named.and_then(|rest| rest.split('"').nth(1)).map_or("", str::trim);
     if name.is_empty() { "Program" } else { name }

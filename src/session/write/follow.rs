@@ -8,52 +8,52 @@ use crate::sim::{Action, Plan, ScriptEntry};
 use crate::trace::Decision;
 
 /// Finds by its name in the new program what an action names by its place in the old one.
-struct Renaming<'a> {
+struct IndexMapping<'a> {
     old: &'a Program,
     new: &'a Program,
 }
 
-impl Renaming<'_> {
+impl IndexMapping<'_> {
     /// `None` if the new program has no such request or timer.
-    fn action(&self, action: &Action) -> Option<Action> {
+    fn map_action(&self, action: &Action) -> Option<Action> {
         match action {
             &Action::Request { process, offer, argument } => {
                 let name = &self.old.requests.get(usize::from(offer))?.name.name;
-                let place = self.new.requests.iter().position(|request| request.name.name == *name)?;
-                let range = self.new.requests.get(place)?.argument.as_ref();
+                let index = self.new.requests.iter().position(|request| request.name.name == *name)?;
+                let range = self.new.requests.get(index)?.argument.as_ref();
                 let argument = range.map_or(0, |(_, min, max)| argument.clamp(*min, *max));
-                Some(Action::Request { process, offer: u8::try_from(place).ok()?, argument })
+                Some(Action::Request { process, offer: u8::try_from(index).ok()?, argument })
             }
             &Action::Fire { process, timer } => {
                 let name = &self.old.timers.get(usize::try_from(timer).ok()?)?.name.name;
-                let place = self.new.timers.iter().position(|timer| timer.name.name == *name)?;
-                Some(Action::Fire { process, timer: u32::try_from(place).ok()? })
+                let index = self.new.timers.iter().position(|timer| timer.name.name == *name)?;
+                Some(Action::Fire { process, timer: u32::try_from(index).ok()? })
             }
             other => Some(other.clone()),
         }
     }
 
-    fn script(&self, script: &[ScriptEntry]) -> Vec<ScriptEntry> {
-        let entry = |entry: &ScriptEntry| Some(ScriptEntry { when: entry.when, act: self.action(&entry.act)? });
+    fn map_script(&self, script: &[ScriptEntry]) -> Vec<ScriptEntry> {
+        let entry = |entry: &ScriptEntry| Some(ScriptEntry { when: entry.when, act: self.map_action(&entry.act)? });
         script.iter().filter_map(entry).collect()
     }
 }
 
 /// Document of the same run with another program.
 pub fn with_program(mut document: Document, old: &Program, new: &Program) -> Document {
-    let names = Renaming { old, new };
-    let (before, first) = (default_plan(old), default_plan(new));
-    if document.plan.script == before.script {
+    let mapping = IndexMapping { old, new };
+    let (old_default, new_default) = (default_plan(old), default_plan(new));
+    if document.plan.script == old_default.script {
         // Nobody has asked for anything else, so the new program is asked for what it offers.
-        if document.title == plan_title(old, &before) {
-            document.title = plan_title(new, &first);
+        if document.title == plan_title(old, &old_default) {
+            document.title = plan_title(new, &new_default);
         }
-        document.plan.script.clone_from(&first.script);
+        document.plan.script.clone_from(&new_default.script);
     } else {
-        document.plan.script = names.script(&document.plan.script);
+        document.plan.script = mapping.map_script(&document.plan.script);
     }
-    if document.plan.processes == before.processes {
-        document.plan.processes = first.processes;
+    if document.plan.processes == old_default.processes {
+        document.plan.processes = new_default.processes;
     }
     let Plan { processes, links, clocks, parameters, .. } = &mut document.plan;
     links.retain(|rule| rule.from.max(rule.to).0 < *processes);
@@ -64,11 +64,12 @@ pub fn with_program(mut document: Document, old: &Program, new: &Program) -> Doc
     });
     document.plan.program = Some(ProgramText::new(new.text.as_str()));
     for branch in &mut document.branches {
-        let decision =
-            |decision: &Decision| Some(Decision { after: decision.after, action: names.action(&decision.action)? });
+        let decision = |decision: &Decision| {
+            Some(Decision { after: decision.after, action: mapping.map_action(&decision.action)? })
+        };
         branch.decisions = branch.decisions.iter().filter_map(decision).collect();
         if let Some(script) = &mut branch.script {
-            *script = names.script(script);
+            *script = mapping.map_script(script);
         }
     }
     document.view.lanes.retain(|lane| *lane < document.plan.processes);
@@ -108,12 +109,15 @@ mod tests {
         let old = parse_program("on request go(x in 5..9):\n    timer t in 5 ms\n\non timer t:\n    pass\n").unwrap();
         let new = "on request stop:\n    pass\n\non timer s:\n    pass\n\non request go(x in 1..6):\n    timer t in 5 ms\n    timer s in 9 ms\n\non timer t:\n    pass\n";
         let new = parse_program(new).unwrap();
-        let names = Renaming { old: &old, new: &new };
+        let names = IndexMapping { old: &old, new: &new };
         let asked = Action::Request { process: A, offer: 0, argument: 9 };
-        assert_eq!(names.action(&asked), Some(Action::Request { process: A, offer: 1, argument: 6 }));
-        assert_eq!(names.action(&Action::Fire { process: A, timer: 0 }), Some(Action::Fire { process: A, timer: 1 }));
-        let back = Renaming { old: &new, new: &old };
-        assert_eq!(back.action(&Action::Request { process: A, offer: 0, argument: 0 }), None);
+        assert_eq!(names.map_action(&asked), Some(Action::Request { process: A, offer: 1, argument: 6 }));
+        assert_eq!(
+            names.map_action(&Action::Fire { process: A, timer: 0 }),
+            Some(Action::Fire { process: A, timer: 1 })
+        );
+        let back = IndexMapping { old: &new, new: &old };
+        assert_eq!(back.map_action(&Action::Request { process: A, offer: 0, argument: 0 }), None);
     }
 
     #[test]

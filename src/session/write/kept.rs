@@ -3,66 +3,66 @@
 use serde::{Deserialize, Serialize};
 
 /// Most programs that are kept. The one that was opened longest ago goes first.
-const MOST_PROGRAMS: usize = 60;
+const MAX_PROGRAMS: usize = 60;
 /// Longest text of all of them that is read, in bytes.
-const MAX_KEPT: usize = 4 << 20;
+const MAX_SAVED_BYTES: usize = 4 << 20;
 
 /// Program with its run and the moment at which it was left, as a link.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct KeptProgram {
+pub struct SavedProgram {
     pub name: String,
     pub run: String,
 }
 
 /// Kept programs, most recently opened first.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct KeptPrograms {
-    pub list: Vec<KeptProgram>,
+pub struct SavedPrograms {
+    pub list: Vec<SavedProgram>,
     /// Number of changes, by which the page knows when to store them.
-    pub noted: u32,
+    pub revision: u32,
     /// Name of the one that is open.
-    pub open: Option<String>,
+    pub open_name: Option<String>,
 }
 
-impl KeptPrograms {
+impl SavedPrograms {
     /// Reads what the browser has kept. What cannot be read is left out.
-    pub fn recall(&mut self, text: &str) {
-        if text.len() <= MAX_KEPT {
+    pub fn load_json(&mut self, text: &str) {
+        if text.len() <= MAX_SAVED_BYTES {
             self.list = serde_json::from_str(text).unwrap_or_default();
-            self.list.truncate(MOST_PROGRAMS);
+            self.list.truncate(MAX_PROGRAMS);
         }
     }
 
-    pub fn write(&self) -> String {
+    pub fn to_json(&self) -> String {
         serde_json::to_string(&self.list).unwrap_or_default()
     }
 
     /// Keeps the program that is open. One with another name than before is renamed; if that is taken, it gets a number.
-    pub fn keep(&mut self, name: &str, run: String) {
-        let open = self.open.take();
-        self.list.retain(|kept| Some(&kept.name) != open.as_ref());
-        let is_free = |name: &str| self.list.iter().all(|kept| kept.name != name);
+    pub fn save(&mut self, name: &str, run: String) {
+        let open = self.open_name.take();
+        self.list.retain(|saved| Some(&saved.name) != open.as_ref());
+        let is_free = |name: &str| self.list.iter().all(|saved| saved.name != name);
         let numbered = |number: usize| if number == 1 { name.to_owned() } else { format!("{name} {number}") };
         // What has a number already keeps it.
         let same = open.filter(|open| open.rsplit_once(' ').is_some_and(|(base, _)| base == name) && is_free(open));
-        let free = (1..=MOST_PROGRAMS + 1).map(numbered).find(|name| is_free(name));
+        let free = (1..=MAX_PROGRAMS + 1).map(numbered).find(|name| is_free(name));
         let name = same.or(free).unwrap_or_else(|| name.to_owned());
-        self.list.insert(0, KeptProgram { name: name.clone(), run });
-        self.list.truncate(MOST_PROGRAMS);
-        (self.open, self.noted) = (Some(name), self.noted + 1);
+        self.list.insert(0, SavedProgram { name: name.clone(), run });
+        self.list.truncate(MAX_PROGRAMS);
+        (self.open_name, self.revision) = (Some(name), self.revision + 1);
     }
 
     /// Takes a program out.
-    pub fn remove(&mut self, place: usize) -> Option<KeptProgram> {
-        let removed = (place < self.list.len()).then(|| self.list.remove(place))?;
-        self.open = self.open.take().filter(|open| *open != removed.name);
-        self.noted += 1;
+    pub fn remove(&mut self, index: usize) -> Option<SavedProgram> {
+        let removed = (index < self.list.len()).then(|| self.list.remove(index))?;
+        self.open_name = self.open_name.take().filter(|open| *open != removed.name);
+        self.revision += 1;
         Some(removed)
     }
 
-    pub fn put_back(&mut self, place: usize, program: KeptProgram) {
-        self.list.insert(place.min(self.list.len()), program);
-        self.noted += 1;
+    pub fn put_back(&mut self, index: usize, program: SavedProgram) {
+        self.list.insert(index.min(self.list.len()), program);
+        self.revision += 1;
     }
 }
 
@@ -72,24 +72,24 @@ mod tests {
 
     #[test]
     fn programs_are_kept_by_their_names() {
-        let mut kept = KeptPrograms::default();
-        let names = |kept: &KeptPrograms| kept.list.iter().map(|kept| kept.name.clone()).collect::<Vec<_>>();
-        kept.keep("Lock", "#1".to_owned());
-        kept.keep("Lock", "#2".to_owned());
+        let mut kept = SavedPrograms::default();
+        let names = |kept: &SavedPrograms| kept.list.iter().map(|kept| kept.name.clone()).collect::<Vec<_>>();
+        kept.save("Lock", "#1".to_owned());
+        kept.save("Lock", "#2".to_owned());
         assert_eq!((names(&kept), &*kept.list[0].run), (vec!["Lock".to_owned()], "#2"));
-        kept.open = None;
-        kept.keep("Lock", "#3".to_owned());
-        kept.keep("Lock", "#4".to_owned());
+        kept.open_name = None;
+        kept.save("Lock", "#3".to_owned());
+        kept.save("Lock", "#4".to_owned());
         assert_eq!(names(&kept), ["Lock 2", "Lock"]);
-        kept.keep("Vote", "#5".to_owned());
+        kept.save("Vote", "#5".to_owned());
         assert_eq!(names(&kept), ["Vote", "Lock"]);
-        let mut other = KeptPrograms::default();
-        other.recall(&kept.write());
+        let mut other = SavedPrograms::default();
+        other.load_json(&kept.to_json());
         assert_eq!(other.list, kept.list);
-        other.recall("[{\"name\": 7}]");
+        other.load_json("[{\"name\": 7}]");
         assert!(other.list.is_empty());
         let removed = kept.remove(1).unwrap();
-        assert_eq!((removed.name.as_str(), kept.open.as_deref()), ("Lock", Some("Vote")));
+        assert_eq!((removed.name.as_str(), kept.open_name.as_deref()), ("Lock", Some("Vote")));
         kept.put_back(1, removed);
         assert_eq!(names(&kept), ["Vote", "Lock"]);
         assert_eq!(kept.remove(9), None);

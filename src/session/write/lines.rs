@@ -14,9 +14,9 @@ use crate::session::cache::Cache;
 use crate::session::shown::Shown;
 
 /// Most events that are searched for those of a line. A run that is watched has fewer.
-const MOST_SEARCHED: u32 = 2_000;
+const MAX_SEARCHED_EVENTS: u32 = 2_000;
 /// Most events in a small picture.
-const MOST_IN_THUMBNAIL: u32 = 24;
+const MAX_THUMBNAIL_EVENTS: u32 = 24;
 
 /// The branch, its length, the playhead and the line for which events were found, and the events.
 pub(in crate::session) type LineCache = Cache<(usize, u32, u32, u16), Vec<u32>>;
@@ -28,7 +28,7 @@ impl Shown {
     }
 
     /// Lines that an event went through, in their order, each with the value that it left.
-    pub fn passages(&self, event: u32) -> Vec<LineTrace> {
+    pub fn executed_lines(&self, event: u32) -> Vec<LineTrace> {
         let (recording, replayed) = (self.recording(), self.recording().replayed(event));
         let (Some(row), Some(program)) = (recording.row(event), self.program()) else { return Vec::new() };
         let passages = telling::with_process_step(recording, row, &replayed, |step| {
@@ -46,16 +46,16 @@ impl Shown {
     pub fn events_of_line(&self, line: u16) -> Vec<(u32, ProcessId)> {
         let label = line.to_string();
         let recording = self.recording();
-        let goes = |event: &u32| {
-            let went = recording.replayed(*event);
-            went.step.effects.steps.iter().any(|step| step.label == label)
+        let runs_line = |event: &u32| {
+            let replayed = recording.replayed(*event);
+            replayed.step.effects.steps.iter().any(|step| step.label == label)
         };
         let process = |event: u32| recording.row(event).map_or(ProcessId(0), |row| row.process);
-        self.recent_events().filter(goes).map(|event| (event, process(event))).collect()
+        self.recent_events().filter(runs_line).map(|event| (event, process(event))).collect()
     }
 
     fn recent_events(&self) -> std::ops::RangeInclusive<u32> {
-        self.playback.event.saturating_sub(MOST_SEARCHED)..=self.playback.event
+        self.playback.event.saturating_sub(MAX_SEARCHED_EVENTS)..=self.playback.event
     }
 
     /// Lines of handlers that no event up to the playhead went through.
@@ -71,8 +71,8 @@ impl Shown {
 
 impl Shown {
     /// The whole run as a small picture without words, as wide and high as this in pixels.
-    pub fn whole_run(&self, width: f32, height: f32) -> DisplayList {
-        let input = SceneInput::at(self.recording(), self.recording().last().min(MOST_IN_THUMBNAIL), &FontTable);
+    pub fn run_thumbnail(&self, width: f32, height: f32) -> DisplayList {
+        let input = SceneInput::at(self.recording(), self.recording().last().min(MAX_THUMBNAIL_EVENTS), &FontTable);
         let options = Options { screen: Screen::Card, whole: true, ..Options::default() };
         let mut picture = simple(&input, &options, width, height);
         // What would come later has no room here.

@@ -10,18 +10,18 @@ use crate::session::shown::Shown;
 use crate::session::write::colours::ColouredWords;
 use crate::session::write::difference::LineShift;
 use crate::session::write::examples;
-use crate::session::{PropertyReply, PropertyView, StatusTone, TouchChoice, WayView};
+use crate::session::{PropertyReply, PropertyView, StatusTone, SuggestionView, TouchChoice};
 
 /// Most processes that a sentence names.
-const NAMED: usize = 4;
+const MAX_NAMED_PROCESSES: usize = 4;
 
 /// Why a line is marked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum LineTone {
     /// What is looked at went through it.
-    Lit,
+    Highlighted,
     /// Part of a violated property.
-    Broken,
+    Violated,
     /// Never reached in a run that is over.
     Unused,
 }
@@ -51,11 +51,11 @@ pub struct MistakeView {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum BugSearch {
     /// Nobody searches.
-    None,
+    Idle,
     /// Under way, with the number of states so far.
     Running(u64),
-    /// Over without a find. `whole`: everything was searched.
-    Nothing { states: u64, whole: bool },
+    /// Over without a find. `is_exhaustive`: everything was searched.
+    NotFound { states: u64, is_exhaustive: bool },
     /// It could not go on.
     Failed,
 }
@@ -64,8 +64,8 @@ pub enum BugSearch {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct WriteHeading {
     /// Whether the name of the algorithm stands before the line.
-    pub names: bool,
-    pub line: String,
+    pub shows_algorithm: bool,
+    pub context_line: String,
     pub sentence: Option<String>,
 }
 
@@ -73,18 +73,18 @@ pub struct WriteHeading {
 pub struct WriteView {
     /// The text as it was typed last.
     pub text: String,
-    pub words: ColouredWords,
+    pub coloured_words: ColouredWords,
     /// Marked lines, ascending.
     pub lines: Vec<LineView>,
     /// Places of all mistakes.
-    pub wrong: Vec<SourceLocation>,
+    pub mistake_locations: Vec<SourceLocation>,
     pub mistake: Option<MistakeView>,
     pub heading: Option<WriteHeading>,
     /// What can be done now, or what is to be known.
     pub hint: String,
     pub search: BugSearch,
     /// Bounds of a search that found nothing, in words.
-    pub searched: String,
+    pub search_bounds: String,
     pub is_choosing: bool,
     /// Whether the run is one that a search has found.
     pub is_bug: bool,
@@ -97,7 +97,7 @@ impl Shown {
         let Some(line) = self.selection.line else { return self.explained_events() };
         let key = (self.run.branch, self.recording().len(), self.playback.event, line);
         self.caches
-            .of_line
+            .line_events
             .get_or_compute(key, || self.events_of_line(line).into_iter().map(|(event, _)| event).collect())
     }
 
@@ -109,11 +109,11 @@ impl Shown {
                 1 => "once".to_owned(),
                 times => format!("{times} times"),
             };
-            return vec![LineView { line, tone: LineTone::Lit, value, numbers: Vec::new() }];
+            return vec![LineView { line, tone: LineTone::Highlighted, value, numbers: Vec::new() }];
         }
         let evidence = self.explained_events();
         let mut lines: Vec<LineView> = match evidence.is_empty() {
-            true => self.passages(self.playback.event).into_iter().map(lit).collect(),
+            true => self.executed_lines(self.playback.event).into_iter().map(highlighted_line).collect(),
             false => self.explaining_lines(program, &evidence),
         };
         if is_bug {
@@ -135,23 +135,24 @@ impl Shown {
         let property = self.causality.explained.unwrap_or_default();
         // The first property is that no line fails, and stands in no program.
         let promise = usize::from(property).checked_sub(1);
-        let read: Vec<&str> = promise.map_or(Vec::new(), |promise| program.variables_of_property(promise).collect());
+        let read_variables: Vec<&str> =
+            promise.map_or(Vec::new(), |promise| program.variables_of_property(promise).collect());
         let mut lines: Vec<LineView> = Vec::new();
         for (number, event) in (1..).zip(evidence) {
-            for passage in telling(self.passages(*event), &read) {
+            for passage in relevant_lines(self.executed_lines(*event), &read_variables) {
                 match lines.iter_mut().find(|view| view.line == passage.line) {
                     Some(known) => {
                         (known.value, known.numbers) =
                             (passage.value, known.numbers.iter().copied().chain([number]).collect())
                     }
-                    None => lines.push(LineView { numbers: vec![number], ..lit(passage) }),
+                    None => lines.push(LineView { numbers: vec![number], ..highlighted_line(passage) }),
                 }
             }
         }
-        let own = promise.and_then(|promise| program.lines_of_property(promise));
-        for line in own.into_iter().flatten() {
+        let property_lines = promise.and_then(|promise| program.lines_of_property(promise));
+        for line in property_lines.into_iter().flatten() {
             lines.retain(|view| view.line != line);
-            lines.push(LineView { line, tone: LineTone::Broken, value: String::new(), numbers: Vec::new() });
+            lines.push(LineView { line, tone: LineTone::Violated, value: String::new(), numbers: Vec::new() });
         }
         lines
     }
@@ -161,18 +162,19 @@ impl Shown {
         let world = self.world();
         let broken = world.violations().iter().find(|broken| broken.event == self.playback.event)?;
         let name = world.algorithm().properties().get(usize::from(broken.property))?.name;
-        let told = self.who_is_alike(program, broken.property).unwrap_or_else(|| broken.violation.sentence.clone());
+        let reason =
+            self.shared_value_text(program, broken.property).unwrap_or_else(|| broken.violation.sentence.clone());
         Some(sentence::with_full_stop(match broken.property {
-            0 => format!("A line cannot be carried out: {told}"),
-            _ => format!("“{}” is violated: {told}", sentence::capital(name)),
+            0 => format!("A line cannot be carried out: {reason}"),
+            _ => format!("“{}” is violated: {reason}", sentence::capital(name)),
         }))
     }
 
     /// Processes that are the same and may not be, where a property reads one variable that is a word: “A and B are both held”.
-    fn who_is_alike(&self, program: &Program, property: u8) -> Option<String> {
+    fn shared_value_text(&self, program: &Program, property: u8) -> Option<String> {
         let promise = usize::from(property).checked_sub(1)?;
-        let mut read = program.variables_of_property(promise);
-        let name = read.next().filter(|_| read.next().is_none())?;
+        let mut read_variables = program.variables_of_property(promise);
+        let name = read_variables.next().filter(|_| read_variables.next().is_none())?;
         let words = &program.variables.iter().find(|known| known.name.name == name)?.allowed_words;
         let first = program.word_table.get(usize::from(*words.first()?))?;
         let world = self.world();
@@ -183,7 +185,7 @@ impl Shown {
         let others: Vec<(ProcessId, String)> = ProcessId::all(world.plan().processes).filter_map(value).collect();
         let others: Vec<&(ProcessId, String)> = others.iter().filter(|(_, value)| value != first).collect();
         let (_, value) = others.first()?;
-        if others.len() < 2 || others.len() > NAMED || others.iter().any(|(_, other)| other != value) {
+        if others.len() < 2 || others.len() > MAX_NAMED_PROCESSES || others.iter().any(|(_, other)| other != value) {
             return None;
         }
         let mut names: Vec<String> = others.iter().map(|(process, _)| process.to_string()).collect();
@@ -192,20 +194,20 @@ impl Shown {
     }
 
     /// What somebody can ask of a process now: “Let C enter”.
-    pub(in crate::session) fn next_request(&self) -> Option<WayView> {
+    pub(in crate::session) fn suggest_request(&self) -> Option<SuggestionView> {
         let plan = self.recording().plan();
         // Who has not been asked yet is mostly the last one.
         let possible = ProcessId::all(plan.processes).collect::<Vec<_>>().into_iter().rev().filter_map(|process| {
-            let choice = self.requests_of(process).into_iter().find(|choice| choice.refused.is_none())?;
+            let choice = self.request_choices(process).into_iter().find(|choice| choice.refusal.is_none())?;
             Some((process, choice))
         });
         let (process, choice) = possible.into_iter().next()?;
-        let mut asked = choice.name.clone();
-        if let Some(letter) = asked.get_mut(..1) {
+        let mut request_text = choice.name.clone();
+        if let Some(letter) = request_text.get_mut(..1) {
             letter.make_ascii_lowercase();
         }
-        let choice = TouchChoice { name: format!("Let {process} {asked}"), ..choice };
-        Some(WayView { choice, about: String::new(), process: Some(process) })
+        let choice = TouchChoice { name: format!("Let {process} {request_text}"), ..choice };
+        Some(SuggestionView { choice, description: String::new(), process: Some(process) })
     }
 
     /// How often the line that is looked at has run, and where.
@@ -223,51 +225,51 @@ impl Shown {
             2 => format!("twice at {process}"),
             times => format!("{times} times at {process}"),
         };
-        let mut places: Vec<String> = processes.iter().map(at).collect();
-        match (events.len(), places.pop()) {
+        let mut phrases: Vec<String> = processes.iter().map(at).collect();
+        match (events.len(), phrases.pop()) {
             (0, _) | (_, None) => "This line has not run yet.".to_owned(),
-            (1, Some(place)) => format!("This line has run once, {place}."),
+            (1, Some(phrase)) => format!("This line has run once, {phrase}."),
             (all, Some(_)) if processes.len() == 1 => {
                 format!("This line has run {all} times, all at {}.", processes[0].0)
             }
-            (all, Some(last)) => format!("This line has run {all} times: {}, and {last}.", places.join(", ")),
+            (all, Some(last)) => format!("This line has run {all} times: {}, and {last}.", phrases.join(", ")),
         }
     }
 }
 
-fn lit(LineTrace { line, value, times }: LineTrace) -> LineView {
+fn highlighted_line(LineTrace { line, value, times }: LineTrace) -> LineView {
     let value = if times > 1 { format!("{value} × {times}").trim_start().to_owned() } else { value };
-    LineView { line, tone: LineTone::Lit, value, numbers: Vec::new() }
+    LineView { line, tone: LineTone::Highlighted, value, numbers: Vec::new() }
 }
 
 /// Passages that tell something of variables that a property reads: where one was set, or something was sent, and the condition
 /// that let it happen.
-fn telling(passages: Vec<LineTrace>, read: &[&str]) -> Vec<LineTrace> {
+fn relevant_lines(passages: Vec<LineTrace>, read_variables: &[&str]) -> Vec<LineTrace> {
     let sets = |passage: &LineTrace| {
         let name = passage.value.split(" = ").next().unwrap_or_default();
-        read.contains(&name) && passage.value.contains(" = ")
+        read_variables.contains(&name) && passage.value.contains(" = ")
     };
     let is_condition = |passage: &LineTrace| passage.value.starts_with("true") || passage.value.starts_with("false");
-    let decides = passages.iter().any(sets);
-    let counts = |passage: &LineTrace| if decides { sets(passage) } else { passage.value.starts_with("to ") };
-    let mut told: Vec<LineTrace> = Vec::new();
+    let sets_any = passages.iter().any(sets);
+    let is_relevant = |passage: &LineTrace| if sets_any { sets(passage) } else { passage.value.starts_with("to ") };
+    let mut relevant: Vec<LineTrace> = Vec::new();
     let mut condition = None;
     for passage in &passages {
         if is_condition(passage) {
             condition = Some(passage);
-        } else if counts(passage) {
-            told.extend(condition.take().cloned());
-            told.push(passage.clone());
+        } else if is_relevant(passage) {
+            relevant.extend(condition.take().cloned());
+            relevant.push(passage.clone());
         }
     }
-    if told.is_empty() { passages.into_iter().take(1).collect() } else { told }
+    if relevant.is_empty() { passages.into_iter().take(1).collect() } else { relevant }
 }
 
 impl Session {
     /// The page *Write*, while it is shown.
     pub fn write_view(&self) -> Option<WriteView> {
         let program = self.program().filter(|_| self.is_writing())?;
-        let (writing, draft) = (&self.workspace.writing, self.unread_text());
+        let (writing, draft) = (&self.workspace.writing, self.invalid_draft());
         let text = draft.map_or(program.text.as_str(), |draft| draft.text.as_str());
         let shift = LineShift::between(&program.text, text);
         let is_bug = writing.bug.is_some();
@@ -280,17 +282,17 @@ impl Session {
             correction: mistake.correction().map(str::to_owned),
         });
         Some(WriteView {
-            words: ColouredWords::of(&program),
-            heading: self.write_heading(&program, &shift, mistake.as_ref()),
-            hint: self.write_hint(&program, mistake.as_ref(), &lines),
-            wrong: mistakes.iter().map(|mistake| mistake.place).collect(),
+            coloured_words: ColouredWords::of(&program),
+            heading: self.editor_heading(&program, &shift, mistake.as_ref()),
+            hint: self.editor_hint(&program, mistake.as_ref(), &lines),
+            mistake_locations: mistakes.iter().map(|mistake| mistake.place).collect(),
             text: text.to_owned(),
             search: self.bug_search(),
-            searched: self.searched_within(),
+            search_bounds: self.search_bounds_text(),
             is_choosing: writing.is_choosing,
             can_undo: draft.is_some()
                 || writing.deleted.is_some()
-                || writing.abandoned.is_some()
+                || writing.abandoned_draft.is_some()
                 || self.undo.can_undo(),
             is_bug,
             lines,
@@ -299,7 +301,7 @@ impl Session {
     }
 
     /// Promises of the program. That no line fails is told only once one does; from then on nothing is known to hold.
-    pub fn write_promises(&self) -> Vec<(u8, PropertyView)> {
+    pub fn program_properties(&self) -> Vec<(u8, PropertyView)> {
         let mut all = self.property_views();
         if all.first().is_some_and(|first| first.state == StatusTone::Broken) {
             all.iter_mut()
@@ -307,10 +309,10 @@ impl Session {
                 .for_each(|view| view.state = StatusTone::Open);
         }
         let all = (0..).zip(all);
-        all.filter(|(place, view)| *place > 0 || view.state == StatusTone::Broken).collect()
+        all.filter(|(index, view)| *index > 0 || view.state == StatusTone::Broken).collect()
     }
 
-    fn write_heading(
+    fn editor_heading(
         &self,
         program: &Program,
         shift: &LineShift,
@@ -319,27 +321,31 @@ impl Session {
         let writing = &self.workspace.writing;
         if writing.is_choosing {
             return Some(WriteHeading {
-                names: false,
-                line: "Write an algorithm of your own.".to_owned(),
+                shows_algorithm: false,
+                context_line: "Write an algorithm of your own.".to_owned(),
                 sentence: Some("Begin with one that runs.".to_owned()),
             });
         }
         if let Some(line) = self.selection.line {
             let text = self.program_text().lines().nth(usize::from(line).saturating_sub(1)).unwrap_or_default();
             let sentence = Some(self.line_sentence(line));
-            return Some(WriteHeading { names: false, line: format!("Line {line}: {}", text.trim()), sentence });
+            return Some(WriteHeading {
+                shows_algorithm: false,
+                context_line: format!("Line {line}: {}", text.trim()),
+                sentence,
+            });
         }
         let violated = self.violation_sentence(program);
         if mistake.is_some() {
             let line = shift.first_changed().unwrap_or(1);
             let line = format!(" as it was before line {line} changed");
-            return Some(WriteHeading { names: true, line, sentence: violated });
+            return Some(WriteHeading { shows_algorithm: true, context_line: line, sentence: violated });
         }
         let is_right = self.recording().head().violations().is_empty();
         match &writing.bug {
             Some(bug) => Some(WriteHeading {
-                names: true,
-                line: if is_right {
+                shows_algorithm: true,
+                context_line: if is_right {
                     ": the steps that led to the bug".to_owned()
                 } else {
                     format!(": a bug, found in {} states", bug.states)
@@ -347,19 +353,19 @@ impl Session {
                 sentence: if is_right { Some("These steps are all right now.".to_owned()) } else { violated },
             }),
             None => violated.map(|sentence| WriteHeading {
-                names: true,
-                line: format!(": {}", self.run.title),
+                shows_algorithm: true,
+                context_line: format!(": {}", self.run.title),
                 sentence: Some(sentence),
             }),
         }
     }
 
-    fn write_hint(&self, program: &Program, mistake: Option<&MistakeView>, lines: &[LineView]) -> String {
+    fn editor_hint(&self, program: &Program, mistake: Option<&MistakeView>, lines: &[LineView]) -> String {
         let writing = &self.workspace.writing;
         let unused: Vec<u16> =
             lines.iter().filter(|view| view.tone == LineTone::Unused).map(|view| view.line).collect();
         let does_nothing = program.lines_of_handlers().is_empty();
-        let is_known = writing.kept.open.is_some() || examples::all().any(|known| known.text == program.text);
+        let is_known = writing.saved.open_name.is_some() || examples::all().any(|known| known.text == program.text);
         match (mistake, unused.len()) {
             (Some(mistake), _) => format!("The run follows when line {} can be read.", mistake.line),
             _ if writing.is_choosing => {
@@ -367,7 +373,7 @@ impl Session {
             }
             _ if self.selection.line.is_some() => "A press on this line, or Escape, ends this.".to_owned(),
             (_, 1) => format!("One line never ran: {}.", unused[0]),
-            (_, 2..) => format!("{} lines never ran: {}.", unused.len(), ranges(&unused)),
+            (_, 2..) => format!("{} lines never ran: {}.", unused.len(), format_ranges(&unused)),
             _ if does_nothing => "No process does anything yet. Write “on start:” or “on request …:”.".to_owned(),
             _ if !is_known => "This program came with the link.".to_owned(),
             _ => "Change a line, and the run follows.".to_owned(),
@@ -375,18 +381,21 @@ impl Session {
     }
 
     fn bug_search(&self) -> BugSearch {
-        let Some(check) = self.own_search() else { return BugSearch::None };
+        let Some(check) = self.bug_search_job() else { return BugSearch::Idle };
         let is_whole = |reply: &PropertyReply| matches!(reply, PropertyReply::Nothing(extent) if extent.whole);
         match check.running {
             true => BugSearch::Running(check.news.states),
             false if check.failed => BugSearch::Failed,
-            false => BugSearch::Nothing { states: check.news.states, whole: check.news.answers.iter().all(is_whole) },
+            false => BugSearch::NotFound {
+                states: check.news.states,
+                is_exhaustive: check.news.answers.iter().all(is_whole),
+            },
         }
     }
 }
 
 /// Numbers with their neighbours together: “20, 32 to 36”.
-fn ranges(numbers: &[u16]) -> String {
+fn format_ranges(numbers: &[u16]) -> String {
     let mut parts: Vec<(u16, u16)> = Vec::new();
     for number in numbers {
         match parts.last_mut() {
@@ -408,6 +417,6 @@ mod tests {
 
     #[test]
     fn neighbours_are_told_together() {
-        assert_eq!(ranges(&[20, 32, 33, 34, 36, 37]), "20, 32 to 34, 36, 37");
+        assert_eq!(format_ranges(&[20, 32, 33, 34, 36, 37]), "20, 32 to 34, 36, 37");
     }
 }

@@ -35,7 +35,7 @@ pub fn lesson(fragment: &str) -> Option<LessonMessage> {
 
 /// The lesson that is shown, or that is to begin as soon as its files are here.
 fn of_lesson(session: &Session) -> Option<String> {
-    let (id, place) = session.lesson_place()?;
+    let (id, place) = session.lesson_and_beat()?;
     Some(format!("{LESSON}{id}/{}", place + 1))
 }
 
@@ -70,7 +70,7 @@ pub fn opened(run: String) -> SessionMessage {
     match (question(&run), lesson(&run)) {
         _ if run == WRITE => WriteMessage::Show.into(),
         _ if run.starts_with(lab::LAB_LINK_PREFIX) => LabMessage::Open(run).into(),
-        _ if Attempt::is_link(&run) => ChallengeMessage::Receive(run).into(),
+        _ if Attempt::is_link(&run) => ChallengeMessage::OpenLink(run).into(),
         (Some(place), _) => QuestionMessage::Open(place).into(),
         (_, Some(lesson)) => lesson.into(),
         _ => RunMessage::Opening(OpenMessage::Begin(run)).into(),
@@ -192,7 +192,7 @@ fn fragment_of(session: &Session, is_simple: bool) -> String {
     let worksheet = drawing.and_then(DrawingPanel::worksheet_link);
     let lab = session.lab_link().map(str::to_owned);
     let named = lab.or(begins).or(worksheet).or_else(|| of_task(session)).or_else(|| asked.map(of_question));
-    named.or_else(|| session.asked_fragment()).unwrap_or_else(|| session.fragment())
+    named.or_else(|| session.own_question_fragment()).unwrap_or_else(|| session.fragment())
 }
 
 /// Writes an entry of the browser's history: a relative address, and the file of a run that no link holds.

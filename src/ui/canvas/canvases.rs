@@ -119,19 +119,19 @@ impl Canvases {
         let comparison =
             is_visible.then(|| session.comparison_picture((moment, self.hover, scale), (width, height))).flatten();
         if let Some((list, geometry, shown)) = comparison {
-            session.note_shown(shown);
+            session.set_last_extent(shown);
             self.geometry = Some(geometry);
             self.diagram.show(list, &self.colours, Tone::Canvas, ratio);
         } else if is_visible {
-            let shown = session.geometry(&input, width, height);
-            session.note_shown(shown);
+            let shown = session.diagram_extent(&input, width, height);
+            session.set_last_extent(shown);
             let view = shown.view;
             let size = session.diagram_size(&input, view, (width, height));
             let geometry = DiagramGeometry::of(&input, view, size.0, size.1);
             self.note_turn(view.vertical, (width, height));
             let mut list = session.diagram(&input, view, width, height);
             if let Some(elapsed) = self.turning {
-                let before = session.framed_as(!view.vertical, &input, width, height).view;
+                let before = session.oriented_extent(!view.vertical, &input, width, height).view;
                 let other = session.diagram(&input, before, width, height);
                 let size = session.diagram_size(&input, before, (width, height));
                 let from = DiagramGeometry::of(&input, before, size.0, size.1);
@@ -159,7 +159,7 @@ impl Canvases {
             let mut list = strip(&input, &tracks, width, height - HEIGHT);
             list.height = height;
             let span = span(tracks.iter().copied());
-            minimap(&mut list, &input, session.window(), span, margin_after(tracks.len(), width));
+            minimap(&mut list, &input, session.visible_event_range(), span, margin_after(tracks.len(), width));
             self.strip.show(list, &self.colours, Tone::Panel, ratio);
         }
     }

@@ -58,8 +58,8 @@ fn ground(figure: &ExportOptions) -> Option<Tone> {
 pub fn svg(whole: &Session, figure: &ExportOptions) -> String {
     let (session, list) = (whole.visible(), whole.chosen_figure(figure));
     let title = format!("{}: {}, step {}", session.card().name, session.run.title, session.playback.event);
-    let description = match whole.exports_as_shown() {
-        true => whole.calm_words().1,
+    let description = match whole.exports_calm_view() {
+        true => whole.calm_heading().1,
         false => sentence::event(session.recording(), session.playback.event),
     };
     let options =
@@ -142,7 +142,7 @@ pub fn fill_paper(whole: &Session) -> Option<()> {
     }
     let session = whole.visible();
     // The calm picture holds its own words.
-    let words = whole.exports_as_shown();
+    let words = whole.exports_calm_view();
     let figure = ExportOptions { width: 1120, height: 700, words, clear: true, ..session.view.picture.clone() };
     let list = whole.chosen_figure(&figure);
     let options = SvgOptions { background: ground(&session.view.picture), ..SvgOptions::default() };

@@ -69,7 +69,7 @@ impl Film {
         let (canvas, painter) = offscreen_canvas(&figure).ok_or(UNABLE)?;
         let encoder = encoder(&canvas).ok();
         let writer = encoder.map_or_else(|| recorder(&canvas, link).ok_or(UNABLE), Ok)?;
-        let (from, to) = session.film();
+        let (from, to) = session.film_range();
         let frames = link.clone();
         // The encoder needs no time of the clock between two pictures.
         let pause = if matches!(writer, Writer::Encoder { .. }) { 0 } else { FRAME_MS };
@@ -84,7 +84,7 @@ impl Film {
             from: f64::from(from),
             to: f64::from(to),
             has_ended: false,
-            is_calm: session.exports_as_shown(),
+            is_calm: session.exports_calm_view(),
             _frame_timer: Interval::new(pause, move || frames.send_message(AppMessage::Export(ExportCommand::Frame))),
         };
         if let Writer::Recorder { recorder, .. } = &film.writer {

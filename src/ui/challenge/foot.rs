@@ -19,11 +19,11 @@ pub fn foot(session: &Session, view: &ChallengeView, watch: &WatchView, act: &Ca
         html! { <button {key} type="button" {class} onclick={emit(act, message)}>{ key }</button> }
     };
     let is_told = view.phase == Phase::Told;
-    let next = match (is_told, view.is_refuted) {
+    let next = match (is_told, view.is_known_impossible) {
         (true, _) => html! {
             <>
-                if view.is_shown {
-                    { button("Try it yourself", false, ChallengeMessage::Again) }
+                if view.is_replayed {
+                    { button("Try it yourself", false, ChallengeMessage::Restart) }
                 } else {
                     { button("A shortest solution", false, ChallengeMessage::Solve) }
                     { share(session, act) }
@@ -37,7 +37,7 @@ pub fn foot(session: &Session, view: &ChallengeView, watch: &WatchView, act: &Ca
                 { button("Without this rule", true, ChallengeMessage::WithoutRule) }
             </>
         },
-        _ if view.is_shown => button("Try it yourself", false, ChallengeMessage::Again),
+        _ if view.is_replayed => button("Try it yourself", false, ChallengeMessage::Restart),
         _ if view.phase == Phase::Running => html! {},
         _ => html! {
             <>
@@ -72,7 +72,7 @@ fn acts(view: &ChallengeView, act: &Callback<SessionMessage>) -> Html {
     };
     html! {
         // Another act, another list: it closes when something was chosen.
-        <details key={format!("acts-{}", view.done)} class="reason what-if">
+        <details key={format!("acts-{}", view.acts_done)} class="reason what-if">
             <summary class="wide boxed">{ "Act" }</summary>
             <ul class="what-if-list">
                 if view.groups.is_empty() { <li><b>{ "Nothing that counts is possible here. Undo, or go to another step." }</b></li> }

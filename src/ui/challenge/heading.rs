@@ -7,12 +7,12 @@ use crate::ui::layout::header::emit;
 
 pub fn heading(session: &Shown, view: &ChallengeView, watch: &WatchView, act: &Callback<SessionMessage>) -> Html {
     let card = emit(act, PanelMessage::Show(Panel::Card));
-    let line = match (&view.told, &view.situation) {
-        (Some(_), _) => &view.ask,
+    let line = match (&view.explanation, &view.situation) {
+        (Some(_), _) => &view.goal,
         (None, Some(situation)) => situation,
         (None, None) => &watch.sentence,
     };
-    let rule = watch.without.first().map(|rule| rule.trim_end_matches('.'));
+    let rule = watch.disabled_rules.first().map(|rule| rule.trim_end_matches('.'));
     html! {
         <div class="ask is-challenge">
             <div>
@@ -21,7 +21,7 @@ pub fn heading(session: &Shown, view: &ChallengeView, watch: &WatchView, act: &C
                     if let Some(rule) = rule { { format!(" without the rule “{rule}”") } }
                     { format!(": {line}") }
                 </p>
-                <h1 key="sentence">{ view.told.clone().unwrap_or_else(|| view.ask.clone()) }</h1>
+                <h1 key="sentence">{ view.explanation.clone().unwrap_or_else(|| view.goal.clone()) }</h1>
             </div>
             { terms(view) }
         </div>
@@ -30,13 +30,13 @@ pub fn heading(session: &Shown, view: &ChallengeView, watch: &WatchView, act: &C
 
 /// Acts that count, how many of them are left, and a hint.
 fn terms(view: &ChallengeView) -> Html {
-    let allowed: Vec<&str> = view.allow.iter().map(|verb| verb.phrase()).collect();
+    let allowed: Vec<&str> = view.allowed.iter().map(|verb| verb.phrase()).collect();
     html! {
         <div class="challenge-terms" role="group" aria-label="What counts">
-            <p><b>{ format!("Challenge {} of {}", view.number, view.count) }</b>{ format!(" · {} of {}", view.done, acts_word(view.most)) }</p>
-            if view.told.is_none() { <p>{ format!("You may {}.", one_of(&allowed)) }</p> }
+            <p><b>{ format!("Challenge {} of {}", view.number, view.count) }</b>{ format!(" · {} of {}", view.acts_done, acts_word(view.max_acts)) }</p>
+            if view.explanation.is_none() { <p>{ format!("You may {}.", one_of(&allowed)) }</p> }
             <div role="status">
-                if view.phase == Phase::Told && !view.is_shown { <p class="challenge-remark"><b>{ "Solved." }</b></p> }
+                if view.phase == Phase::Told && !view.is_replayed { <p class="challenge-remark"><b>{ "Solved." }</b></p> }
                 if let Some(remark) = &view.remark { <p class="challenge-remark">{ remark.clone() }</p> }
                 if let Some(hint) = &view.hint { <p class="challenge-remark">{ hint.clone() }</p> }
             </div>

@@ -27,7 +27,7 @@ pub fn watched(session: &Session, act: &Callback<SessionMessage>) -> Option<Watc
         over: html! {
             <>
                 if session.view.looks.code { { watch::code(session, act) } }
-                if let Some(touched) = session.challenge_touched() { { watch::choices(&touched, act) } }
+                if let Some(touched) = session.challenge_touch_view() { { watch::choices(&touched, act) } }
             </>
         },
         foot: foot::foot(session, &view, &watch, act),
@@ -37,9 +37,9 @@ pub fn watched(session: &Session, act: &Callback<SessionMessage>) -> Option<Watc
 
 /// What a screen reader says: the goal before anything has happened, each step, and what came of it.
 fn spoken(view: &ChallengeView, step: &str) -> String {
-    match (&view.told, &view.situation, &view.remark) {
+    match (&view.explanation, &view.situation, &view.remark) {
         (Some(told), ..) => told.clone(),
-        (None, Some(situation), _) => format!("{situation} {}", view.ask),
+        (None, Some(situation), _) => format!("{situation} {}", view.goal),
         (None, None, Some(remark)) if view.phase == Phase::Open => format!("{step} {remark}"),
         _ => step.to_owned(),
     }

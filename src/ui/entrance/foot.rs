@@ -24,7 +24,7 @@ pub fn foot(session: &Shown, question: Option<&QuestionView>, act: &Callback<Ses
                     if question.phase == Phase::Told && question.has_next {
                         <button key="next" type="button" id={NEXT_ID} class="wide boxed" onclick={emit(act, QuestionMessage::Next)}>{ "Next question" }</button>
                     } else if question.is_last {
-                        <button key="next" type="button" id={NEXT_ID} class="wide boxed" onclick={emit(act, QuestionMessage::SumUp)}>{ "What was learnt" }</button>
+                        <button key="next" type="button" id={NEXT_ID} class="wide boxed" onclick={emit(act, QuestionMessage::ShowSummary)}>{ "What was learnt" }</button>
                     }
                 }
             </div>

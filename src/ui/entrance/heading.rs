@@ -14,7 +14,7 @@ pub fn heading(session: &Shown, question: Option<&QuestionView>, act: &Callback<
     let (line, sentence) = question.heading();
     let (line, sentence) =
         step(session, question).map_or_else(|| (line, sentence.to_owned()), |step| ("step by step", step));
-    let topic = session.topic() + ": ";
+    let topic = session.algorithm_heading() + ": ";
     html! {
         <div class="ask">
             <div class="ask-line"><span>{ topic }</span><p>{ line.to_owned() }</p></div>
@@ -25,5 +25,5 @@ pub fn heading(session: &Shown, question: Option<&QuestionView>, act: &Callback<
 
 /// Sentence of the step, where that is neither the one of the question nor that of its answer.
 pub fn step(session: &Shown, question: &QuestionView) -> Option<String> {
-    tools::loaded().filter(|_| session.is_beside(question)).map(|tools| (tools.step)(session))
+    tools::loaded().filter(|_| session.is_away_from(question)).map(|tools| (tools.step)(session))
 }

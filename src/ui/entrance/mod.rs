@@ -55,7 +55,7 @@ pub fn page(
     let question = question.as_ref();
     let label = format!("{} up to now", session.card().name);
     // Before its event a question waits.
-    let waits = question.is_some_and(|question| question.phase == Phase::Open && session.is_beside(question));
+    let waits = question.is_some_and(|question| question.phase == Phase::Open && session.is_away_from(question));
     // The keyboard comes to the answers first, and to the top line last; `static/entrance.css` puts that above all.
     html! {
         <>
@@ -66,7 +66,7 @@ pub fn page(
                         onpointerdown={link.callback(AppMessage::SheetPress)} onwheel={link.callback(AppMessage::SheetWheel)}
                         onpointermove={link.callback(AppMessage::SheetMove)} onclick={link.callback(AppMessage::SheetClick)} onpointerleave={link.callback(|_| AppMessage::PointerLeave)} />
                     <p id={sheet::DESCRIPTION_ID} class="unseen"></p>
-                    if let Some(question) = question { { answers::answers(question, session.view.votes, act) }{ vote::vote(question, act) } }
+                    if let Some(question) = question { { answers::answers(question, session.view.is_voting, act) }{ vote::vote(question, act) } }
                     if let Some(watched) = watched { { watched.over.clone() } }
                     <div class="tooltip" ref={tooltip.clone()} aria-hidden="true"></div>
                 </div>

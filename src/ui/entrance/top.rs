@@ -18,7 +18,7 @@ pub fn top(session: &Shown, act: &Callback<SessionMessage>) -> Html {
             <button type="button" class="brand" title="To the first question" onclick={emit(act, first_question())}>{ sized(GlyphKind::IconOrrery, 20, "") }{ "Orrery" }</button>
             <nav class="places" aria-label="Places">{ places(session, act) }</nav>
             <button type="button" class="top-search" aria-label="Search" onclick={search}>
-                { icon(GlyphKind::IconSearch) }<span>{ "Search" }</span><kbd class="kbd">{ session.view.keymap.shown("/") }</kbd>
+                { icon(GlyphKind::IconSearch) }<span>{ "Search" }</span><kbd class="kbd">{ session.view.keymap.key_label("/") }</kbd>
             </button>
             <div class="top-end">{ share_and_present(act) }{ theme(session, act) }{ tools(act) }</div>
             // On a phone the rest is behind one button.

@@ -28,7 +28,7 @@ pub fn field(session: &Session, shared: &SharedSession, act: &Callback<SessionMe
             "ArrowUp" if is_searching => keyed.emit(ExploreMessage::Choose(-1).into()),
             "ArrowDown" => keys::to_first_stop(),
             "Enter" => {
-                let chosen = state.borrow().chosen(&typed);
+                let chosen = state.borrow().chosen_result(&typed);
                 if let Some(thing) = chosen {
                     open(&state, &keyed, thing);
                 }
@@ -91,7 +91,7 @@ fn row(answer: FoundView, shared: &SharedSession, act: &Callback<SessionMessage>
 
 /// Does what opens a thing, one act after the other.
 pub fn open(shared: &SharedSession, act: &Callback<SessionMessage>, thing: SearchTarget) {
-    let acts = shared.borrow().opening_of(thing);
+    let acts = shared.borrow().messages_to_open(thing);
     for message in acts {
         act.emit(message);
     }

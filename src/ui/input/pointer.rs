@@ -119,7 +119,9 @@ impl App {
         let answer = hit.and_then(|id| entrance::pressed(&self.session.borrow(), id));
         let answer = answer.or_else(|| self.moved_cut(x, y));
         let has_choices = matches!(hit, Some(HitTarget::Message(_))) && self.session.borrow().is_watched();
-        if let Some(before) = hit.filter(|_| has_choices).and_then(|hit| self.session.borrow().last_on_its_way(hit)) {
+        if let Some(before) =
+            hit.filter(|_| has_choices).and_then(|hit| self.session.borrow().last_event_in_flight(hit))
+        {
             self.perform(ctx, PlaybackMessage::Seek(before).into());
         }
         let answers = matches!(answer, Some(SessionMessage::Question(_)));
@@ -156,7 +158,7 @@ impl App {
         let Some(tooltip) = self.tooltip.cast::<HtmlElement>() else { return };
         let text = hit
             .filter(|(id, _)| !id.is_ground())
-            .map_or(String::new(), |(id, label)| self.session.borrow().visible().told_of(id, label));
+            .map_or(String::new(), |(id, label)| self.session.borrow().visible().tooltip_of(id, label));
         tooltip::show(&tooltip, &text, event.map(AsRef::as_ref));
     }
 

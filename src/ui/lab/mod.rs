@@ -14,7 +14,7 @@ use super::app::SharedSession;
 use super::browser::{browser, sheets, texts};
 use super::layout::header::emit;
 use crate::lab::{Lab, LabKind, LabTexts, TOO_LATE_BADGE};
-use crate::session::{LabMessage, LateMessage, Panel, PanelMessage, SessionMessage};
+use crate::session::{LabMessage, Panel, PanelMessage, SessionMessage, TooLateMessage};
 
 thread_local! {
     /// The words, once they and the styles have arrived.
@@ -89,7 +89,7 @@ impl Component for Laboratories {
             browser::focus("panel-first");
         }
         let Some(session) = &ctx.props().session else { return };
-        let (kept, earned) = (browser::lab_marks(), session.borrow().workspace.labs.marks);
+        let (kept, earned) = (browser::lab_marks(), session.borrow().workspace.labs.badges);
         if earned & !kept != 0 {
             browser::keep_lab_marks(kept | earned);
         }
@@ -137,7 +137,8 @@ fn list(words: &LabTexts, act: &Callback<SessionMessage>) -> Html {
             <path class="l-due" d="M10 50H210" /><path class="l-flow" d="M10 85H60C110 85 100 15 150 15H210" />
         </svg>
     };
-    let late = card("late", rising_curve, LabMessage::Late(LateMessage::Example), marks & TOO_LATE_BADGE != 0);
+    let late =
+        card("late", rising_curve, LabMessage::TooLate(TooLateMessage::OpenExample), marks & TOO_LATE_BADGE != 0);
     html! {
         <section class="lab-cards" aria-label="Laboratories">
             <div class="shelf-head"><h2>{ "Laboratories" }</h2><p>{ words.get("about") }</p></div>

@@ -16,7 +16,7 @@ use crate::ui::layout::header::{emit, theme};
 /// The open laboratory.
 pub fn page(session: &Session, words: &LabTexts, drag: &Rc<Drag>, act: &Callback<SessionMessage>) -> Html {
     let Some(lab) = &session.workspace.labs.open else { return html! {} };
-    let marks = browser::lab_marks() | session.workspace.labs.marks;
+    let marks = browser::lab_marks() | session.workspace.labs.badges;
     let screen = Rc::new(lab.screen(words, marks, browser::matches(NARROW)));
     let (title, is_room) = (words.nth(lab.kind.id(), 0), session.view.presenting.is_some());
     let onkeydown = {

@@ -154,7 +154,7 @@ pub fn panel(session: &Session, act: &Callback<SessionMessage>) -> Html {
             <p class="hint">{ "A change in the past makes a fork; the old future stays. The marks are what happened in each after it left." }</p>
             <ul>{ for forks.iter().enumerate().map(row) }</ul>
             <div class="verbs">
-                if let Some(name) = session.removed() {
+                if let Some(name) = session.last_removed_fork() {
                     { text_button(act, to_session(BranchMessage::Undo), "boxed", html! { format!("Undo: put “{name}” back") }) }
                 }
                 { text_button(act, SessionMessage::Panel(PanelMessage::Show(Panel::Share)), "boxed", html! { "Share or save them all" }) }

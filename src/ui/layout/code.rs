@@ -29,7 +29,7 @@ pub fn fold(session: &Shown) -> Html {
 
 /// Docked pane with the whole pseudocode, or the source.
 pub fn pane(session: &Shown, act: &Callback<SessionMessage>) -> Html {
-    let event = session.executed();
+    let event = session.event_for_code();
     let who = session.recording().row(event).and_then(|row| row.at_process());
     let at = who.map_or(format!("step {event}"), |process| format!("{process}, step {event}"));
     let source = session.view.looks.source;

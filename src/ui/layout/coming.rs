@@ -3,12 +3,12 @@
 use yew::prelude::*;
 
 use super::header::emit;
-use crate::session::{ComingView, QuestionMessage, SessionMessage, Shown};
+use crate::session::{LoadingView, QuestionMessage, SessionMessage, Shown};
 use crate::ui::entrance;
 
 /// The title, as the run will have it, over white paper.
-pub fn coming(session: &Shown, view: &ComingView, has_places: bool, act: &Callback<SessionMessage>) -> Html {
-    let ComingView { line, title, has_failed, has_run } = view;
+pub fn coming(session: &Shown, view: &LoadingView, has_places: bool, act: &Callback<SessionMessage>) -> Html {
+    let LoadingView { category: line, title, has_failed, has_run } = view;
     html! {
         <>
             <main class="question">
@@ -16,9 +16,9 @@ pub fn coming(session: &Shown, view: &ComingView, has_places: bool, act: &Callba
                 <div class="sheet is-coming">
                     if *has_failed {
                         <p role="alert">{ "This could not be loaded. Check the connection." }</p>
-                        <button type="button" class="wide boxed" onclick={emit(act, QuestionMessage::TryAgain)}>{ "Try again" }</button>
+                        <button type="button" class="wide boxed" onclick={emit(act, QuestionMessage::RetryLoading)}>{ "Try again" }</button>
                         if *has_run {
-                            <button type="button" class="wide" onclick={emit(act, QuestionMessage::DoWithout)}>{ "Show the run without its question" }</button>
+                            <button type="button" class="wide" onclick={emit(act, QuestionMessage::SkipLoading)}>{ "Show the run without its question" }</button>
                         }
                     } else {
                         <p class="is-late" role="status">{ "Loading …" }</p>

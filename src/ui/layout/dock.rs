@@ -29,7 +29,8 @@ pub fn scrubber(session: &Shown, act: &Callback<SessionMessage>) -> Html {
 
 /// The part of the run that the diagram shows, as a slider over the minimap.
 pub fn minimap(session: &Shown, act: &Callback<SessionMessage>) -> Html {
-    let ((from, to), last, span) = (session.window(), session.recording().last(), span(session.strip_tracks()));
+    let ((from, to), last, span) =
+        (session.visible_event_range(), session.recording().last(), span(session.strip_tracks()));
     let centre = act.clone();
     let oninput = Callback::from(move |event: InputEvent| {
         if let Some(event) = browser::field_number(&event) {

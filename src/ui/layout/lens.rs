@@ -35,7 +35,7 @@ pub fn last_heard(session: &Shown, process: ProcessId) -> Html {
     html! {
         <section class="say is-lens" aria-label="What is known">
             <h2>{ format!("As {process} sees it") }</h2>
-            <p>{ session.horizon() }</p>
+            <p>{ session.lens_sentence() }</p>
             <details class="links" open={session.recording().plan().processes <= 5}>
                 <summary>{ "What was heard of the others" }</summary>
                 <ul class="changed">for (_, sentence) in session.last_heard() { <li>{ sentence }</li> }</ul>

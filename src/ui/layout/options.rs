@@ -15,7 +15,7 @@ pub fn view_options(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     html! {
         <section class="looks" id="looks" tabindex="-1" aria-label="View options">
             <div class="sub"><h2>{ "View" }</h2>{ button(act, SessionMessage::View(ViewMessage::ToggleOptions), "", "Close (Shift V)", icon(GlyphKind::IconClose)) }</div>
-            for view in session.looks() {
+            for view in session.option_groups() {
                 <div class="look" role="group" aria-label={view.name}>
                     <span class="label">{ view.name }</span>
                     <div class="seg">for option in view.options.iter() { { choose(option) } }</div>

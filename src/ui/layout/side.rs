@@ -64,7 +64,7 @@ fn narration(session: &Shown) -> Html {
             }
             if session.run.branches.list().len() < 2 {
                 <p class="try by-thumb">{ "Step on below. Or tap a message, drop it, and see what follows." }</p>
-                <p class="try by-key">{ format!("Press {} to step on. Or click a message, press ", session.view.keymap.shown("ArrowRight")) }<kbd class="kbd">{ session.view.keymap.shown("X") }</kbd>{ " to drop it, and see what follows." }</p>
+                <p class="try by-key">{ format!("Press {} to step on. Or click a message, press ", session.view.keymap.key_label("ArrowRight")) }<kbd class="kbd">{ session.view.keymap.key_label("X") }</kbd>{ " to drop it, and see what follows." }</p>
             }
         </section>
     }
@@ -127,7 +127,7 @@ fn fold(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     }
     let verb = if session.view.looks.folded { "Show" } else { "Hide" };
     let inside =
-        html! { <>{ verb }{ " the layers below " }<kbd class="kbd">{ session.view.keymap.shown("Z") }</kbd></> };
+        html! { <>{ verb }{ " the layers below " }<kbd class="kbd">{ session.view.keymap.key_label("Z") }</kbd></> };
     html! { <p class="hint">{ text_button(act, SessionMessage::View(ViewMessage::ToggleLayers), "", inside) }{ " " }{ layers[1..].join(", ") }</p> }
 }
 
@@ -165,7 +165,7 @@ fn verbs(session: &Shown, verbs: &[QuickActionView], act: &Callback<SessionMessa
     let (usual, finer): (Vec<_>, Vec<_>) = verbs.iter().partition(|verb| !verb.key.is_empty());
     html! {
         <div class="verbs" role="group" aria-label="What you can do">
-            for verb in usual { { keyed(verb, session.view.keymap.shown(verb.key), act) } }
+            for verb in usual { { keyed(verb, session.view.keymap.key_label(verb.key), act) } }
             if !finer.is_empty() {
                 <details class="finer">
                     <summary>{ "more" }</summary>

@@ -17,7 +17,7 @@ pub fn tabs(session: &Session, act: &Callback<SessionMessage>) -> Html {
     let tab = |name: &'static str, is_listed: bool| {
         let is_here = session.workspace.challenges.is_listed == is_listed;
         html! {
-            <button type="button" aria-pressed={is_here.to_string()} onclick={emit(act, ChallengeMessage::List(is_listed))}>{ name }</button>
+            <button type="button" aria-pressed={is_here.to_string()} onclick={emit(act, ChallengeMessage::ShowList(is_listed))}>{ name }</button>
         }
     };
     let onclick = {
@@ -47,7 +47,7 @@ pub fn challenges(session: &Session, act: &Callback<SessionMessage>) -> Html {
             <li key={place}>
                 <button type="button" onclick={emit(act, ChallengeMessage::Open(place))}>
                     <i aria-hidden="true">if row.is_solved { { icon(GlyphKind::IconTick) } } else { { place + 1 } }</i>
-                    <span><b>{ row.ask.clone() }</b><small>{ format!("{} · {}", row.algorithm, challenge::acts_word(row.acts)) }</small></span>
+                    <span><b>{ row.goal.clone() }</b><small>{ format!("{} · {}", row.algorithm, challenge::acts_word(row.max_acts)) }</small></span>
                     if let Some(label) = label { <em>{ label }</em> }
                 </button>
             </li>

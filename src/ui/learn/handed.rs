@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::lesson::{Grade, GradedBeat, MAX_LEARNER_NAME_CHARS, SubmissionReport};
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::{ClassView, EndView, LessonMessage, Session, SessionMessage};
+use crate::session::{ClassView, LessonEndView, LessonMessage, Session, SessionMessage};
 use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::browser;
 use crate::ui::layout::header::emit;
@@ -14,11 +14,11 @@ use crate::ui::panels::share;
 use crate::ui::widgets::icon::icon;
 
 pub fn handed(view: &ClassView, act: &Callback<SessionMessage>) -> Html {
-    let table = view.table.clone();
+    let table = view.csv.clone();
     let save = Callback::from(move |_: MouseEvent| _ = browser::download("handed-in.csv", "text/csv", &table));
     html! {
         <div class="lessons">
-            if view.waiting > 0 {
+            if view.pending_count > 0 {
                 <p role="status">{ "What was handed in is being marked." }</p>
             }
             { match view.reports.as_slice() {
@@ -61,12 +61,12 @@ pub fn receive(act: &Callback<SessionMessage>) -> Html {
 }
 
 /// After the last part of a lesson: what is to be remembered, the link to hand it in, and what was wrong.
-pub fn end(session: &Session, view: &EndView, link: &Scope<App>, act: &Callback<SessionMessage>) -> Html {
-    let address = session.handed_link(&view.lesson).map(|fragment| format!("{}{fragment}", share::plain_address()));
+pub fn end(session: &Session, view: &LessonEndView, link: &Scope<App>, act: &Callback<SessionMessage>) -> Html {
+    let address = session.submission_link(&view.lesson).map(|fragment| format!("{}{fragment}", share::plain_address()));
     let write = act.clone();
     let sign = Callback::from(move |event: InputEvent| {
         let name = browser::field_text(&event);
-        write.emit(LessonMessage::Sign(name).into());
+        write.emit(LessonMessage::SetLearnerName(name).into());
     });
     let wrong = (0..).zip(&view.report.beats).filter(|(_, beat)| beat.mark != Grade::Right);
     let again = |(place, beat): (u16, &GradedBeat)| {
@@ -79,7 +79,7 @@ pub fn end(session: &Session, view: &EndView, link: &Scope<App>, act: &Callback<
     html! {
         <section class="lessons lesson-end" aria-label="What you have learnt">
             <h3>{ format!("{}: {} of {} right", view.title, view.report.right, view.report.beats.len()) }</h3>
-            <ul class="plain">for sentence in view.learns.iter() { <li>{ sentence.clone() }</li> }</ul>
+            <ul class="plain">for sentence in view.takeaways.iter() { <li>{ sentence.clone() }</li> }</ul>
             if let Some(address) = address {
                 <h4>{ "Hand it in" }</h4>
                 <label><span class="label">{ "Your name, if your teacher wants it" }</span>

@@ -6,7 +6,7 @@ use yew::prelude::*;
 use crate::lesson::{LectureItem, LectureStep};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{
-    DrawingPanel, LectureField, LectureMessage, LectureName, LectureRow, LectureView, Session, SessionMessage,
+    DrawingPanel, LectureField, LectureId, LectureMessage, LectureRow, LectureView, Session, SessionMessage,
 };
 use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::browser;
@@ -16,18 +16,18 @@ use crate::ui::widgets::icon::icon;
 
 pub fn lectures(session: &Session, act: &Callback<SessionMessage>) -> Html {
     let (own, shipped) = session.lecture_list();
-    let left = session.left_lecture().map(|(title, at)| format!("Go on with “{title}”, step {at}"));
+    let left = session.interrupted_lecture().map(|(title, at)| format!("Go on with “{title}”, step {at}"));
     html! {
         <section class="lectures" aria-labelledby="lectures-title">
             <h3 id="lectures-title" tabindex="-1">{ "Lectures, to be given to a room" }</h3>
             <p class="hint">{ "Page Down goes from one thing to the next. N shows your notes in a window that the room does not see." }</p>
             <p class="lesson-doors">
                 if let Some(left) = left {
-                    <button type="button" class="boxed" onclick={emit(act, LectureMessage::GoOn)}>{ left }</button>
+                    <button type="button" class="boxed" onclick={emit(act, LectureMessage::Resume)}>{ left }</button>
                 }
                 <button type="button" class="boxed" onclick={emit(act, LectureMessage::New)}>{ "Begin one of your own with what is shown now" }</button>
                 if session.has_deleted_lecture() {
-                    <button type="button" class="boxed" onclick={emit(act, LectureMessage::PutBack)}>{ "Undo: put the deleted one back" }</button>
+                    <button type="button" class="boxed" onclick={emit(act, LectureMessage::UndoDelete)}>{ "Undo: put the deleted one back" }</button>
                 }
             </p>
             <ul>{ for own.iter().chain(&shipped).map(|lecture| row(lecture, act)) }</ul>
@@ -36,16 +36,16 @@ pub fn lectures(session: &Session, act: &Callback<SessionMessage>) -> Html {
 }
 
 fn row(lecture: &LectureRow, act: &Callback<SessionMessage>) -> Html {
-    let key = match &lecture.name {
-        LectureName::Own(place) => format!("own-{place}"),
-        LectureName::Shipped(place) => format!("shipped-{place}"),
-        LectureName::Lesson(id) => id.clone(),
+    let key = match &lecture.id {
+        LectureId::Own(place) => format!("own-{place}"),
+        LectureId::Shipped(place) => format!("shipped-{place}"),
+        LectureId::Lesson(id) => id.clone(),
     };
     let facts = format!("{} · {}", counted(lecture.steps, "step"), counted(lecture.minutes as usize, "minute"));
-    let (look, give) = (LectureMessage::Look(Some(lecture.name.clone())), LectureMessage::Give(lecture.name.clone()));
+    let (look, give) = (LectureMessage::Select(Some(lecture.id.clone())), LectureMessage::Present(lecture.id.clone()));
     html! {
         <li {key}>
-            <div><b>{ lecture.title.clone() }</b><span>{ lecture.ask.clone() }</span><small>{ facts }</small></div>
+            <div><b>{ lecture.title.clone() }</b><span>{ lecture.question.clone() }</span><small>{ facts }</small></div>
             <p class="lesson-doors">
                 <button type="button" class="boxed" aria-label={format!("Present: {}", lecture.title)} onclick={emit(act, give)}>{ "Present" }</button>
                 <button type="button" class="boxed" aria-label={format!("Steps and notes: {}", lecture.title)} onclick={emit(act, look)}>{ "Steps and notes" }</button>
@@ -57,8 +57,8 @@ fn row(lecture: &LectureRow, act: &Callback<SessionMessage>) -> Html {
 /// The steps of a lecture with the speaker's notes. Those of the person's own can be written and moved.
 pub fn steps(view: &LectureView, link: &Scope<App>, act: &Callback<SessionMessage>) -> Html {
     let lecture = &view.lecture;
-    let own = match view.name {
-        LectureName::Own(place) => Some(place),
+    let own = match view.id {
+        LectureId::Own(place) => Some(place),
         _ => None,
     };
     let field = |label: &'static str, text: &str, field: LectureField| match own {
@@ -75,20 +75,20 @@ pub fn steps(view: &LectureView, link: &Scope<App>, act: &Callback<SessionMessag
     html! {
         <section class="lecture">
             <p class="lesson-doors">
-                <button type="button" class="boxed" onclick={emit(act, LectureMessage::Look(None))}>{ icon(GlyphKind::IconBack) }{ "All lessons and lectures" }</button>
-                <button type="button" class="boxed" onclick={emit(act, LectureMessage::Give(view.name.clone()))}>{ "Present" }</button>
+                <button type="button" class="boxed" onclick={emit(act, LectureMessage::Select(None))}>{ icon(GlyphKind::IconBack) }{ "All lessons and lectures" }</button>
+                <button type="button" class="boxed" onclick={emit(act, LectureMessage::Present(view.id.clone()))}>{ "Present" }</button>
                 if let Some(fragment) = &view.link { { copy(link, format!("{}{fragment}", share::plain_address())) } }
                 <button type="button" class="boxed" onclick={save}>{ icon(GlyphKind::IconSave) }{ "Save as a file" }</button>
                 if let Some(place) = own {
                     <button type="button" class="boxed" onclick={emit(act, LectureMessage::Delete(place))}>{ "Delete" }</button>
                 } else {
-                    <button type="button" class="boxed" onclick={emit(act, LectureMessage::Copy(view.name.clone()))}>{ "Change it: make it yours" }</button>
+                    <button type="button" class="boxed" onclick={emit(act, LectureMessage::Copy(view.id.clone()))}>{ "Change it: make it yours" }</button>
                 }
             </p>
             if own.is_none() { <h3>{ lecture.title.clone() }</h3> } else { { field("Title", &lecture.title, LectureField::Title) } }
-            { field("Say aloud first: ", &lecture.ask, LectureField::Ask) }
+            { field("Say aloud first: ", &lecture.ask, LectureField::Question) }
             <ol>{ for (0..).zip(&lecture.steps).map(|(place, step)| self::step(view, place, step, own.is_some(), act)) }</ol>
-            { field("To remember: ", &lecture.remember, LectureField::Remember) }
+            { field("To remember: ", &lecture.remember, LectureField::Takeaway) }
             if own.is_some() {
                 <p class="lesson-doors">
                     <button type="button" class="boxed" onclick={emit(act, LectureMessage::Add)}>{ "Add what is shown now" }</button>
@@ -125,7 +125,7 @@ fn step(view: &LectureView, place: u16, step: &LectureStep, is_own: bool, act: &
         let act = act.clone();
         Callback::from(move |event: Event| {
             let text = browser::field_text(&event);
-            act.emit(LectureMessage::Write(field, text).into());
+            act.emit(LectureMessage::SetField(field, text).into());
         })
     };
     let icon_button = |message: LectureMessage, label: String, sign: GlyphKind, disabled: bool| {
@@ -135,13 +135,13 @@ fn step(view: &LectureView, place: u16, step: &LectureStep, is_own: bool, act: &
         <li key={place}>
             <b>{ title }</b><small>{ kind }</small>
             <span class="lecture-moves">
-                { icon_button(LectureMessage::Move(place, -1), format!("Move step {number} up"), GlyphKind::IconPrev, place == 0) }
-                { icon_button(LectureMessage::Move(place, 1), format!("Move step {number} down"), GlyphKind::IconNext, place == last) }
-                { icon_button(LectureMessage::Remove(place), format!("Take step {number} out"), GlyphKind::IconClose, last == 0) }
+                { icon_button(LectureMessage::MoveStep(place, -1), format!("Move step {number} up"), GlyphKind::IconPrev, place == 0) }
+                { icon_button(LectureMessage::MoveStep(place, 1), format!("Move step {number} down"), GlyphKind::IconNext, place == last) }
+                { icon_button(LectureMessage::RemoveStep(place), format!("Take step {number} out"), GlyphKind::IconClose, last == 0) }
             </span>
             if matches!(step.show, LectureItem::Run(_)) {
                 <label><span class="label">{ "Ask before it plays" }</span>
-                    <input class="field" type="text" value={step.ask.clone()} onchange={written(act, LectureField::StepAsk(place))} /></label>
+                    <input class="field" type="text" value={step.ask.clone()} onchange={written(act, LectureField::StepQuestion(place))} /></label>
             }
             <label><span class="label">{ "Your note, which the room does not see" }</span>
                 <textarea class="field" rows="2" value={step.note.clone()} onchange={write(LectureField::Note(place))} /></label>
@@ -159,7 +159,7 @@ fn written(act: &Callback<SessionMessage>, field: LectureField) -> Callback<Even
     let act = act.clone();
     Callback::from(move |event: Event| {
         let text = browser::field_text(&event);
-        act.emit(LectureMessage::Write(field, text).into());
+        act.emit(LectureMessage::SetField(field, text).into());
     })
 }
 

@@ -3,7 +3,7 @@
 use yew::html::Scope;
 use yew::prelude::*;
 
-use crate::session::{LectureMessage, LectureName, LessonMessage, LessonRow, Session, SessionMessage};
+use crate::session::{LectureId, LectureMessage, LessonMessage, LessonRow, Session, SessionMessage};
 use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::browser;
 use crate::ui::layout::header::emit;
@@ -38,7 +38,7 @@ fn lesson(session: &Session, row: &LessonRow, link: &Scope<App>, act: &Callback<
         _ => "Begin again",
     };
     let message = LessonMessage::Open(row.id.clone());
-    let handed = session.handed_link(&row.id).map(|fragment| format!("{}{fragment}", browser::address()));
+    let handed = session.submission_link(&row.id).map(|fragment| format!("{}{fragment}", browser::address()));
     html! {
         <li key={row.id.clone()}>
             <h3>{ row.title.clone() }</h3>
@@ -47,7 +47,7 @@ fn lesson(session: &Session, row: &LessonRow, link: &Scope<App>, act: &Callback<
             <p class="lesson-doors">
                 <button type="button" class="boxed" aria-label={format!("{word}: {}", row.title)} onclick={emit(act, message)}>{ word }</button>
                 <button type="button" aria-label={format!("Present it: {}", row.title)}
-                    onclick={emit(act, LectureMessage::Give(LectureName::Lesson(row.id.clone())))}>{ "Present it" }</button>
+                    onclick={emit(act, LectureMessage::Present(LectureId::Lesson(row.id.clone())))}>{ "Present it" }</button>
                 if let Some(address) = handed {
                     <button type="button" aria-label={format!("Copy the link to hand in: {}", row.title)}
                         onclick={link.callback(move |_: MouseEvent| AppMessage::Copy(address.clone()))}>{ "Copy the link to hand in" }</button>

@@ -104,7 +104,7 @@ fn steps(name: &str, steps: &[(u32, String)], act: &Callback<SessionMessage>) ->
 
 /// For each violated property the events that brought it about.
 pub fn why(session: &Shown, act: &Callback<SessionMessage>) -> Html {
-    let all = session.why();
+    let all = session.violation_causes();
     html! {
         <>
             if all.is_empty() { <p>{ "No safety property is violated up to here." }</p> }

@@ -55,7 +55,7 @@ pub fn check(session: &Session, act: &Callback<SessionMessage>) -> Html {
     let running = checks.last.as_ref().is_some_and(|check| check.running);
     let other = checks.last.as_ref().is_some_and(|check| check.title != session.run.title || is_other(session, check));
     let mut properties = vec![("all".to_owned(), "all of them".to_owned())];
-    for (place, (name, promise, always)) in session.checkable().into_iter().enumerate() {
+    for (place, (name, promise, always)) in session.checkable_properties().into_iter().enumerate() {
         let when = if always { "always" } else { "eventually" };
         properties.push((place.to_string(), format!("{name} ({when}): {promise}")));
     }
@@ -66,7 +66,7 @@ pub fn check(session: &Session, act: &Callback<SessionMessage>) -> Html {
         ("here".to_owned(), format!("from event {}, where the playhead is", session.playback.event)),
     ];
     let symmetry = session.workspace.checks.symmetry_of(session);
-    let (no_budget, no_states) = (checks.no_budget(), checks.no_states());
+    let (no_budget, no_states) = (checks.budget_error(), checks.states_error());
     let invalid = |why: &Option<String>| why.is_some().then_some("true");
     let pace = match checks.pace {
         None => "usual",

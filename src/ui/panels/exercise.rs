@@ -6,7 +6,7 @@ use yew::prelude::*;
 use crate::document::Density;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{
-    AnswerDraftView, Claim, DraftField, DraftView, ExerciseMessage, MOST_DRAFTED, SessionMessage, Shown,
+    AnswerDraftView, Claim, DraftField, DraftView, ExerciseMessage, MAX_DRAFT_ANSWERS, SessionMessage, Shown,
 };
 use crate::ui::browser::browser;
 use crate::ui::layout::header::{emit, text_button};
@@ -82,7 +82,7 @@ fn form(session: &Shown, draft: &DraftView, act: &Callback<SessionMessage>) -> H
             { line("The question", &draft.draft.ask, write(DraftField::Ask), None) }
             <datalist id={WORDS_ID}>for word in draft.words.iter() { <option value={word.clone()} /> }</datalist>
             for (place, answer) in (0..).zip(&draft.answers) { { answer_form(session, draft, place, answer, act) } }
-            if draft.answers.len() < MOST_DRAFTED {
+            if draft.answers.len() < MAX_DRAFT_ANSWERS {
                 { text_button(act, ExerciseMessage::AddAnswer.into(), "boxed", html! { "Add an answer" }) }
             }
             { line("What to say afterwards (may be empty)", &draft.draft.consequence, write(DraftField::Consequence), None) }

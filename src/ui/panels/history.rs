@@ -15,7 +15,7 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::session::{
-    HistoryMessage, JudgedHistory, JudgementStatus, LONGEST, LabMessage, OrderView, PanelMessage, Session,
+    HistoryMessage, JudgedHistory, JudgementStatus, LabMessage, MAX_HISTORY_BYTES, OrderView, PanelMessage, Session,
     SessionMessage, consistencies, models, too_long,
 };
 use crate::ui::app::SharedSession;
@@ -99,7 +99,7 @@ fn opened(act: Callback<SessionMessage>) -> Callback<Event> {
         let input = event.target_dyn_into::<HtmlInputElement>();
         let Some(file) = input.and_then(|input| input.files()).and_then(|files| files.get(0)) else { return };
         let (act, name) = (act.clone(), file.name());
-        if file.size() > LONGEST as f64 {
+        if file.size() > MAX_HISTORY_BYTES as f64 {
             return act.emit(SessionMessage::Panel(PanelMessage::Say(too_long(&name))));
         }
         browser::read(&file, move |text| {
@@ -117,7 +117,8 @@ pub fn panel(
     act: &Callback<SessionMessage>,
 ) -> Html {
     let history = session.workspace.histories.judged();
-    let (model, consistency) = history.map_or((0, session.workspace.histories.consistency), JudgedHistory::asked);
+    let (model, consistency) =
+        history.map_or((0, session.workspace.histories.consistency), JudgedHistory::chosen_indices);
     let pasted = {
         let act = act.clone();
         Callback::from(move |event: Event| {
@@ -183,7 +184,7 @@ fn chosen(history: &JudgedHistory, act: &Callback<SessionMessage>) -> Html {
     let movable = history.points.is_some();
     html! {
         <div class="history-chosen">
-            if let Some(said) = history.told() { <p aria-live="polite"><strong>{ said }</strong></p> }
+            if let Some(said) = history.describe_chosen() { <p aria-live="polite"><strong>{ said }</strong></p> }
             <div class="verbs">
                 { act_button(act, HistoryMessage::Next(false), "Previous operation") }
                 { act_button(act, HistoryMessage::Next(true), "Next operation") }
@@ -197,7 +198,7 @@ fn chosen(history: &JudgedHistory, act: &Callback<SessionMessage>) -> Html {
                 }
                 if history.is_run() { { act_button(act, HistoryMessage::Jump, "Go to its call in the run") } }
             </div>
-            if let Some(judged) = history.judged() { { status(judged, "status") } }
+            if let Some(judged) = history.points_verdict() { { status(judged, "status") } }
         </div>
     }
 }

@@ -64,7 +64,7 @@ impl App {
         }
         // What the browser calls Z while Control and Shift are held.
         let key = if held { format!("Ctrl+{}", key.to_ascii_lowercase()) } else { key };
-        if session.is_coming() {
+        if session.shows_loading() {
             // Nobody acts on a run that is not shown.
             return session.key(&key, event.shift_key()).filter(|message| matches!(message, SessionMessage::Panel(_)));
         }

@@ -8,7 +8,7 @@ use yew::prelude::*;
 use super::{causality, check, events, exercise, history, keys, open, record, setup, share, states, sweep};
 use crate::paint::colours::Colours;
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::{Panel, PanelMessage, Session, SessionMessage, Shown, WriteMessage, twin};
+use crate::session::{Panel, PanelMessage, Session, SessionMessage, Shown, WriteMessage, equivalent_program};
 use crate::ui::app::{App, SharedSession};
 use crate::ui::canvas::export;
 use crate::ui::layout::header::emit;
@@ -131,11 +131,11 @@ fn card(session: &Shown, act: &Callback<SessionMessage>) -> Html {
 
 /// Way to the same algorithm as a program that can be changed, where there is one.
 fn as_program(algorithm: &str, act: &Callback<SessionMessage>) -> Html {
-    if twin(algorithm).is_none() {
+    if equivalent_program(algorithm).is_none() {
         return html! {};
     }
     html! {
-        <p><button type="button" class="boxed" onclick={emit(act, WriteMessage::Change)}>{ "Change this algorithm" }</button></p>
+        <p><button type="button" class="boxed" onclick={emit(act, WriteMessage::ChangeAlgorithm)}>{ "Change this algorithm" }</button></p>
     }
 }
 

@@ -25,10 +25,10 @@ const FRAME: (u32, u32) = (800, 500);
 const CALM_FRAME: (u32, u32) = (960, 620);
 
 pub fn panel(session: &Session, link: &Scope<App>) -> Html {
-    let fragment = session.given_fragment();
+    let fragment = session.fragment_to_share();
     let address = address(session);
     let act = link.callback(AppMessage::Do);
-    let undone = session.undone();
+    let undone = session.undone_fork_count();
     let wanted = link.callback(|event: Event| {
         let on = event.target_dyn_into::<HtmlInputElement>().is_some_and(|input| input.checked());
         AppMessage::Do(ExerciseMessage::ShareUndone(on).into())
@@ -65,7 +65,7 @@ pub fn panel(session: &Session, link: &Scope<App>) -> Html {
 /// What the link opens, in words.
 fn what(session: &Session) -> &'static str {
     match session.own_questions().len() {
-        _ if session.lesson_place().is_some() => "This part of the lesson",
+        _ if session.lesson_and_beat().is_some() => "This part of the lesson",
         _ if session.challenge_link().is_some() => "This challenge, with what you did",
         0 if session.named_question().is_some() => "This question, without your answer",
         0 => "This run, at this event, with its forks",
@@ -139,7 +139,7 @@ pub fn address(session: &Session) -> String {
 
 /// The run with its question, by name where that says all.
 fn run_fragment(session: &Session) -> String {
-    session.named_question().map_or_else(|| session.given_fragment(), |place| address::of_question(&place))
+    session.named_question().map_or_else(|| session.fragment_to_share(), |place| address::of_question(&place))
 }
 
 /// The link for the phones of a room: whoever opens it at a question votes, and is told nothing before the others.
@@ -173,7 +173,7 @@ pub fn plain_address() -> String {
 fn frame(session: &Session) -> String {
     let (view, fragment, (width, height)) = match is_simple(session) || session.question_view().is_some() {
         true => ("&view=watch", run_fragment(session), CALM_FRAME),
-        false => ("", session.given_document().to_link().unwrap_or_default(), FRAME),
+        false => ("", session.document_to_share().to_link().unwrap_or_default(), FRAME),
     };
     let title = escape(&format!("{}: {}", session.card().name, session.visible().run.title));
     let source = escape(&format!("{}?embed=1{view}{fragment}", plain_address()));

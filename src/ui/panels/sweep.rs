@@ -111,7 +111,7 @@ fn endings(sweep: &SweepJob) -> Html {
             { counts("all in all", &sweep.tally.standings) }
             for (name, counted) in properties(sweep).into_iter().zip(&sweep.tally.properties) { { counts(&name, counted) } }
         </tbody></table>
-        for (name, why) in sweep.not_promised() { <p>{ format!("“{name}” is not promised here: {why}.") }</p> }
+        for (name, why) in sweep.reasons_not_promised() { <p>{ format!("“{name}” is not promised here: {why}.") }</p> }
         </>
     }
 }

@@ -21,10 +21,10 @@ const COARSE: u16 = 49;
 /// has happened.
 pub fn over(whole: &Session, act: &Callback<SessionMessage>) -> Html {
     let Some(presenting) = whole.view.presenting else { return html! {} };
-    let lecture = whole.lecture_place();
-    let (place, all) = lecture.unwrap_or_else(|| whole.question_place());
+    let lecture = whole.lecture_progress();
+    let (place, all) = lecture.unwrap_or_else(|| whole.question_progress());
     let what = if lecture.is_some() { "Step" } else { "Question" };
-    let slide = whole.slide().map(|slide| {
+    let slide = whole.lecture_slide().map(|slide| {
         html! { <section class="room-slide" aria-live="polite"><p>{ slide.title }</p><h2>{ slide.sentence }</h2></section> }
     });
     html! {
@@ -101,10 +101,10 @@ fn votes(view: &VotesView, act: &Callback<SessionMessage>) -> Html {
         let last = votes.last().copied().unwrap_or(0);
         let count = |by: i16, sign: &'static str, word: &'static str| {
             let label = format!("{word} for “{text}”");
-            html! { <button type="button" class="boxed" aria-label={label} onclick={emit(act, LectureMessage::Count(place, by))}>{ sign }</button> }
+            html! { <button type="button" class="boxed" aria-label={label} onclick={emit(act, LectureMessage::AddVotes(place, by))}>{ sign }</button> }
         };
         let bars = votes.iter().map(|hands| {
-            html! { <progress max={view.most.to_string()} value={hands.to_string()} aria-hidden="true"></progress> }
+            html! { <progress max={view.max_total.to_string()} value={hands.to_string()} aria-hidden="true"></progress> }
         });
         let moved = votes.iter().map(u16::to_string).collect::<Vec<_>>().join(" → ");
         html! {

@@ -18,7 +18,7 @@ thread_local! {
 
 /// Opens, fills and closes the window, as the session wants. A browser may refuse to open one.
 pub fn follow(session: &Session) {
-    let wanted = session.view.presenting.is_some_and(|presenting| presenting.notes);
+    let wanted = session.view.presenting.is_some_and(|presenting| presenting.shows_notes);
     let open = OPEN.take();
     if !wanted {
         // What was closed already cannot be closed again.
@@ -63,8 +63,12 @@ fn fill(page: &Document, view: Option<SpeakerView>) -> Option<()> {
     let Some(view) = view else {
         return line("Notes stand here while a lecture is given. Learn has lectures.", &[]);
     };
-    line(&view.place, &[("color", "#555"), ("font-size", "18px")])?;
+    line(&view.progress, &[("color", "#555"), ("font-size", "18px")])?;
     line(&view.title, &[("font-weight", "650"), ("font-size", "26px")])?;
     line(&view.note, &[])?;
-    if view.next.is_empty() { Some(()) } else { line(&format!("Next: {}", view.next), &[("color", "#555")]) }
+    if view.next_title.is_empty() {
+        Some(())
+    } else {
+        line(&format!("Next: {}", view.next_title), &[("color", "#555")])
+    }
 }

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::chosen;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{
-    BranchMessage, MarkView, PlaybackMessage, SessionMessage, Shown, TouchChoice, ViewMessage, WatchView,
+    BranchMessage, MilestoneView, PlaybackMessage, SessionMessage, Shown, TouchChoice, ViewMessage, WatchView,
 };
 use crate::ui::entrance::playback_button;
 use crate::ui::layout::header::emit;
@@ -70,27 +70,27 @@ fn speed(session: &Shown, act: &Callback<SessionMessage>) -> Html {
 /// The marks of the story on a line. Those ahead have no words.
 pub fn story(view: &WatchView, act: &Callback<SessionMessage>) -> Html {
     let original = view.original.as_ref();
-    let mark = |(place, mark): (usize, &MarkView)| {
-        let class = classes!("mark", mark.is_past.then_some("past"), mark.is_here.then_some("here"));
-        let label = if mark.is_past { mark.words.clone() } else { "what comes next".to_owned() };
+    let mark = |(place, mark): (usize, &MilestoneView)| {
+        let class = classes!("mark", mark.is_past.then_some("past"), mark.is_current.then_some("here"));
+        let label = if mark.is_past { mark.label.clone() } else { "what comes next".to_owned() };
         html! {
             <li key={mark.event} {class}>
-                <button type="button" aria-label={label.clone()} title={label} aria-current={mark.is_here.then_some("step")}
+                <button type="button" aria-label={label.clone()} title={label} aria-current={mark.is_current.then_some("step")}
                     onclick={emit(act, PlaybackMessage::Seek(mark.event))}>
-                    if mark.is_past && !mark.is_here && mark.event > 0 { { sized(mark.sign, 16, "") } } else { <i></i> }
+                    if mark.is_past && !mark.is_current && mark.event > 0 { { sized(mark.glyph, 16, "") } } else { <i></i> }
                 </button>
-                <span aria-hidden="true">{ mark.words.clone() }</span>
+                <span aria-hidden="true">{ mark.label.clone() }</span>
                 // What was not taken leaves the line at the last mark that both runs share.
-                if let Some(original) = original.filter(|original| original.mark == place) {
+                if let Some(original) = original.filter(|original| original.last_shared_index == place) {
                     <button type="button" class="as-it-was" title="Show the run as it was"
-                        onclick={emit(act, BranchMessage::Switch(original.branch))}>{ original.words.clone() }</button>
+                        onclick={emit(act, BranchMessage::Switch(original.branch))}>{ original.label.clone() }</button>
                 }
             </li>
         }
     };
     html! {
         <ol class={classes!("story", original.map(|_| "has-original"))} aria-label="What matters in this run">
-            { for view.marks.iter().enumerate().map(mark) }
+            { for view.milestones.iter().enumerate().map(mark) }
         </ol>
     }
 }
@@ -103,7 +103,7 @@ fn what_if(session: &Shown, act: &Callback<SessionMessage>) -> Html {
                 <b>{ name }</b>
                 <ul>
                     for choice in choices.iter() {
-                        <li><button type="button" disabled={choice.refused.is_some()} title={choice.refused.clone()} onclick={chosen(act, choice)}>{ sized(choice.icon, 16, "") }<span>{ choice.name.clone() }</span></button></li>
+                        <li><button type="button" disabled={choice.refusal.is_some()} title={choice.refusal.clone()} onclick={chosen(act, choice)}>{ sized(choice.icon, 16, "") }<span>{ choice.name.clone() }</span></button></li>
                     }
                 </ul>
             </li>
@@ -112,7 +112,7 @@ fn what_if(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     html! {
         <details key="what-if" class="reason what-if" onkeydown={|event: KeyboardEvent| if event.key() == "Escape" { menu::close_around(&event) }}>
             <summary class="wide boxed">{ "What if…?" }</summary>
-            <ul class="what-if-list" onclick={|event: MouseEvent| menu::close_around(&event)}>{ for session.what_if().into_iter().map(list) }</ul>
+            <ul class="what-if-list" onclick={|event: MouseEvent| menu::close_around(&event)}>{ for session.what_if_choices().into_iter().map(list) }</ul>
         </details>
     }
 }

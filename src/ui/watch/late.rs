@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use crate::lab::TOO_LATE_BADGE;
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::{LabMessage, LateMessage, LateView, PlaybackMessage, SessionMessage};
+use crate::session::{LabMessage, PlaybackMessage, SessionMessage, TooLateMessage, TooLateView};
 use crate::ui::browser::browser;
 use crate::ui::layout::header::emit;
 use crate::ui::widgets::icon::icon;
@@ -17,7 +17,7 @@ pub struct Late;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    pub view: LateView,
+    pub view: TooLateView,
     /// Whether it is presented. The button that begins a presentation vanishes with the focus.
     pub is_room: bool,
     pub act: Callback<SessionMessage>,
@@ -42,7 +42,7 @@ impl Component for Late {
         if is_first || browser::has_lost_focus() {
             focus_slider();
         }
-        if ctx.props().view.is_understood {
+        if ctx.props().view.is_solved {
             browser::keep_lab_marks(browser::lab_marks() | TOO_LATE_BADGE);
         }
     }
@@ -58,7 +58,7 @@ impl Component for Late {
                 }
             })
         };
-        let (now, (first, last)) = (view.now, view.span);
+        let (now, (first, last)) = (view.playhead, view.event_range);
         let oninput = act.reform(move |event: InputEvent| {
             let step = browser::field_number(&event);
             PlaybackMessage::Seek(step.unwrap_or(now)).into()
@@ -72,15 +72,15 @@ impl Component for Late {
         html! {
             <section class="late" aria-label="When was it too late?" {onkeydown}>
                 <div class="late-curve">
-                    <p aria-hidden="true">{ view.reading.clone() }</p>
-                    if !view.shares.is_empty() { { curve(view) } }
-                    <input key="step" id={SLIDER_ID} type="range" aria-label="Step" aria-valuetext={view.reading.clone()}
+                    <p aria-hidden="true">{ view.playhead_caption.clone() }</p>
+                    if !view.violation_percents.is_empty() { { curve(view) } }
+                    <input key="step" id={SLIDER_ID} type="range" aria-label="Step" aria-valuetext={view.playhead_caption.clone()}
                         min={first.to_string()} max={last.to_string()} value={now.to_string()} {oninput} />
                 </div>
                 <div class="late-words">
-                    <p role="status"><b>{ "When was it too late?" }if view.is_understood { { " Understood." } }</b>{ view.sentence.clone() }</p>
+                    <p role="status"><b>{ "When was it too late?" }if view.is_solved { { " Understood." } }</b>{ view.sentence.clone() }</p>
                     <div>{ for view.choices.iter().enumerate().map(choice) }</div>
-                    <button type="button" aria-label="Close" onclick={emit(act, LateMessage::Close)}>{ icon(GlyphKind::IconClose) }</button>
+                    <button type="button" aria-label="Close" onclick={emit(act, TooLateMessage::Close)}>{ icon(GlyphKind::IconClose) }</button>
                 </div>
             </section>
         }
@@ -93,7 +93,7 @@ fn focus_slider() {
 }
 
 /// Message for a key. The two of a presenter's remote control are enough to guess and to go on.
-fn key_message(view: &LateView, event: &KeyboardEvent, is_room: bool) -> Option<SessionMessage> {
+fn key_message(view: &TooLateView, event: &KeyboardEvent, is_room: bool) -> Option<SessionMessage> {
     let choice = |place: usize| view.choices.get(place).map(|(_, message)| message.clone());
     match event.key().as_str() {
         _ if event.alt_key() || event.ctrl_key() || event.meta_key() => None,
@@ -107,9 +107,10 @@ fn key_message(view: &LateView, event: &KeyboardEvent, is_room: bool) -> Option<
 }
 
 /// The curve with its scale. Its units are steps across and per cent down.
-fn curve(view: &LateView) -> Html {
-    let (first, last) = view.span;
-    let corners: String = view.shares.iter().map(|(event, share)| format!(" {event} {}", 100 - share)).collect();
+fn curve(view: &TooLateView) -> Html {
+    let (first, last) = view.event_range;
+    let corners: String =
+        view.violation_percents.iter().map(|(event, share)| format!(" {event} {}", 100 - share)).collect();
     html! {
         <>
             <small aria-hidden="true"><span>{ "all" }</span><span>{ "half" }</span><span>{ "none" }</span></small>
@@ -117,7 +118,7 @@ fn curve(view: &LateView) -> Html {
                 <path class="late-area" d={format!("M{corners}V100H{first}Z")} />
                 <path class="late-half" d={format!("M{first} 50H{last}")} />
                 <path class="late-line" d={format!("M{corners}")} />
-                if let Some(event) = view.event { <path class="late-from" d={format!("M{event} 0V100")} /> }
+                if let Some(event) = view.too_late_event { <path class="late-from" d={format!("M{event} 0V100")} /> }
             </svg>
         </>
     }

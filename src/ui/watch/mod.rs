@@ -15,8 +15,8 @@ use yew::prelude::*;
 
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{
-    LabMessage, Panel, PanelMessage, PlaybackMessage, SelectionMessage, Session, SessionMessage, Shown, SummaryView,
-    TouchChoice, ViewMessage, WatchView, WayView, WriteMessage, twin,
+    LabMessage, Panel, PanelMessage, PlaybackMessage, SelectionMessage, Session, SessionMessage, Shown, SuggestionView,
+    SummaryView, TouchChoice, ViewMessage, WatchView, WriteMessage, equivalent_program,
 };
 use crate::ui::entrance::Watched;
 use crate::ui::layout::code::listing;
@@ -44,10 +44,10 @@ fn heading(session: &Shown, view: &WatchView, act: &Callback<SessionMessage>) ->
         <div class="ask">
             <p>
                 <button type="button" class="card-link" onclick={card}>{ session.card().name.to_owned() }</button>
-                { match view.without.as_slice() {
+                { match view.disabled_rules.as_slice() {
                     // At the start of a program both say what is asked of it.
-                    [] if view.line == view.sentence => String::new(),
-                    [] => format!(": {}", view.line),
+                    [] if view.context_line == view.sentence => String::new(),
+                    [] => format!(": {}", view.context_line),
                     [rule] => format!(" without the rule “{}”", rule.trim_end_matches('.')),
                     rules => format!(" without {} rules", rules.len()),
                 } }
@@ -59,21 +59,21 @@ fn heading(session: &Shown, view: &WatchView, act: &Callback<SessionMessage>) ->
 
 /// What stands in the picture: the idea at the start, the ways on, and the choices for what is touched.
 fn over(session: &Session, view: &WatchView, act: &Callback<SessionMessage>) -> Html {
-    let way = |(place, way): (usize, &WayView)| {
-        let class = classes!("way", (place == 0 && view.ways.len() > 1).then_some("primary"));
+    let way = |(place, way): (usize, &SuggestionView)| {
+        let class = classes!("way", (place == 0 && view.suggestions.len() > 1).then_some("primary"));
         html! {
             <button key={place} type="button" id={picture::way_id(place)} {class} onclick={chosen(act, &way.choice)}>
                 { sized(way.choice.icon, 18, "") }
-                <span>{ way.choice.name.clone() }if view.ways.len() > 1 { <small>{ way.about.clone() }</small> }</span>
+                <span>{ way.choice.name.clone() }if view.suggestions.len() > 1 { <small>{ way.description.clone() }</small> }</span>
             </button>
         }
     };
     let play = emit(act, PlaybackMessage::TogglePlay);
     html! {
         <>
-            if !view.start.is_empty() {
+            if !view.introduction.is_empty() {
                 <div key="start" class="watch-start">
-                    for paragraph in view.start.clone() { <p>{ paragraph }</p> }
+                    for paragraph in view.introduction.clone() { <p>{ paragraph }</p> }
                     for rule in session.run.entry.card.variants.iter().filter(|rule| session.has_variant(rule.id)) {
                         <p class="left-out"><span class="unseen">{ "Left out: " }</span><s>{ rule.rule }</s>{ rule.instead }</p>
                     }
@@ -86,16 +86,16 @@ fn over(session: &Session, view: &WatchView, act: &Callback<SessionMessage>) -> 
             if let Some(summary) = &view.summary {
                 { self::summary(session, summary, act) }
             }
-            if let Some(late) = session.late_view() {
+            if let Some(late) = session.too_late_view() {
                 <late::Late key="late" view={late} is_room={session.view.presenting.is_some()} act={act.clone()} />
             }
             if session.view.looks.code {
                 { code(session, act) }
             }
-            if let Some(touched) = session.touched() {
+            if let Some(touched) = session.touch_view() {
                 { touch::choices(&touched, act) }
             } else {
-                { for view.ways.iter().enumerate().map(way) }
+                { for view.suggestions.iter().enumerate().map(way) }
             }
         </>
     }
@@ -103,13 +103,13 @@ fn over(session: &Session, view: &WatchView, act: &Callback<SessionMessage>) -> 
 
 /// What is to be remembered, on the paper.
 fn summary(session: &Shown, summary: &SummaryView, act: &Callback<SessionMessage>) -> Html {
-    let next_run = session.next_run();
+    let next_run = session.suggest_next_run();
     html! {
         <section key="summary" class="summary" aria-label="What was learnt">
             <p>{ format!("That was {}.", summary.name) }</p>
-            <h2>{ summary.learnt.clone() }</h2>
+            <h2>{ summary.takeaway.clone() }</h2>
             <ul>
-                for (sentence, was_wrong) in summary.seen.iter() {
+                for (sentence, was_wrong) in summary.outcomes.iter() {
                     <li>{ sentence.clone() }if *was_wrong { <small>{ "you expected something else" }</small> }</li>
                 }
             </ul>
@@ -130,7 +130,7 @@ fn summary(session: &Shown, summary: &SummaryView, act: &Callback<SessionMessage
 
 /// The pseudocode beside the run, with the lines of this step lit.
 pub fn code(session: &Shown, act: &Callback<SessionMessage>) -> Html {
-    let who = session.recording().row(session.executed()).and_then(|row| row.at_process());
+    let who = session.recording().row(session.event_for_code()).and_then(|row| row.at_process());
     let title = who.map_or("What each process does".to_owned(), |process| format!("What {process} just did"));
     html! {
         <section key="code" class="watch-code" aria-label="Pseudocode">
@@ -139,8 +139,8 @@ pub fn code(session: &Shown, act: &Callback<SessionMessage>) -> Html {
             </p>
             // Whoever has no pointer scrolls it with the arrow keys.
             <div id="code-room" tabindex="0" role="group" aria-label="Lines">{ listing(session) }</div>
-            if twin(session.run.entry.card.id).is_some() {
-                <p><button type="button" class="boxed" onclick={emit(act, WriteMessage::Change)}>{ "Change this algorithm" }</button></p>
+            if equivalent_program(session.run.entry.card.id).is_some() {
+                <p><button type="button" class="boxed" onclick={emit(act, WriteMessage::ChangeAlgorithm)}>{ "Change this algorithm" }</button></p>
             }
         </section>
     }
@@ -152,7 +152,7 @@ fn chosen(act: &Callback<SessionMessage>, choice: &TouchChoice) -> Callback<Mous
     Callback::from(move |_: MouseEvent| {
         act.emit(choice.message.clone());
         act.emit(SelectionMessage::Select(Default::default()).into());
-        if choice.acts {
+        if choice.plays_on {
             act.emit(PlaybackMessage::TogglePlay.into());
         }
     })

@@ -23,7 +23,7 @@ pub fn way_id(place: usize) -> String {
 
 /// Makes the picture one that is watched, with room for its buttons.
 pub fn picture(session: &Shown, options: &mut Options) {
-    session.watch_options(options);
+    session.add_watch_options(options);
     let acts = match options.screen {
         Screen::Phone => ACTS_ON_A_PHONE,
         Screen::Room => 0.0,
@@ -35,7 +35,7 @@ pub fn picture(session: &Shown, options: &mut Options) {
 
 /// Places of the ways on.
 pub fn places(session: &Shown, layout: &Layout, (width, height): (f32, f32)) -> Vec<(String, Rect)> {
-    let ways = session.ways_on();
+    let ways = session.suggestions();
     if ways.is_empty() {
         return Vec::new();
     }

@@ -13,18 +13,18 @@ pub fn choices(touched: &TouchView, act: &Callback<SessionMessage>) -> Html {
     let close = emit(act, SelectionMessage::Select(Default::default()));
     html! {
         <div key="touched" id={picture::TOUCHED_ID} class="touched" role="group" aria-label={format!("{}: what to do", touched.name)}>
-            <p><b>{ touched.name.clone() }</b><span>{ touched.about.clone() }</span>
+            <p><b>{ touched.name.clone() }</b><span>{ touched.description.clone() }</span>
                 <button type="button" aria-label="Close" onclick={close}>{ icon(GlyphKind::IconClose) }</button>
             </p>
             for group in touched.groups.iter() {
                 <ul>
                     for choice in group.iter() {
                         <li>
-                            <button type="button" disabled={choice.refused.is_some()} title={choice.refused.clone()} onclick={chosen(act, choice)}
+                            <button type="button" disabled={choice.refusal.is_some()} title={choice.refusal.clone()} onclick={chosen(act, choice)}
                                 onpointerenter={tell(act, choice.preview())} onpointerleave={tell(act, SelectionMessage::Preview(None))}
                                 onfocus={tell(act, choice.preview())} onblur={tell(act, SelectionMessage::Preview(None))}>
                                 { sized(choice.icon, 18, "") }
-                                <span>{ choice.name.clone() }if let Some(effect) = choice.refused.as_ref().or(choice.effect.as_ref()) { <small>{ effect.clone() }</small> }</span>
+                                <span>{ choice.name.clone() }if let Some(effect) = choice.refusal.as_ref().or(choice.effect.as_ref()) { <small>{ effect.clone() }</small> }</span>
                                 if let Some(key) = &choice.key { <kbd class="kbd">{ key.clone() }</kbd> }
                             </button>
                             if let Some(value) = &choice.value { { field(value, act) } }
@@ -45,10 +45,10 @@ fn field(value: &RequestValue, act: &Callback<SessionMessage>) -> Html {
     let offer = value.offer;
     let typed = act.filter_reform(move |event: InputEvent| {
         let typed = event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()?;
-        Some(SelectionMessage::Value(offer, typed).into())
+        Some(SelectionMessage::RequestValue(offer, typed).into())
     });
     html! {
         <input class="field" type="number" aria-label={value.name.clone()} min={value.range.start().to_string()} max={value.range.end().to_string()}
-            placeholder={value.now.to_string()} oninput={move |event| _ = typed.emit(event)} />
+            placeholder={value.current.to_string()} oninput={move |event| _ = typed.emit(event)} />
     }
 }

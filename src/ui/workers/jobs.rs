@@ -100,12 +100,12 @@ fn load_all(act: Callback<SessionMessage>) {
 pub fn work(work: &mut Work, session: &SharedSession, act: &Callback<SessionMessage>) {
     check_api::notify(session);
     let wanted = session.borrow();
-    let (programs, lectures) = (&wanted.workspace.writing.kept, &wanted.workspace.lectures);
-    if std::mem::replace(&mut work.stored_changes.0, programs.noted) != programs.noted {
-        browser::keep_programs(&programs.write());
+    let (programs, lectures) = (&wanted.workspace.writing.saved, &wanted.workspace.lectures);
+    if std::mem::replace(&mut work.stored_changes.0, programs.revision) != programs.revision {
+        browser::keep_programs(&programs.to_json());
     }
-    if std::mem::replace(&mut work.stored_changes.1, lectures.noted) != lectures.noted {
-        browser::keep_lectures(&lectures.write());
+    if std::mem::replace(&mut work.stored_changes.1, lectures.revision) != lectures.revision {
+        browser::keep_lectures(&lectures.own_to_json());
     }
     notes::follow(&wanted);
     let is_presenting = wanted.view.presenting.is_some();

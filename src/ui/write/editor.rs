@@ -5,7 +5,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlTextAreaElement, KeyboardEvent};
 use yew::prelude::*;
 
-use crate::session::{CodePiece, LineShift, LineTone, LineView, SessionMessage, WriteMessage, WriteView};
+use crate::session::{HighlightKind, LineShift, LineTone, LineView, SessionMessage, WriteMessage, WriteView};
 use crate::ui::browser::browser;
 use crate::ui::layout::header::emit;
 
@@ -92,7 +92,7 @@ impl Component for Editor {
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
-        let first = ctx.props().view.lines.iter().find(|view| view.tone == LineTone::Lit).map(|view| view.line);
+        let first = ctx.props().view.lines.iter().find(|view| view.tone == LineTone::Highlighted).map(|view| view.line);
         let Some(viewport) = self.viewport.cast::<Element>().filter(|_| first != self.shown && !self.has_caret())
         else {
             return;
@@ -126,22 +126,22 @@ impl Editor {
     /// A line behind the text field: its number, which leads to its events, its words in colour, and what it left.
     fn line(&self, ctx: &Context<Self>, (line, text): (u16, &str), mark: Option<&LineView>, shift: &LineShift) -> Html {
         let (view, act) = (&ctx.props().view, &ctx.props().act);
-        let wrong = view.wrong.iter().find(|place| shift.to_old(line) == Some(place.line));
+        let wrong = view.mistake_locations.iter().find(|place| shift.to_old(line) == Some(place.line));
         let class = match (wrong, mark.map(|mark| mark.tone)) {
             (Some(_), _) => "is-wrong",
-            (None, Some(LineTone::Lit)) => "is-lit",
-            (None, Some(LineTone::Broken)) => "is-broken",
+            (None, Some(LineTone::Highlighted)) => "is-lit",
+            (None, Some(LineTone::Violated)) => "is-broken",
             (None, Some(LineTone::Unused)) => "is-unused",
             (None, None) => "",
         };
-        let piece = |(kind, piece): (CodePiece, &str)| {
+        let piece = |(kind, piece): (HighlightKind, &str)| {
             let piece = piece.to_owned();
             match kind {
-                CodePiece::Plain => Html::from(piece),
-                CodePiece::Key => html! { <b>{ piece }</b> },
-                CodePiece::Said => html! { <i>{ piece }</i> },
-                CodePiece::Message => html! { <span class="is-message">{ piece }</span> },
-                CodePiece::Phase => html! { <span class="is-phase">{ piece }</span> },
+                HighlightKind::Plain => Html::from(piece),
+                HighlightKind::Keyword => html! { <b>{ piece }</b> },
+                HighlightKind::StringOrComment => html! { <i>{ piece }</i> },
+                HighlightKind::Message => html! { <span class="is-message">{ piece }</span> },
+                HighlightKind::Phase => html! { <span class="is-phase">{ piece }</span> },
             }
         };
         let wave = wrong.map(|place| {
@@ -161,8 +161,8 @@ impl Editor {
         html! {
             <li {class}>
                 <button type="button" tabindex="-1" aria-label={format!("Events of line {line}")} title="The events that went through this line"
-                    onclick={emit(act, WriteMessage::Line(line))}>{ line.to_string() }</button>
-                <code aria-hidden="true">{ for view.words.pieces(text).into_iter().map(piece) }{ wave }</code>
+                    onclick={emit(act, WriteMessage::SelectLine(line))}>{ line.to_string() }</button>
+                <code aria-hidden="true">{ for view.coloured_words.pieces(text).into_iter().map(piece) }{ wave }</code>
                 { value }
             </li>
         }
@@ -185,15 +185,15 @@ impl Editor {
             "Escape" => {
                 // Fails for no element that is on the page.
                 let _ = area.blur();
-                tell(WriteMessage::Step);
+                tell(WriteMessage::DeselectLine);
             }
             "Enter" if held => {
                 let number = before.matches('\n').count() + 1;
-                tell(WriteMessage::Line(u16::try_from(number).unwrap_or(u16::MAX)));
+                tell(WriteMessage::SelectLine(u16::try_from(number).unwrap_or(u16::MAX)));
             }
             "." if held => {
                 Component::update(self, ctx, Message::Read);
-                tell(WriteMessage::Mend);
+                tell(WriteMessage::ApplyCorrection);
             }
             "Enter" if !event.shift_key() => {
                 let indent: String = line.chars().take_while(|letter| *letter == ' ').collect();

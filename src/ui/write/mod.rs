@@ -41,7 +41,7 @@ fn strip(mistake: &MistakeView, act: &Callback<SessionMessage>) -> Html {
         <p>
             <b>{ format!("Line {}", mistake.line) }</b><span>{ mistake.sentence.clone() }</span>
             if let Some(correction) = &mistake.correction {
-                <button type="button" class="boxed" title="Ctrl ." onclick={emit(act, WriteMessage::Mend)}>{ format!("Write “{correction}”") }</button>
+                <button type="button" class="boxed" title="Ctrl ." onclick={emit(act, WriteMessage::ApplyCorrection)}>{ format!("Write “{correction}”") }</button>
             }
         </p>
     }
@@ -50,7 +50,7 @@ fn strip(mistake: &MistakeView, act: &Callback<SessionMessage>) -> Html {
 fn foot(view: &WriteView, act: &Callback<SessionMessage>) -> Html {
     html! {
         <div class="script-foot">
-            if !view.is_choosing { <button type="button" class="wide" onclick={emit(act, WriteMessage::List)}>{ "Programs" }</button> }
+            if !view.is_choosing { <button type="button" class="wide" onclick={emit(act, WriteMessage::ToggleList)}>{ "Programs" }</button> }
             if view.can_undo || !view.is_choosing {
                 <button type="button" class="wide" disabled={!view.can_undo} onclick={emit(act, WriteMessage::Undo)}>{ icon(GlyphKind::IconBack) }{ "Undo" }</button>
             }

@@ -53,8 +53,8 @@ fn heading(session: &Shown, own: &WriteHeading, told: &str, act: &Callback<Sessi
     html! {
         <div class="ask">
             <p>
-                if own.names { <button type="button" class="card-link" onclick={card}>{ session.card().name.to_owned() }</button> }
-                { own.line.clone() }
+                if own.shows_algorithm { <button type="button" class="card-link" onclick={card}>{ session.card().name.to_owned() }</button> }
+                { own.context_line.clone() }
             </p>
             <h1 key="sentence">{ own.sentence.clone().unwrap_or_else(|| told.to_owned()) }</h1>
         </div>
@@ -84,7 +84,7 @@ fn promises(session: &Session, view: &WriteView, act: &Callback<SessionMessage>)
     };
     html! {
         <div class="promises">
-            <ul aria-label="Properties">{ for session.write_promises().into_iter().map(promise) }</ul>
+            <ul aria-label="Properties">{ for session.program_properties().into_iter().map(promise) }</ul>
             { search(view, session.recording().plan().network.fifo, act) }
         </div>
     }
@@ -101,18 +101,18 @@ fn search(view: &WriteView, keeps_order: bool, act: &Callback<SessionMessage>) -
                 { button(WriteMessage::BackToRun.into(), "Back to your run") }{ find("", "Search again") }
             } else {
                 { match view.search {
-                    BugSearch::None => find("", "Find a bug"),
+                    BugSearch::Idle => find("", "Find a bug"),
                     BugSearch::Running(states) => html! {
                         <><span>{ format!("Searching: {} states", thousands(states)) }</span>{ button(CheckMessage::Cancel.into(), "Stop") }</>
                     },
-                    BugSearch::Nothing { states, whole: true } => html! {
+                    BugSearch::NotFound { states, is_exhaustive: true } => html! {
                         <>
-                            <span>{ format!("Not broken {}: all {} states tried.", view.searched, thousands(states)) }</span>
+                            <span>{ format!("Not broken {}: all {} states tried.", view.search_bounds, thousands(states)) }</span>
                             { find("crashes=1,recoveries=1", "Allow a crash") }{ find("drops=1", "Allow a lost message") }
                             if keeps_order { { button(WriteMessage::AllowOvertaking.into(), "Allow overtaking") } }
                         </>
                     },
-                    BugSearch::Nothing { states, .. } => html! {
+                    BugSearch::NotFound { states, .. } => html! {
                         <><span>{ format!("Not broken in {} states.", thousands(states)) }</span>{ find("", "Search again") }</>
                     },
                     BugSearch::Failed => html! { <><span>{ "The search could not go on." }</span>{ find("", "Search again") }</> },
@@ -131,7 +131,7 @@ pub fn picture(session: &Shown, options: &mut Options) {
             now.buttons_width = 0.0;
         }
         // Beside a program the paper is short: it shrinks to hold the story.
-        options.kept_in_view.extend(session.story_marks());
+        options.kept_in_view.extend(session.story_milestones());
         let events = session.numbered_events();
         options.lit.extend(events.iter().copied());
         options.choices = events.iter().map(|event| HitTarget::Event(*event)).zip(1..).collect();

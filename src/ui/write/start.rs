@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::editor::PROGRAM_ID;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{
-    EXAMPLE_PROGRAMS, ExampleProgram, KeptProgram, Panel, PanelMessage, Session, SessionMessage, WriteMessage,
+    EXAMPLE_PROGRAMS, ExampleProgram, Panel, PanelMessage, SavedProgram, Session, SessionMessage, WriteMessage,
 };
 use crate::ui::browser::browser;
 use crate::ui::layout::header::emit;
@@ -15,19 +15,19 @@ use crate::ui::widgets::icon::{icon, picture};
 const SIZE: (f32, f32) = (725.0, 112.0);
 
 pub fn list(session: &Session, act: &Callback<SessionMessage>) -> Html {
-    let (open, kept) = (session.card().name, &session.workspace.writing.kept);
+    let (open, kept) = (session.card().name, &session.workspace.writing.saved);
     let example = |(place, example): (usize, &ExampleProgram)| {
-        let is_open = kept.open.is_none() && example.name() == open;
+        let is_open = kept.open_name.is_none() && example.name() == open;
         html! {
             <li key={place} class={is_open.then_some("is-open")}>
-                <button type="button" aria-current={is_open.then_some("true")} onclick={emit(act, WriteMessage::Example(place))}>
-                    <b>{ example.name() }</b><span>{ example.chapter }</span><span>{ format!("{} lines", example.lines()) }</span>
+                <button type="button" aria-current={is_open.then_some("true")} onclick={emit(act, WriteMessage::OpenExample(place))}>
+                    <b>{ example.name() }</b><span>{ example.chapter }</span><span>{ format!("{} lines", example.line_count()) }</span>
                 </button>
-                if is_open { { picture(&session.whole_run(SIZE.0, SIZE.1)) } }
+                if is_open { { picture(&session.run_thumbnail(SIZE.0, SIZE.1)) } }
             </li>
         }
     };
-    let own = |(place, program): (usize, &KeptProgram)| {
+    let own = |(place, program): (usize, &SavedProgram)| {
         let name = program.name.clone();
         html! {
             <li key={format!("own {name}")}>
@@ -52,7 +52,7 @@ pub fn foot(session: &Session, act: &Callback<SessionMessage>) -> Html {
     let begin = {
         let act = act.clone();
         Callback::from(move |_: MouseEvent| {
-            act.emit(WriteMessage::Begin.into());
+            act.emit(WriteMessage::CloseList.into());
             browser::focus(PROGRAM_ID);
         })
     };
