@@ -19,27 +19,27 @@ use clap_complete::Shell;
 use super::error::CommandError;
 use super::subject::is_link;
 use super::usage;
-use super::values::{self, EVENT, Suggested, number, one_of};
+use super::values::{self, EXPECTED_EVENT, WithCompletions, number_parser, one_of};
 
-const SUBJECT: &str = "algorithm | program.orr | file.orrery.json | share link";
+const SUBJECT_VALUE_NAME: &str = "algorithm | program.orr | file.orrery.json | share link";
 
 /// Explanation of the arguments that name a run, at the end of a command's help.
-const SUBJECTS: &str = "\
+const SUBJECT_HELP: &str = "\
 “orrery list” names the algorithms with their scenarios, variants and parameters. The page saves files and makes links; \
 “orrery link <file.orrery.json | share link>” turns one into the other. Where a file is read, - is standard input.";
 
-const EXIT_STATUS: &str = "\
+const EXIT_STATUS_HELP: &str = "\
 Exit status: 0 done, and nothing wrong was found; 1 run, check, sweep: a property was violated, history: it was refused; 2 the \
 input or the options are wrong, which one sentence on standard error says, and nothing is written; 3 history: it is undecided.";
 
 /// The end of a command's help: what is particular about it, then what is true of several.
-fn notes(own: &str, shared: &str) -> String {
+fn help_footer(own: &str, shared: &str) -> String {
     format!("{own}\n\n{shared}")
 }
 
 /// Orrery runs distributed algorithms, the same way every time.
 #[derive(Debug, Parser)]
-#[command(name = "orrery", version, after_help = notes(SUBJECTS, EXIT_STATUS))]
+#[command(name = "orrery", version, after_help = help_footer(SUBJECT_HELP, EXIT_STATUS_HELP))]
 struct Arguments {
     #[command(subcommand)]
     command: Command,
@@ -50,14 +50,14 @@ pub enum Command {
     /// Lists the algorithms, their parameters, variants, properties, requests and scenarios.
     List {
         /// Only these; otherwise all.
-        #[arg(value_name = "algorithm", value_parser = Suggested(values::algorithms), hide_possible_values = true)]
+        #[arg(value_name = "algorithm", value_parser = WithCompletions(values::algorithm_ids), hide_possible_values = true)]
         names: Vec<String>,
         /// One JSON object an algorithm.
         #[arg(long, overrides_with = "json")]
         json: bool,
     },
     /// Runs an algorithm: every event, then a summary.
-    #[command(after_help = SUBJECTS)]
+    #[command(after_help = SUBJECT_HELP)]
     Run {
         /// One JSON object an event, then a summary.
         #[arg(long, overrides_with = "json")]
@@ -68,17 +68,17 @@ pub enum Command {
         #[command(flatten)]
         run: RunArguments,
     },
-    #[command(after_help = SUBJECTS)]
+    #[command(after_help = SUBJECT_HELP)]
     Render(RenderArguments),
-    #[command(after_help = SUBJECTS)]
+    #[command(after_help = SUBJECT_HELP)]
     Draw(DrawArguments),
-    #[command(after_help = notes("What a file or a link did by hand belongs to one run and is left out.", SUBJECTS))]
+    #[command(after_help = help_footer("What a file or a link did by hand belongs to one run and is left out.", SUBJECT_HELP))]
     Sweep(SweepArguments),
-    #[command(after_help = notes("The run that is found is a fork in the file of --save.", SUBJECTS))]
+    #[command(after_help = help_footer("The run that is found is a fork in the file of --save.", SUBJECT_HELP))]
     Check(CheckArguments),
     #[command(after_help = "The work is bounded, and “undecided” is an answer with an exit status of its own: 3.")]
     History(HistoryArguments),
-    #[command(after_help = SUBJECTS)]
+    #[command(after_help = SUBJECT_HELP)]
     Link(LinkArguments),
     /// Marks lessons that were handed in: a table with a row for each link.
     Mark {
@@ -116,22 +116,22 @@ impl Command {
 #[command(next_help_heading = "Which run")]
 pub struct PlanArguments {
     /// What to run; - is a file on standard input.
-    #[arg(value_name = SUBJECT, value_parser = Suggested(values::algorithms), hide_possible_values = true, help_heading = None::<&'static str>)]
+    #[arg(value_name = SUBJECT_VALUE_NAME, value_parser = WithCompletions(values::algorithm_ids), hide_possible_values = true, help_heading = None::<&'static str>)]
     pub subject: String,
     /// More files of the same run, as when each process has its own log; a folder stands for the files in it.
     #[arg(value_name = "more files", value_hint = ValueHint::FilePath, help_heading = None::<&'static str>)]
     pub files: Vec<String>,
     /// One of the algorithm's scenarios; otherwise a run in which nobody asks for anything.
-    #[arg(long, value_name = "ID", value_parser = Suggested(values::scenarios), hide_possible_values = true)]
+    #[arg(long, value_name = "ID", value_parser = WithCompletions(values::scenario_ids), hide_possible_values = true)]
     pub scenario: Option<String>,
     /// How many processes there are.
-    #[arg(long, value_name = "N", value_parser = number::<u16>("a number of processes"))]
+    #[arg(long, value_name = "N", value_parser = number_parser::<u16>("a number of processes"))]
     pub processes: Option<u16>,
     /// Switches a rule of the algorithm off; may be repeated.
-    #[arg(long = "variant", value_name = "V", value_parser = Suggested(values::variants), hide_possible_values = true)]
+    #[arg(long = "variant", value_name = "V", value_parser = WithCompletions(values::variant_ids), hide_possible_values = true)]
     pub variants: Vec<String>,
     /// A parameter of the algorithm; may be repeated.
-    #[arg(long = "set", value_name = "NAME=VALUE", value_parser = values::setting)]
+    #[arg(long = "set", value_name = "NAME=VALUE", value_parser = values::parse_setting)]
     pub settings: Vec<(String, i64)>,
     /// What happens when, beside what the scenario or file has: “300ms crash A”, “1s write x=7 at E”, or a file with such lines; may
     /// be repeated.
@@ -144,7 +144,7 @@ pub struct PlanArguments {
     #[arg(long, value_name = "KIND", value_parser = one_of(LinkAbstraction::ALL.map(|(kind, name)| (name, kind))))]
     pub links: Option<LinkAbstraction>,
     /// asynchronous, synchronous:Δ or partially-synchronous:GST:Δ, for example synchronous:50ms.
-    #[arg(long, value_name = "MODEL", value_parser = values::timing)]
+    #[arg(long, value_name = "MODEL", value_parser = values::parse_timing)]
     pub timing: Option<TimingModel>,
 }
 
@@ -152,10 +152,10 @@ pub struct PlanArguments {
 #[derive(Clone, Copy, Debug, clap::Args)]
 pub struct RunEnd {
     /// Stops after this much virtual time: 5s, 1.5s, 300ms, 250us.
-    #[arg(long, value_name = "TIME", value_parser = values::time)]
+    #[arg(long, value_name = "TIME", value_parser = values::parse_time)]
     pub until: Option<Time>,
     /// Stops after this many events; with --until where the first of both is.
-    #[arg(long, value_name = "N", value_parser = values::events)]
+    #[arg(long, value_name = "N", value_parser = values::parse_event_count)]
     pub events: Option<u32>,
 }
 
@@ -165,10 +165,10 @@ pub struct RunArguments {
     #[command(flatten)]
     pub plan: PlanArguments,
     /// What chance is drawn from.
-    #[arg(long, value_name = "S", value_parser = number::<u64>("a whole number in 64 bits"))]
+    #[arg(long, value_name = "S", value_parser = number_parser::<u64>("a whole number in 64 bits"))]
     pub seed: Option<u64>,
     /// How long messages take, and what is lost.
-    #[arg(long, value_name = "PRESET", value_parser = Suggested(values::networks))]
+    #[arg(long, value_name = "PRESET", value_parser = WithCompletions(values::network_ids))]
     pub network: Option<String>,
     #[command(flatten)]
     pub end: RunEnd,
@@ -179,10 +179,10 @@ pub struct RunArguments {
 pub struct RenderArguments {
     /// The event to show; otherwise where the scenario opens or the file was left, and with --until, --events or --from, or without a
     /// scenario, the last one.
-    #[arg(long, value_name = "N", value_parser = number::<u32>(EVENT))]
+    #[arg(long, value_name = "N", value_parser = number_parser::<u32>(EXPECTED_EVENT))]
     pub at: Option<u32>,
     /// The diagram begins with this event and ends with the last one: 0 for the whole run. Otherwise it shows what there is room for.
-    #[arg(long, value_name = "N", value_parser = number::<u32>(EVENT))]
+    #[arg(long, value_name = "N", value_parser = number_parser::<u32>(EXPECTED_EVENT))]
     pub from: Option<u32>,
     /// The diagram, the arena, both below each other, or the run as it is watched, with its sentence.
     #[arg(long, value_parser = one_of(values::VIEWS), default_value = "space-time")]
@@ -191,13 +191,13 @@ pub struct RenderArguments {
     #[arg(long, value_parser = one_of(values::colours()), default_value = "light")]
     pub theme: ExportColours,
     /// Width in pixels, 200 to 4000; otherwise as the view needs it.
-    #[arg(long, value_name = "PX", value_parser = values::side)]
+    #[arg(long, value_name = "PX", value_parser = values::parse_picture_side)]
     pub width: Option<u32>,
     /// Height in pixels, 200 to 4000; otherwise as the view needs it.
-    #[arg(long, value_name = "PX", value_parser = values::side)]
+    #[arg(long, value_name = "PX", value_parser = values::parse_picture_side)]
     pub height: Option<u32>,
     /// Pixels of a PNG to one of the picture: 1, 2 or 3.
-    #[arg(long, value_name = "N", value_parser = values::sharpness, default_value = "2")]
+    #[arg(long, value_name = "N", value_parser = values::parse_sharpness, default_value = "2")]
     pub sharpness: u32,
     /// Leaves out the title, the sentence of the step, and the legend.
     #[arg(long, overrides_with = "bare")]
@@ -226,16 +226,16 @@ pub struct RenderArguments {
 pub struct LinkArguments {
     /// The event at which it opens; otherwise where the scenario opens or the file was left, or else where a property is violated first,
     /// or the last entry of the script happens.
-    #[arg(long, value_name = "N", value_parser = number::<u32>(EVENT))]
+    #[arg(long, value_name = "N", value_parser = number_parser::<u32>(EXPECTED_EVENT))]
     pub at: Option<u32>,
     /// Address of the page, which then stands before the link.
     #[arg(long, value_name = "URL", value_hint = ValueHint::Url)]
     pub page: Option<String>,
     /// What chance is drawn from.
-    #[arg(long, value_name = "S", value_parser = number::<u64>("a whole number in 64 bits"))]
+    #[arg(long, value_name = "S", value_parser = number_parser::<u64>("a whole number in 64 bits"))]
     pub seed: Option<u64>,
     /// How long messages take, and what is lost.
-    #[arg(long, value_name = "PRESET", value_parser = Suggested(values::networks))]
+    #[arg(long, value_name = "PRESET", value_parser = WithCompletions(values::network_ids))]
     pub network: Option<String>,
     #[command(flatten)]
     pub plan: PlanArguments,
@@ -257,7 +257,7 @@ pub struct DrawArguments {
     #[arg(long, value_name = "WHICH", value_parser = one_of(values::BLANKS), default_value = "none")]
     pub blank: Blanks,
     /// The first event to draw of a simulated run.
-    #[arg(long, value_name = "N", value_parser = number::<u32>(EVENT))]
+    #[arg(long, value_name = "N", value_parser = number_parser::<u32>(EXPECTED_EVENT))]
     pub from: Option<u32>,
     /// Leaves out messages of these kinds, such as heartbeats, and timers of these names; may be repeated.
     #[arg(long = "without", value_name = "KIND")]
@@ -297,7 +297,7 @@ pub enum TimeDirection {
 #[derive(Debug, clap::Args)]
 pub struct SweepArguments {
     /// From A to B, both included, or from 1 to B; at most 100000 seeds.
-    #[arg(long, value_name = "A..B", value_parser = values::seeds)]
+    #[arg(long, value_name = "A..B", value_parser = values::parse_seeds)]
     pub seeds: (u64, u64),
     /// One JSON object a seed, in order, then a summary.
     #[arg(long, overrides_with = "json")]
@@ -308,7 +308,7 @@ pub struct SweepArguments {
     #[command(flatten)]
     pub plan: PlanArguments,
     /// How long messages take, and what is lost.
-    #[arg(long, value_name = "PRESET", value_parser = Suggested(values::networks))]
+    #[arg(long, value_name = "PRESET", value_parser = WithCompletions(values::network_ids))]
     pub network: Option<String>,
     #[command(flatten)]
     pub end: RunEnd,
@@ -330,7 +330,7 @@ pub struct CheckArguments {
     /// How often each may happen: crashes, recoveries, drops, duplicates, timers, requests, partitions, forgeries, early; a
     /// number or any. What is not named does not happen: with crashes=1 alone and in any order no timer fires and nothing is
     /// requested. Without a budget: first none, then as much as the script makes.
-    #[arg(long, value_name = "NAME=N,…", value_parser = values::budget)]
+    #[arg(long, value_name = "NAME=N,…", value_parser = values::parse_budget)]
     pub budget: Option<Budget>,
     /// What links do with messages while they are searched.
     #[arg(long, value_name = "KIND", value_enum)]
@@ -343,16 +343,16 @@ pub struct CheckArguments {
     #[arg(long, value_name = "KIND", value_enum, default_value_t)]
     pub reduce: Reduction,
     /// Begins after this event; otherwise at the start.
-    #[arg(long, value_name = "N", value_parser = number::<u32>(EVENT))]
+    #[arg(long, value_name = "N", value_parser = number_parser::<u32>(EXPECTED_EVENT))]
     pub from: Option<u32>,
     /// Stops after D steps; otherwise after 1000.
-    #[arg(long = "max-depth", value_name = "D", value_parser = number::<u32>("a number of steps"))]
+    #[arg(long = "max-depth", value_name = "D", value_parser = number_parser::<u32>("a number of steps"))]
     pub depth: Option<u32>,
     /// Stops after M states of one property; otherwise after 20 million, or 1 GB of memory.
-    #[arg(long = "max-states", value_name = "M", value_parser = number::<u32>("a number of states in 32 bits"))]
+    #[arg(long = "max-states", value_name = "M", value_parser = number_parser::<u32>("a number of states in 32 bits"))]
     pub states: Option<u32>,
     /// Stops after the time T; otherwise after 60 s. How far it is stands on standard error.
-    #[arg(long, value_name = "T", value_parser = values::seconds)]
+    #[arg(long, value_name = "T", value_parser = values::parse_seconds)]
     pub seconds: Option<u64>,
     /// Where to write the counterexample.
     #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath)]
@@ -363,7 +363,7 @@ pub struct CheckArguments {
     #[command(flatten)]
     pub plan: PlanArguments,
     /// What chance is drawn from.
-    #[arg(long, value_name = "S", value_parser = number::<u64>("a whole number in 64 bits"))]
+    #[arg(long, value_name = "S", value_parser = number_parser::<u64>("a whole number in 64 bits"))]
     pub seed: Option<u64>,
 }
 
@@ -398,7 +398,7 @@ pub struct HistoryArguments {
     #[arg(long, value_parser = one_of(HistoryFormat::ALL.map(|format| (format.name(), format))))]
     pub format: Option<HistoryFormat>,
     /// The value at first, of registers, kv and counters.
-    #[arg(long, value_name = "VALUE", value_parser = values::datum)]
+    #[arg(long, value_name = "VALUE", value_parser = values::parse_datum)]
     pub initial: Option<Datum>,
     /// session stands for the four guarantees after it, each of which can also be asked for alone.
     #[arg(long, value_parser = one_of(ConsistencyModel::ALL.map(|known| (known.0, known))), default_value = "linearizable")]
@@ -410,7 +410,7 @@ pub struct HistoryArguments {
     #[arg(long, value_parser = one_of(Theme::ALL.map(|theme| (theme.name(), theme))), default_value = "light")]
     pub theme: Theme,
     /// Gives up after the time T; otherwise after 50 million steps.
-    #[arg(long, value_name = "T", value_parser = values::seconds)]
+    #[arg(long, value_name = "T", value_parser = values::parse_seconds)]
     pub seconds: Option<u64>,
     /// One JSON object.
     #[arg(long, overrides_with = "json")]
@@ -426,12 +426,12 @@ pub enum Request {
 }
 
 /// Reads the words after “orrery”.
-pub fn parse(words: impl Iterator<Item = OsString>) -> Result<Request, CommandError> {
-    let words: Result<Vec<String>, OsString> = words.map(OsString::into_string).collect();
-    let words = words.map_err(|word| CommandError::NotText(word.to_string_lossy().into_owned()))?;
-    let all: Vec<String> = std::iter::once("orrery".to_owned()).chain(words).collect();
+pub fn parse(args: impl Iterator<Item = OsString>) -> Result<Request, CommandError> {
+    let args: Result<Vec<String>, OsString> = args.map(OsString::into_string).collect();
+    let args = args.map_err(|word| CommandError::NotText(word.to_string_lossy().into_owned()))?;
+    let all: Vec<String> = std::iter::once("orrery".to_owned()).chain(args).collect();
     let first = all.get(1).cloned().unwrap_or_default();
-    let read = definition().try_get_matches_from(&all).and_then(|matches| Arguments::from_arg_matches(&matches));
+    let read = clap_command().try_get_matches_from(&all).and_then(|matches| Arguments::from_arg_matches(&matches));
     match read {
         Ok(arguments) => match arguments.command.plan().and_then(second_subject) {
             Some(second) => Err(CommandError::TwoSubjects { command: first, second: second.to_owned() }),
@@ -452,7 +452,7 @@ fn second_subject(plan: &PlanArguments) -> Option<&str> {
 
 /// The command line as Clap knows it. What follows an option that takes a value is its value, even if it begins with a hyphen:
 /// `--initial -5`.
-pub fn definition() -> clap::Command {
+pub fn clap_command() -> clap::Command {
     let takes_value = |arg: &Arg| !arg.is_positional() && arg.get_action().takes_values();
     let hyphens = |arg: Arg| if takes_value(&arg) { arg.allow_hyphen_values(true) } else { arg };
     Arguments::command().mut_subcommands(|command| command.mut_args(hyphens))
@@ -464,6 +464,6 @@ mod tests {
 
     #[test]
     fn the_command_line_is_defined_without_contradiction() {
-        definition().debug_assert();
+        clap_command().debug_assert();
     }
 }

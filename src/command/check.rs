@@ -16,7 +16,7 @@ use serde::Serialize;
 
 use super::arguments::{CheckArguments, Reduction, SearchedLinks};
 use super::error::CommandError;
-use super::outcome::{ExitOutcome, say};
+use super::outcome::{ExitOutcome, print_stderr};
 use super::progress::Progress;
 use super::{run, source};
 
@@ -26,7 +26,7 @@ struct Report {
     verdict: &'static str,
     #[serde(skip_serializing_if = "Option::is_none")]
     property: Option<String>,
-    properties: Vec<OneProperty>,
+    properties: Vec<PropertyReport>,
     states: u64,
     transitions: u64,
     depth: u32,
@@ -44,7 +44,7 @@ struct Report {
 }
 
 #[derive(Serialize)]
-struct OneProperty {
+struct PropertyReport {
     name: String,
     verdict: &'static str,
     pace: &'static str,
@@ -74,12 +74,12 @@ struct OneProperty {
     not_promised: Vec<String>,
     /// Extent of the last round that searched for the property, if nothing was found.
     #[serde(skip_serializing_if = "Option::is_none")]
-    searched: Option<Extent>,
+    searched: Option<CoverageReport>,
 }
 
 /// Extent of a round.
 #[derive(Serialize)]
-struct Extent {
+struct CoverageReport {
     budget: String,
     states: u32,
     depth: u32,
@@ -93,15 +93,15 @@ struct Extent {
     silences: Vec<&'static str>,
 }
 
-impl Extent {
-    fn of(searched: &SearchCoverage) -> Extent {
+impl CoverageReport {
+    fn new(searched: &SearchCoverage) -> CoverageReport {
         let SearchCoverage { budget, states, depth, whole, stop, .. } = *searched;
         let limit = |stop| match stop {
             StopReason::States => "states",
             StopReason::Bytes => "memory",
             StopReason::Depth => "depth",
         };
-        Extent {
+        CoverageReport {
             budget: budget.write(),
             states,
             depth,
@@ -121,32 +121,32 @@ enum ScheduleStep {
 }
 
 /// States that are expanded between two looks at the time.
-const SLICE: u32 = 2_000;
+const STATES_PER_SLICE: u32 = 2_000;
 /// Limits of a search, unless options set others.
-const DEFAULT_STATES: u32 = 20_000_000;
+const DEFAULT_MAX_STATES: u32 = 20_000_000;
 const MAX_BYTES: usize = 1 << 30;
-const DEFAULT_DEPTH: u32 = 1_000;
-const DEFAULT_SECONDS: u64 = 60;
+const DEFAULT_MAX_DEPTH: u32 = 1_000;
+const DEFAULT_MAX_SECONDS: u64 = 60;
 
 pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutcome, CommandError> {
-    let (mut document, _) = source::document(&options.plan, options.seed, None)?;
+    let (mut document, _) = source::load_document(&options.plan, options.seed, None)?;
     if let Some(links) = options.network {
         document.plan.network.fifo = links == SearchedLinks::Ordered;
     }
     let replayed = source::replay_and_warn(&document, &options.plan.subject)?;
     let branch = document.view.branch;
     let mut recording = replayed.branches.get(branch as usize).recording.clone();
-    let (from, world) = root(&mut recording, options.from)?;
+    let (from, world) = start_state(&mut recording, options.from)?;
     let infos = recording.algorithm().properties();
     let limits = SearchLimits {
-        depth: options.depth.unwrap_or(DEFAULT_DEPTH),
-        states: options.states.unwrap_or(DEFAULT_STATES),
+        depth: options.depth.unwrap_or(DEFAULT_MAX_DEPTH),
+        states: options.states.unwrap_or(DEFAULT_MAX_STATES),
         bytes: MAX_BYTES,
         cycles: true,
         sleep: matches!(options.reduce, Reduction::Sleep | Reduction::All),
     };
     let goal = if options.witness { SearchGoal::Witness } else { SearchGoal::Violation };
-    let goals = goals(options, infos, goal)?;
+    let goals = search_goals(options, infos, goal)?;
     let repeats = options.network == Some(SearchedLinks::Duplicating);
     let CheckArguments { pace, budget, order, .. } = *options;
     let symmetry = matches!(options.reduce, Reduction::Symmetry | Reduction::All);
@@ -159,22 +159,24 @@ pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutco
     }
     let begin = if options.depth.is_some() { StagedCheck::with_strict_depth } else { StagedCheck::new };
     let mut staged_check = begin(world.clone(), request);
-    let most = options.seconds.unwrap_or(DEFAULT_SECONDS);
+    let max_seconds = options.seconds.unwrap_or(DEFAULT_MAX_SECONDS);
     let mut progress = Progress::begin();
     let mut timed_out = false;
     let mut announced = String::new();
-    while !timed_out && !staged_check.run_for(SLICE) {
-        timed_out = progress.elapsed() >= Duration::from_secs(most);
+    while !timed_out && !staged_check.run_for(STATES_PER_SLICE) {
+        timed_out = progress.elapsed() >= Duration::from_secs(max_seconds);
         let found = found_so_far(&staged_check, infos, &goals);
         if found != announced {
-            progress.announce(&format!("orrery: {found}; looking for a shorter way, for at most {most} s (--seconds)"));
+            progress.announce(&format!(
+                "orrery: {found}; looking for a shorter way, for at most {max_seconds} s (--seconds)"
+            ));
             announced = found;
         }
-        progress.tell(|| {
+        progress.report_if_due(|| {
             if announced.is_empty() {
-                how_far(&staged_check)
+                progress_line(&staged_check)
             } else {
-                format!("{announced}; {}", how_far(&staged_check))
+                format!("{announced}; {}", progress_line(&staged_check))
             }
         });
     }
@@ -182,23 +184,25 @@ pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutco
     drop(progress);
     let answers: Vec<PropertyResult> = (0..goals.len()).map(|goal| staged_check.answer(goal)).collect();
     // The shortest of all that was found, but what is so already where the search begins needs no way.
-    let found = (0..goals.len()).filter_map(|place| match &answers[place] {
-        PropertyResult::Found(counterexample) if !counterexample.is_at_start() => Some((place, counterexample)),
+    let found = (0..goals.len()).filter_map(|index| match &answers[index] {
+        PropertyResult::Found(counterexample) if !counterexample.is_at_start() => Some((index, counterexample)),
         _ => None,
     });
     let best = found.min_by_key(|(_, counterexample)| counterexample.schedule.choices.len());
-    let saved = best.map(|(place, counterexample)| {
-        saved(&document, branch, from, counterexample, infos[usize::from(goals[place].0)].name)
+    let saved = best.map(|(index, counterexample)| {
+        with_counterexample(&document, branch, from, counterexample, infos[usize::from(goals[index].0)].name)
     });
     match (&options.save, &saved) {
         (Some(path), Some(document)) => {
             let text = document.to_json().map_err(|error| source::document_error(path, error))?;
             std::fs::write(path, text).map_err(|error| CommandError::WriteFile { path: path.clone(), error })?;
         }
-        (Some(path), None) => say(&format!("orrery: {path} is not written: no steps were found that could be saved")),
+        (Some(path), None) => {
+            print_stderr(&format!("orrery: {path} is not written: no steps were found that could be saved"))
+        }
         (None, _) => {}
     }
-    let mut report = report(&mut staged_check, &world, &goals, &answers, best, seconds);
+    let mut report = build_report(&mut staged_check, &world, &goals, &answers, best, seconds);
     if timed_out {
         let unfinished = report.properties.iter_mut().filter_map(|property| property.searched.as_mut());
         unfinished.filter(|searched| !searched.whole).for_each(|searched| searched.limit = Some("time"));
@@ -208,21 +212,21 @@ pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutco
         writeln!(out)?;
     } else {
         for property in &report.properties {
-            writeln!(out, "property     {}: {}", property.name, answer(property, timed_out))?;
+            writeln!(out, "property     {}: {}", property.name, describe_result(property, timed_out))?;
             if let Some(waits) = &property.waits {
                 writeln!(out, "             {MAY_WAIT}: {waits}.")?;
             }
-            run::not_promised(&property.not_promised, out)?;
+            run::write_not_promised(&property.not_promised, out)?;
         }
         if let (Some((_, counterexample)), Some(document)) = (best, &saved) {
-            narrate(document, from, counterexample, out)?;
+            write_counterexample(document, from, counterexample, out)?;
             if let Some(path) = &options.save {
                 let events = document.view.event + 1;
                 writeln!(out, "\nsaved        {path}: “orrery run {path} --events {events}” ends with these steps")?;
             }
             writeln!(out)?;
         }
-        conclude(&report, &staged_check, timed_out.then_some(most), out)?;
+        write_totals(&report, &staged_check, timed_out.then_some(max_seconds), out)?;
     }
     let found = answers.iter().any(|answer| matches!(answer, PropertyResult::Found(_)));
     let violated = goal == SearchGoal::Violation && found;
@@ -230,7 +234,7 @@ pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutco
 }
 
 /// Start of the search: after this event, or before everything but the script's faults of the system itself.
-fn root(recording: &mut Recording, from: Option<u32>) -> Result<(u32, World), CommandError> {
+fn start_state(recording: &mut Recording, from: Option<u32>) -> Result<(u32, World), CommandError> {
     let Some(from) = from else {
         recording.record_to(1);
         let mut world = (*recording.world_at(0)).clone();
@@ -244,39 +248,45 @@ fn root(recording: &mut Recording, from: Option<u32>) -> Result<(u32, World), Co
     Ok((from, (*recording.world_at(from)).clone()))
 }
 
-fn goals(
+fn search_goals(
     options: &CheckArguments,
     infos: &[PropertyInfo<&str>],
     goal: SearchGoal,
 ) -> Result<Vec<(u8, SearchGoal)>, CommandError> {
-    let place = |name: &String| {
+    let index = |name: &String| {
         let found = infos.iter().position(|info| info.name == name);
         let known = || infos.iter().map(|info| info.name).collect::<Vec<_>>().join(", ");
         found.ok_or_else(|| CommandError::UnknownProperty { name: name.clone(), known: known() })
     };
-    let places: Vec<usize> = options.properties.iter().map(place).collect::<Result<_, _>>()?;
+    let indices: Vec<usize> = options.properties.iter().map(index).collect::<Result<_, _>>()?;
     let all =
-        (0..infos.len()).filter(|&place| goal == SearchGoal::Violation || infos[place].kind != PropertyKind::Always);
-    let places = if places.is_empty() { all.collect() } else { places };
+        (0..infos.len()).filter(|&index| goal == SearchGoal::Violation || infos[index].kind != PropertyKind::Always);
+    let indices = if indices.is_empty() { all.collect() } else { indices };
     if goal == SearchGoal::Witness
-        && let Some(&place) = places.iter().find(|&&place| infos[place].kind == PropertyKind::Always)
+        && let Some(&index) = indices.iter().find(|&&index| infos[index].kind == PropertyKind::Always)
     {
-        return Err(CommandError::NoWitness { name: infos[place].name.to_owned() });
+        return Err(CommandError::NoWitness { name: infos[index].name.to_owned() });
     }
-    if goal == SearchGoal::Witness && places.is_empty() {
-        return Err(CommandError::NothingEventual);
+    if goal == SearchGoal::Witness && indices.is_empty() {
+        return Err(CommandError::NoLivenessProperty);
     }
-    Ok(places.into_iter().map(|place| (place as u8, goal)).collect())
+    Ok(indices.into_iter().map(|index| (index as u8, goal)).collect())
 }
 
 /// The document with what was found as a fork.
-fn saved(document: &Document, branch: u32, from: u32, counterexample: &Counterexample, property: &str) -> Document {
+fn with_counterexample(
+    document: &Document,
+    branch: u32,
+    from: u32,
+    counterexample: &Counterexample,
+    property: &str,
+) -> Document {
     let events = counterexample.schedule.moves().count() as u32;
     let name = format!("Counterexample: {property}");
     document.clone().with_fork(name, (branch, from), &counterexample.schedule.acts(), events)
 }
 
-fn report(
+fn build_report(
     staged_check: &mut StagedCheck,
     world: &World,
     goals: &[(u8, SearchGoal)],
@@ -286,8 +296,8 @@ fn report(
 ) -> Report {
     let infos = world.algorithm().properties();
     let (states, transitions, depth, peak_bytes) = staged_check.totals();
-    let usual = staged_check.query().pace;
-    let one = |(place, (&(property, goal), answer)): (usize, (&(u8, SearchGoal), &PropertyResult))| {
+    let default_mode = staged_check.query().pace;
+    let one = |(index, (&(property, goal), answer)): (usize, (&(u8, SearchGoal), &PropertyResult))| {
         let (verdict, pace, counterexample) = match answer {
             PropertyResult::Found(counterexample) if goal == SearchGoal::Witness => {
                 ("witnessed", counterexample.pace, Some(counterexample))
@@ -295,13 +305,15 @@ fn report(
             PropertyResult::Found(counterexample) => ("violated", counterexample.pace, Some(counterexample)),
             PropertyResult::Nothing(searched) if goal == SearchGoal::Witness => ("unreachable", searched.pace, None),
             PropertyResult::Nothing(searched) => ("holds", searched.pace, None),
-            PropertyResult::Unknown(searched) => ("bounded", searched.map_or(usual, |searched| searched.pace), None),
+            PropertyResult::Unknown(searched) => {
+                ("bounded", searched.map_or(default_mode, |searched| searched.pace), None)
+            }
         };
-        let whole = match answer {
+        let exhausted_budget = match answer {
             PropertyResult::Nothing(searched) => Some(searched.budget),
             _ => None,
         };
-        OneProperty {
+        PropertyReport {
             name: infos[usize::from(property)].name.to_owned(),
             verdict,
             pace: if pace == SchedulingMode::Free { "free" } else { "clock" },
@@ -314,33 +326,35 @@ fn report(
                 }
             }),
             shortest: counterexample.map(|counterexample| counterexample.shortest.is_some()),
-            within: counterexample.map_or(whole, |counterexample| counterexample.shortest).map(|budget| budget.write()),
+            within: counterexample
+                .map_or(exhausted_budget, |counterexample| counterexample.shortest)
+                .map(|budget| budget.write()),
             minimal: counterexample.map(|counterexample| counterexample.minimal),
             round: counterexample.and_then(|counterexample| counterexample.schedule.round),
             not_promised: counterexample
                 .filter(|_| goal == SearchGoal::Violation)
                 .map_or(Vec::new(), |counterexample| reasons_not_promised(world, counterexample, property)),
-            waits: staged_check.wait_reason(place).filter(|_| counterexample.is_none()).map(str::to_owned),
+            waits: staged_check.wait_reason(index).filter(|_| counterexample.is_none()).map(str::to_owned),
             searched: match answer {
                 PropertyResult::Nothing(searched) | PropertyResult::Unknown(Some(searched)) => {
-                    Some(Extent::of(searched))
+                    Some(CoverageReport::new(searched))
                 }
                 _ => None,
             },
         }
     };
-    let properties: Vec<OneProperty> = goals.iter().zip(answers).enumerate().map(one).collect();
+    let properties: Vec<PropertyReport> = goals.iter().zip(answers).enumerate().map(one).collect();
     let at_start = properties.iter().position(|property| property.since.is_some());
     let exhausted = answers.iter().all(|answer| matches!(answer, PropertyResult::Nothing(_)));
     let missing = world.plan().all_unmet_assumptions(&**world.algorithm()).into_iter();
     Report {
         verdict: match best {
-            Some((place, _)) => properties[place].verdict,
-            None if at_start.is_some() => at_start.map_or("", |place: usize| properties[place].verdict),
+            Some((index, _)) => properties[index].verdict,
+            None if at_start.is_some() => at_start.map_or("", |index: usize| properties[index].verdict),
             None if exhausted => properties.first().map_or("holds", |property| property.verdict),
             None => "bounded",
         },
-        property: best.map(|(place, _)| place).or(at_start).map(|place| properties[place].name.clone()),
+        property: best.map(|(index, _)| index).or(at_start).map(|index| properties[index].name.clone()),
         properties,
         states,
         transitions,
@@ -361,14 +375,14 @@ fn report(
 }
 
 /// Budget of a search in words, with the events that it leaves out.
-fn within(budget: &str, silences: &[&str]) -> String {
+fn describe_budget(budget: &str, silences: &[&str]) -> String {
     let at_most = if budget.is_empty() { String::new() } else { format!(" with at most {budget}") };
     let silent = if silences.is_empty() { String::new() } else { format!(", where {}", silences.join(" and ")) };
     format!("{at_most}{silent}")
 }
 
 /// Result for one property, in the words of the page.
-fn answer(property: &OneProperty, timed_out: bool) -> String {
+fn describe_result(property: &PropertyReport, timed_out: bool) -> String {
     let order = if property.pace == "free" { "in any order" } else { "by the clock" };
     let none = match property.verdict {
         "unreachable" => "it never comes about",
@@ -380,7 +394,7 @@ fn answer(property: &OneProperty, timed_out: bool) -> String {
     }
     if let Some(steps) = property.steps {
         let how = match &property.within {
-            Some(budget) => format!("no shorter way{}", within(budget, &[])),
+            Some(budget) => format!("no shorter way{}", describe_budget(budget, &[])),
             None if property.minimal == Some(true) => {
                 "none of its steps can be left out, but another way may be shorter".to_owned()
             }
@@ -394,10 +408,10 @@ fn answer(property: &OneProperty, timed_out: bool) -> String {
         return format!("{} in {steps} steps {faults}, {order} ({how})", property.verdict);
     }
     let time = if timed_out { "; the time was up" } else { "" };
-    let Some(Extent { budget, states, depth, whole, limit, silences }) = &property.searched else {
+    let Some(CoverageReport { budget, states, depth, whole, limit, silences }) = &property.searched else {
         return format!("not searched{time}");
     };
-    let (within, bounded) = (within(budget, silences), "This is a bounded search, not a proof.");
+    let (within, bounded) = (describe_budget(budget, silences), "This is a bounded search, not a proof.");
     match (whole, limit) {
         (true, _) if property.verdict != "bounded" => format!(
             "{none} {order}{within}: all {states} states of this bounded search were seen, to depth {depth}. Beyond \
@@ -416,8 +430,8 @@ fn answer(property: &OneProperty, timed_out: bool) -> String {
 
 /// What a search has found while it looks for something shorter: “atomicity” is violated in 9 steps.
 fn found_so_far(staged_check: &StagedCheck, infos: &[PropertyInfo<&str>], goals: &[(u8, SearchGoal)]) -> String {
-    let one = |(place, (property, goal)): (usize, &(u8, SearchGoal))| {
-        let steps = staged_check.best_counterexample(place)?.schedule.choices.len();
+    let one = |(index, (property, goal)): (usize, &(u8, SearchGoal))| {
+        let steps = staged_check.best_counterexample(index)?.schedule.choices.len();
         let what = if *goal == SearchGoal::Witness { "comes about" } else { "is violated" };
         Some(format!("“{}” {what} in {steps} steps", infos[usize::from(*property)].name))
     };
@@ -425,16 +439,16 @@ fn found_so_far(staged_check: &StagedCheck, infos: &[PropertyInfo<&str>], goals:
 }
 
 /// Line of progress.
-fn how_far(staged_check: &StagedCheck) -> String {
+fn progress_line(staged_check: &StagedCheck) -> String {
     let ((states, _, depth, bytes), (round, rounds)) = (staged_check.totals(), staged_check.round());
     format!("{states} states, depth {depth}, {} MB, search {round} of at most {rounds}", bytes >> 20)
 }
 
 /// Writes the extent of the search, and the seconds after which it was ended.
-fn conclude(
+fn write_totals(
     report: &Report,
     staged_check: &StagedCheck,
-    ended: Option<u64>,
+    timeout_seconds: Option<u64>,
     out: &mut impl Write,
 ) -> Result<(), CommandError> {
     writeln!(
@@ -446,7 +460,7 @@ fn conclude(
         report.states_per_second,
         report.peak_bytes >> 20,
     )?;
-    if let Some(seconds) = ended {
+    if let Some(seconds) = timeout_seconds {
         writeln!(out, "             ended after {seconds} s; --seconds sets another limit")?;
     }
     let question = staged_check.query();
@@ -459,7 +473,7 @@ fn conclude(
 }
 
 /// The counterexample in sentences.
-fn narrate(
+fn write_counterexample(
     document: &Document,
     from: u32,
     counterexample: &Counterexample,

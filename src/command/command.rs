@@ -6,14 +6,14 @@ use std::process::ExitCode;
 
 use super::arguments::{self, Command, Request};
 use super::error::CommandError;
-use super::outcome::{ExitOutcome, say};
-use super::visible::Visible;
+use super::outcome::{ExitOutcome, print_stderr};
+use super::visible::EscapingWriter;
 use super::{check, completion, draw, history, link, list, mark, render, run, sweep};
 use crate::catalog::{self, CatalogEntry};
 
-const VIOLATED: u8 = 1;
-const WRONG: u8 = 2;
-const UNDECIDED: u8 = 3;
+const EXIT_VIOLATED: u8 = 1;
+const EXIT_BAD_INPUT: u8 = 2;
+const EXIT_UNDECIDED: u8 = 3;
 
 /// Does what the command line says. `own`: algorithms of the program itself, which are treated like those that come with Orrery, and
 /// found first.
@@ -23,31 +23,31 @@ pub fn main(own: impl IntoIterator<Item = CatalogEntry>) -> ExitCode {
 }
 
 /// Does what some words say, without the name of the program before them, and writes to `out` what would stand on standard output.
-pub fn run_words(words: impl IntoIterator<Item = OsString>, out: &mut impl Write) -> ExitCode {
-    let mut out = Visible(out);
-    let answer = execute(words.into_iter(), &mut out).and_then(|found| {
+pub fn run_words(args: impl IntoIterator<Item = OsString>, out: &mut impl Write) -> ExitCode {
+    let mut out = EscapingWriter(out);
+    let answer = execute(args.into_iter(), &mut out).and_then(|found| {
         out.flush()?;
         Ok(found)
     });
     match answer {
         Ok(ExitOutcome::Success) => ExitCode::SUCCESS,
-        Ok(ExitOutcome::Violation) => ExitCode::from(VIOLATED),
-        Ok(ExitOutcome::Undecided) => ExitCode::from(UNDECIDED),
+        Ok(ExitOutcome::Violation) => ExitCode::from(EXIT_VIOLATED),
+        Ok(ExitOutcome::Undecided) => ExitCode::from(EXIT_UNDECIDED),
         // Whoever reads our output has read enough.
         Err(CommandError::Write(error)) if error.kind() == io::ErrorKind::BrokenPipe => ExitCode::SUCCESS,
         Err(CommandError::Program(lines)) => {
-            lines.iter().for_each(|line| say(line));
-            ExitCode::from(WRONG)
+            lines.iter().for_each(|line| print_stderr(line));
+            ExitCode::from(EXIT_BAD_INPUT)
         }
         Err(problem) => {
-            say(&format!("orrery: {problem}"));
-            ExitCode::from(WRONG)
+            print_stderr(&format!("orrery: {problem}"));
+            ExitCode::from(EXIT_BAD_INPUT)
         }
     }
 }
 
-fn execute(words: impl Iterator<Item = OsString>, out: &mut impl Write) -> Result<ExitOutcome, CommandError> {
-    let command = match arguments::parse(words)? {
+fn execute(args: impl Iterator<Item = OsString>, out: &mut impl Write) -> Result<ExitOutcome, CommandError> {
+    let command = match arguments::parse(args)? {
         Request::Command(command) => *command,
         Request::Text(text) => {
             out.write_all(text.as_bytes())?;

@@ -4,16 +4,16 @@ use std::io::Write;
 
 use clap_complete::{Shell, generate};
 
-use super::arguments::definition;
+use super::arguments::clap_command;
 use super::error::CommandError;
-use super::values::algorithms;
+use super::values::algorithm_ids;
 
 /// Prints the script. What a run can be made of, an algorithm or a file, is completed with both.
 pub fn completion(shell: Shell, out: &mut impl Write) -> Result<(), CommandError> {
     let mut script = Vec::new();
-    generate(shell, &mut definition(), "orrery", &mut script);
+    generate(shell, &mut clap_command(), "orrery", &mut script);
     let mut script = String::from_utf8_lossy(&script).into_owned();
-    let names = algorithms().join(" ");
+    let names = algorithm_ids().join(" ");
     match shell {
         // The generator offers files only where it knows no names.
         Shell::Zsh => {

@@ -10,27 +10,27 @@ use crate::scene::drawing::{Blanks, DrawingSheet, record_without};
 
 use super::arguments::{DrawArguments, DrawingForm};
 use super::error::CommandError;
-use super::picture::{FinishedPicture, SHARPNESS};
+use super::picture::{DEFAULT_PIXEL_RATIO, FinishedPicture};
 use super::source;
 
 pub fn draw(options: &DrawArguments, out: &mut impl Write) -> Result<(), CommandError> {
     let run = &options.run;
     let subject = &run.plan.subject;
-    let (document, usual_events) = source::document(&run.plan, run.seed, run.network.as_deref())?;
+    let (document, default_events) = source::load_document(&run.plan, run.seed, run.network.as_deref())?;
     let mut replayed = source::replay_and_warn(&document, subject)?;
     let recording = &mut replayed.branches.get_mut(document.view.branch as usize).recording;
-    let last = source::record(recording, run.end, usual_events);
+    let last = source::record_to_end(recording, run.end, default_events);
     let record = record_without(recording, &document.title, (options.from.unwrap_or(1), last), &options.without)
         .map_err(|error| CommandError::Picture(error.to_string()))?;
-    let Some(text) = written(&record, options) else {
+    let Some(text) = drawing_text(&record, options) else {
         let title = if record.title.is_empty() { "Message diagram" } else { &record.title };
         let picture = FinishedPicture {
             list: &sheet(options).picture(&record),
             colours: &Colours::of(options.theme),
-            ground: Some(Tone::Canvas),
+            background: Some(Tone::Canvas),
             title,
             description: "",
-            sharpness: SHARPNESS,
+            pixel_ratio: DEFAULT_PIXEL_RATIO,
         };
         return picture.write(options.out.as_deref(), out);
     };
@@ -52,7 +52,7 @@ fn sheet(options: &DrawArguments) -> DrawingSheet {
 }
 
 /// The text of the drawing; `None` if it is a picture.
-fn written(run: &RecordedRun, options: &DrawArguments) -> Option<String> {
+fn drawing_text(run: &RecordedRun, options: &DrawArguments) -> Option<String> {
     Some(match options.form {
         DrawingForm::Text => write_text(run),
         DrawingForm::Lines => write_lines(run).iter().map(|line| format!("{line}\n")).collect(),

@@ -25,17 +25,17 @@ pub enum CommandError {
     #[error("{option}: a value must follow, for example {option} {example}")]
     NoValue { option: String, example: String },
     #[error("{option}: it takes no value, and “{given}” is one")]
-    ValueOfFlag { option: String, given: String },
+    FlagWithValue { option: String, given: String },
     #[error("{option}: it is given twice")]
-    Twice { option: String },
+    RepeatedOption { option: String },
     #[error("{option}: {reason}")]
-    Value { option: String, reason: String },
+    InvalidValue { option: String, reason: String },
     #[error("the options cannot be read: {0}; “orrery help” lists them")]
     Usage(String),
     #[error("--seeds: say which seeds, for example --seeds 1..200")]
     NoSeeds,
     #[error("--seed is for one run; a sweep takes --seeds, for example --seeds 1..200")]
-    SeedOfSweep,
+    SeedInSweep,
     #[error("{command}: name {wanted}")]
     NoSubject { command: String, wanted: &'static str },
     #[error("{command}: one subject is enough, and “{second}” is a second one")]
@@ -53,15 +53,15 @@ pub enum CommandError {
     )]
     NoWitness { name: String },
     #[error("--witness: this algorithm promises nothing eventually, so there is no run to look for")]
-    NothingEventual,
+    NoLivenessProperty,
     #[error("check: {0}")]
-    Pointless(#[from] NothingPromised),
+    NothingPromised(#[from] NothingPromised),
     #[error("--reduce {0}")]
-    Unalike(#[from] SymmetryError),
+    Symmetry(#[from] SymmetryError),
     #[error("--scenario: {algorithm} has no scenario “{id}”; it has {known}")]
     UnknownScenario { algorithm: &'static str, id: String, known: String },
     #[error("--scenario: a file or a link is a scenario already")]
-    ScenarioOfFile,
+    ScenarioWithFile,
     #[error("--network: there is no network “{id}”; there are {known}")]
     UnknownNetwork { id: String, known: String },
     #[error("{0}")]
@@ -82,7 +82,7 @@ pub enum CommandError {
     #[error("{path}: {error}")]
     History { path: String, error: HistoryError },
     #[error("{path}: {error}, as far as can be told; --format says which it is: jepsen, porcupine, edn or json")]
-    FormatOfHistory { path: String, error: HistoryError },
+    UnknownHistoryFormat { path: String, error: HistoryError },
     #[error(
         "--model: say what the clients use: register, cas-register, kv, queue, stack, set, counter, mutex or append-log"
     )]
@@ -92,7 +92,7 @@ pub enum CommandError {
     #[error("{path}: {error}")]
     Encoding { path: String, error: NotText },
     #[error("{path}: there are more than {limit} logs in this folder; name those of one run")]
-    ManyFiles { path: String, limit: usize },
+    TooManyFiles { path: String, limit: usize },
     #[error("nothing is violated in this run, so there is no moment from which on it was too late")]
     NothingViolated,
     #[error("{path}: there is no link to a lesson in it; a learner copies one at the end of a lesson")]
@@ -100,21 +100,21 @@ pub enum CommandError {
     #[error("{path}: there is no log in this folder; logs end in .jsonl, .json, .log, .txt or .fressian")]
     NoLogs { path: String },
     #[error("{path}: with the files before it, it is larger than the limit of {limit} bytes")]
-    LargeFiles { path: String, limit: usize },
+    FilesTooLarge { path: String, limit: usize },
     #[error("{path}: it is larger than the limit of {limit} bytes")]
-    LargeFile { path: String, limit: usize },
+    FileTooLarge { path: String, limit: usize },
     #[error("{option}: event {at} is beyond the end: the last one here is {last}; --events or --until set another end")]
     BeyondTheEnd { option: &'static str, at: u32, last: u32 },
     #[error("{option}: event {at} is beyond the end: the last one here is {last}")]
     BeyondTheRun { option: &'static str, at: u32, last: u32 },
     #[error("{option} ends one run; a search goes through many, and --max-depth, --max-states and --seconds end it")]
-    EndOfCheck { option: String },
+    RunLimitInCheck { option: String },
     #[error("{0}")]
     Picture(String),
     #[error("{path}: a picture is written as .svg, .png or .pdf; end the name of the file with one of them")]
-    PictureEnding { path: String },
+    PictureExtension { path: String },
     #[error("--from: event {from} is not before event {at}, at which the picture ends")]
-    EmptyStretch { from: u32, at: u32 },
+    EmptyEventRange { from: u32, at: u32 },
     #[error("{path}: it cannot be written: {error}")]
     WriteFile { path: String, error: io::Error },
     #[error("the output cannot be written: {0}")]

@@ -16,32 +16,32 @@ pub struct RecordFile {
 }
 
 /// Most files that a folder may have.
-const MOST_FILES: usize = 1_000;
+const MAX_FOLDER_FILES: usize = 1_000;
 /// Endings of files in which programs keep what they log.
-const LOGS: [&str; 10] = ["jsonl", "ndjson", "json", "log", "txt", "out", "err", "edn", "fressian", "trace"];
+const LOG_EXTENSIONS: [&str; 10] = ["jsonl", "ndjson", "json", "log", "txt", "out", "err", "edn", "fressian", "trace"];
 /// Folder of a test in which Maelstrom keeps its journal.
-const JOURNAL: &str = "net-journal";
+const MAELSTROM_JOURNAL: &str = "net-journal";
 
 /// Reads the files that these paths stand for, which may not be larger together than one may be.
 pub fn read<'a>(paths: impl Iterator<Item = &'a str>) -> Result<Vec<RecordFile>, CommandError> {
-    let (mut files, mut left) = (Vec::new(), MAX_RECORD_BYTES);
+    let (mut files, mut bytes_left) = (Vec::new(), MAX_RECORD_BYTES);
     for path in paths {
         let names = match Path::new(path) {
             _ if path == STANDARD_INPUT => vec![path.to_owned()],
-            folder if folder.is_dir() => in_folder(path, folder)?,
+            folder if folder.is_dir() => logs_in_folder(path, folder)?,
             file if file.exists() => vec![path.to_owned()],
             _ => {
                 return Err(CommandError::UnknownSubject { name: path.to_owned(), suggestion: did_you_mean(path) });
             }
         };
         for name in names {
-            let text = text_of(&name, left).map_err(|error| match error {
-                CommandError::LargeFile { path, .. } if left < MAX_RECORD_BYTES => {
-                    CommandError::LargeFiles { path, limit: MAX_RECORD_BYTES }
+            let text = read_text(&name, bytes_left).map_err(|error| match error {
+                CommandError::FileTooLarge { path, .. } if bytes_left < MAX_RECORD_BYTES => {
+                    CommandError::FilesTooLarge { path, limit: MAX_RECORD_BYTES }
                 }
                 error => error,
             })?;
-            left = left.saturating_sub(text.len());
+            bytes_left = bytes_left.saturating_sub(text.len());
             files.push(RecordFile { name, text });
         }
     }
@@ -49,22 +49,23 @@ pub fn read<'a>(paths: impl Iterator<Item = &'a str>) -> Result<Vec<RecordFile>,
 }
 
 /// Paths of the logs in a folder, by their names.
-fn in_folder(path: &str, folder: &Path) -> Result<Vec<String>, CommandError> {
-    let bad = |error| CommandError::Read { path: path.to_owned(), error };
-    let journal = folder.join(JOURNAL);
+fn logs_in_folder(path: &str, folder: &Path) -> Result<Vec<String>, CommandError> {
+    let read_error = |error| CommandError::Read { path: path.to_owned(), error };
+    let journal = folder.join(MAELSTROM_JOURNAL);
     let folder = if journal.is_dir() { &journal } else { folder };
     let mut found: Vec<PathBuf> = Vec::new();
-    for entry in fs::read_dir(folder).map_err(bad)? {
-        let entry = entry.map_err(bad)?.path();
-        let ending = entry.extension().map_or(String::new(), |ending| ending.to_string_lossy().to_lowercase());
+    for entry in fs::read_dir(folder).map_err(read_error)? {
+        let entry = entry.map_err(read_error)?.path();
+        let extension = entry.extension().map_or(String::new(), |extension| extension.to_string_lossy().to_lowercase());
         // Logs that were put aside end in a number.
-        let is_log = LOGS.contains(&ending.as_str()) || ending.bytes().all(|letter| letter.is_ascii_digit());
+        let is_log =
+            LOG_EXTENSIONS.contains(&extension.as_str()) || extension.bytes().all(|letter| letter.is_ascii_digit());
         let is_hidden = entry.file_name().is_some_and(|name| name.to_string_lossy().starts_with('.'));
         if is_log && !is_hidden && entry.is_file() {
             found.push(entry);
         }
-        if found.len() > MOST_FILES {
-            return Err(CommandError::ManyFiles { path: path.to_owned(), limit: MOST_FILES });
+        if found.len() > MAX_FOLDER_FILES {
+            return Err(CommandError::TooManyFiles { path: path.to_owned(), limit: MAX_FOLDER_FILES });
         }
     }
     if found.is_empty() {
@@ -83,17 +84,17 @@ pub fn display_name(path: &str) -> &str {
 }
 
 /// The text of a file or of standard input, but never more of it than could be what is wanted.
-pub fn text_of(path: &str, limit: usize) -> Result<String, CommandError> {
+pub fn read_text(path: &str, limit: usize) -> Result<String, CommandError> {
     let name = || display_name(path).to_owned();
-    let bad = |error| CommandError::Read { path: name(), error };
+    let read_error = |error| CommandError::Read { path: name(), error };
     let file: Box<dyn Read> = match path {
         STANDARD_INPUT => Box::new(io::stdin()),
-        _ => Box::new(File::open(path).map_err(bad)?),
+        _ => Box::new(File::open(path).map_err(read_error)?),
     };
     let mut bytes = Vec::new();
-    file.take(limit as u64 + 1).read_to_end(&mut bytes).map_err(bad)?;
+    file.take(limit as u64 + 1).read_to_end(&mut bytes).map_err(read_error)?;
     if bytes.len() > limit {
-        return Err(CommandError::LargeFile { path: name(), limit });
+        return Err(CommandError::FileTooLarge { path: name(), limit });
     }
     file_text(bytes).map_err(|error| CommandError::Encoding { path: name(), error })
 }

@@ -16,13 +16,13 @@ use serde::Serialize;
 
 use super::arguments::HistoryArguments;
 use super::error::CommandError;
-use super::files::{display_name, text_of};
+use super::files::{display_name, read_text};
 use super::outcome::ExitOutcome;
-use super::picture::{FinishedPicture, SHARPNESS};
+use super::picture::{DEFAULT_PIXEL_RATIO, FinishedPicture};
 
 /// Result as JSON. These names are public: add, never rename.
 #[derive(Serialize)]
-struct Answer<'a> {
+struct Report<'a> {
     verdict: &'static str,
     operations: usize,
     steps: u64,
@@ -32,7 +32,7 @@ struct Answer<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     witness: Option<Witness<'a>>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    refused: Option<Refused<'a>>,
+    refused: Option<RefusalReport<'a>>,
     /// Smallest sets of session guarantees that cannot be kept together, and those of which that is not known.
     #[serde(skip_serializing_if = "Option::is_none")]
     broken: Option<Vec<Vec<&'static str>>>,
@@ -45,17 +45,17 @@ struct Answer<'a> {
 #[serde(untagged)]
 enum Witness<'a> {
     One(&'a [u32]),
-    Each(Vec<Process<'a>>),
+    Each(Vec<ProcessOrder<'a>>),
 }
 
 #[derive(Serialize)]
-struct Process<'a> {
+struct ProcessOrder<'a> {
     process: &'a str,
     order: &'a [u32],
 }
 
 #[derive(Serialize)]
-struct Refused<'a> {
+struct RefusalReport<'a> {
     operation: u32,
     prefix: u32,
     shortest: bool,
@@ -66,23 +66,23 @@ struct Refused<'a> {
 
 pub fn history(options: &HistoryArguments, out: &mut impl Write) -> Result<ExitOutcome, CommandError> {
     let path = display_name(&options.file);
-    let named = |error| match error {
-        HistoryError::UnknownFormat => CommandError::FormatOfHistory { path: path.to_owned(), error },
+    let with_path = |error| match error {
+        HistoryError::UnknownFormat => CommandError::UnknownHistoryFormat { path: path.to_owned(), error },
         error => CommandError::History { path: path.to_owned(), error },
     };
-    let history = read(&text_of(&options.file, crate::history::MAX_TEXT)?, options.format).map_err(named)?;
+    let history = read(&read_text(&options.file, crate::history::MAX_TEXT)?, options.format).map_err(with_path)?;
     let keyed = options.format == Some(HistoryFormat::Porcupine);
     let model = options.model.or(history.model).or(keyed.then_some(SequentialSpec::Kv)).ok_or(CommandError::NoModel)?;
     let initial = options.initial.as_ref().or(history.initial.as_ref());
-    let usual = HistoryLimits::default();
-    let limits = HistoryLimits { steps: options.seconds.map_or(usual.steps, |_| u64::MAX), ..usual };
+    let defaults = HistoryLimits::default();
+    let limits = HistoryLimits { steps: options.seconds.map_or(defaults.steps, |_| u64::MAX), ..defaults };
     let start = Instant::now();
-    let mut go_on = || options.seconds.is_none_or(|seconds| start.elapsed() < Duration::from_secs(seconds));
+    let mut has_time_left = || options.seconds.is_none_or(|seconds| start.elapsed() < Duration::from_secs(seconds));
     let (name, consistency) = options.consistency;
-    let report = check(&history, model, initial, consistency, limits, &mut go_on).map_err(named)?;
+    let report = check(&history, model, initial, consistency, limits, &mut has_time_left).map_err(with_path)?;
     let refused = matches!(report.verdict, HistoryVerdict::Refused(_));
-    let (parts, open) = match refused && name == "session" {
-        true => broken_guarantees(&history, model, initial, limits, &mut go_on).map_err(named)?,
+    let (broken_sets, undecided_sets) = match refused && name == "session" {
+        true => broken_guarantees(&history, model, initial, limits, &mut has_time_left).map_err(with_path)?,
         false => Default::default(),
     };
     let names = |sets: &[crate::history::SessionGuarantees]| sets.iter().map(|set| set.names()).collect::<Vec<_>>();
@@ -91,7 +91,7 @@ pub fn history(options: &HistoryArguments, out: &mut impl Write) -> Result<ExitO
         HistoryVerdict::Refused(_) => "violated",
         HistoryVerdict::Undecided => "undecided",
     };
-    let answer = Answer {
+    let answer = Report {
         verdict,
         operations: history.operations.len(),
         steps: report.steps,
@@ -103,11 +103,11 @@ pub fn history(options: &HistoryArguments, out: &mut impl Write) -> Result<ExitO
             HistoryVerdict::Refused(_) | HistoryVerdict::Undecided => None,
         },
         refused: match &report.verdict {
-            HistoryVerdict::Refused(refusal) => Some(refused_of(&history, refusal)),
+            HistoryVerdict::Refused(refusal) => Some(refusal_report(&history, refusal)),
             HistoryVerdict::Allowed(_) | HistoryVerdict::Undecided => None,
         },
-        broken: (refused && name == "session").then(|| names(&parts)),
-        undecided: names(&open),
+        broken: (refused && name == "session").then(|| names(&broken_sets)),
+        undecided: names(&undecided_sets),
     };
     if let Some(path) = &options.svg {
         draw(&history, &report.verdict, options.theme, &format!("{path}: {name} {verdict}"), path, out)?;
@@ -116,7 +116,7 @@ pub fn history(options: &HistoryArguments, out: &mut impl Write) -> Result<ExitO
         serde_json::to_writer(&mut *out, &answer)?;
         writeln!(out)?;
     } else {
-        describe(&answer, &history, path, out)?;
+        write_report(&answer, &history, path, out)?;
     }
     Ok(match report.verdict {
         HistoryVerdict::Allowed(_) => ExitOutcome::Success,
@@ -158,10 +158,10 @@ fn draw(
     let picture = FinishedPicture {
         list: &list,
         colours: &colours,
-        ground,
+        background: ground,
         title,
         description: &description,
-        sharpness: SHARPNESS,
+        pixel_ratio: DEFAULT_PIXEL_RATIO,
     };
     picture.write(Some(path), out)
 }
@@ -174,22 +174,29 @@ fn witness<'a>(history: &'a History, views: &'a [ClientView]) -> Witness<'a> {
                 .iter()
                 .filter_map(|view| {
                     let process = &history.clients[view.client? as usize];
-                    Some(Process { process, order: &view.order })
+                    Some(ProcessOrder { process, order: &view.order })
                 })
                 .collect(),
         ),
     }
 }
 
-fn refused_of<'a>(history: &'a History, refusal: &'a Inconsistency) -> Refused<'a> {
+fn refusal_report<'a>(history: &'a History, refusal: &'a Inconsistency) -> RefusalReport<'a> {
     let Inconsistency { operation, prefix, shortest, why } = refusal;
-    let of = &history.operations[*operation as usize];
-    let process = &history.clients[of.client as usize];
-    Refused { operation: *operation, prefix: *prefix, shortest: *shortest, process, line: of.answer_line, why }
+    let refused = &history.operations[*operation as usize];
+    let process = &history.clients[refused.client as usize];
+    RefusalReport {
+        operation: *operation,
+        prefix: *prefix,
+        shortest: *shortest,
+        process,
+        line: refused.answer_line,
+        why,
+    }
 }
 
-fn describe(answer: &Answer<'_>, history: &History, path: &str, out: &mut impl Write) -> Result<(), CommandError> {
-    let Answer { verdict, operations, steps, model, consistency, processes, .. } = answer;
+fn write_report(answer: &Report<'_>, history: &History, path: &str, out: &mut impl Write) -> Result<(), CommandError> {
+    let Report { verdict, operations, steps, model, consistency, processes, .. } = answer;
     let operations = counted(*operations, "operation", "operations");
     let processes = counted(*processes, "process", "processes");
     writeln!(out, "{}: {operations} of {processes} on a {model}", escape_controls(path))?;
@@ -197,7 +204,7 @@ fn describe(answer: &Answer<'_>, history: &History, path: &str, out: &mut impl W
         writeln!(out, "left out     {}", left_out(history.skipped))?;
     }
     writeln!(out, "{consistency:<12} {verdict}, after {steps} steps")?;
-    if let Some(Refused { prefix, shortest, why, .. }) = &answer.refused {
+    if let Some(RefusalReport { prefix, shortest, why, .. }) = &answer.refused {
         writeln!(out, "refused      {why}")?;
         let shortest = if *shortest { "shortest prefix" } else { "a prefix" };
         writeln!(out, "             {shortest} that is refused: the first {prefix} calls and answers")?;
@@ -209,10 +216,10 @@ fn describe(answer: &Answer<'_>, history: &History, path: &str, out: &mut impl W
         writeln!(out, "undecided    {}", set.join(" together with "))?;
     }
     match &answer.witness {
-        Some(Witness::One(order)) => order_of(history, "an order that explains every answer", order, out)?,
+        Some(Witness::One(order)) => write_order(history, "an order that explains every answer", order, out)?,
         Some(Witness::Each(all)) => {
-            for Process { process, order } in all {
-                order_of(history, &format!("as process {} can have seen it", escape_controls(process)), order, out)?;
+            for ProcessOrder { process, order } in all {
+                write_order(history, &format!("as process {} can have seen it", escape_controls(process)), order, out)?;
             }
         }
         None => {}
@@ -220,7 +227,7 @@ fn describe(answer: &Answer<'_>, history: &History, path: &str, out: &mut impl W
     Ok(())
 }
 
-fn order_of(history: &History, title: &str, order: &[u32], out: &mut impl Write) -> Result<(), CommandError> {
+fn write_order(history: &History, title: &str, order: &[u32], out: &mut impl Write) -> Result<(), CommandError> {
     writeln!(out, "\n{title}")?;
     for number in order {
         let operation = &history.operations[*number as usize];

@@ -21,45 +21,45 @@ struct Point<'a> {
     event: &'a str,
 }
 
-pub fn late(options: &SweepArguments, out: &mut impl Write) -> Result<ExitOutcome, CommandError> {
+pub fn sweep_from_each(options: &SweepArguments, out: &mut impl Write) -> Result<ExitOutcome, CommandError> {
     let subject = &options.plan.subject;
-    let (document, usual_events) = source::document(&options.plan, None, options.network.as_deref())?;
+    let (document, default_events) = source::load_document(&options.plan, None, options.network.as_deref())?;
     let mut replayed = source::replay(&document, subject)?;
     let recording = &mut replayed.branches.get_mut(document.view.branch as usize).recording;
-    source::record(recording, options.end, usual_events);
-    let Some(broken) = recording.head().violations().first().cloned() else {
+    source::record_to_end(recording, options.end, default_events);
+    let Some(violation) = recording.head().violations().first().cloned() else {
         return Err(CommandError::NothingViolated);
     };
-    let events = TooLateCurve::event_limit(broken.event);
-    let name = recording.algorithm().properties()[usize::from(broken.property)].name.to_owned();
+    let events = TooLateCurve::event_limit(violation.event);
+    let name = recording.algorithm().properties()[usize::from(violation.property)].name.to_owned();
     let runs = u32::try_from(options.seeds.1 - options.seeds.0 + 1).unwrap_or(u32::MAX);
     let mut curve = TooLateCurve { runs, points: Vec::new() };
     if !options.json {
         writeln!(out, "{name}: of {runs} runs that are the same up to an event, so many violate it")?;
     }
-    for event in 0..=broken.event {
-        let found = sample_point(event, &recording.world_at(event), options.seeds, broken.property, events);
-        let told = telling::narrate(recording, event);
+    for event in 0..=violation.event {
+        let found = sample_point(event, &recording.world_at(event), options.seeds, violation.property, events);
+        let sentence = telling::narrate(recording, event);
         let at = recording.row(event).map_or(0, |row| row.at.0);
         if options.json {
             serde_json::to_writer(
                 &mut *out,
-                &Point { n: event, at_us: at, runs, violated: found.violations, event: &told },
+                &Point { n: event, at_us: at, runs, violated: found.violations, event: &sentence },
             )?;
             writeln!(out)?;
         } else {
-            writeln!(out, "{event:>5} {:>7} {told}", found.violations)?;
+            writeln!(out, "{event:>5} {:>7} {sentence}", found.violations)?;
         }
         curve.points.push(found);
     }
     if !options.json {
-        let said = match curve.lateness() {
+        let conclusion = match curve.lateness() {
             Lateness::Always => "every run ends like this".to_owned(),
             Lateness::FromStart => "it was likely from the start: look at the rules".to_owned(),
             Lateness::Never { max_violations: most } => format!("it was never likely: at most {most} of {runs}"),
             Lateness::From(event) => format!("it was too late after event {event}"),
         };
-        writeln!(out, "{said}")?;
+        writeln!(out, "{conclusion}")?;
     }
     Ok(ExitOutcome::Violation)
 }

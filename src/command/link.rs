@@ -9,22 +9,22 @@ use crate::trace::Recording;
 
 use super::arguments::LinkArguments;
 use super::error::CommandError;
-use super::outcome::say;
+use super::outcome::print_stderr;
 use super::source;
 
 pub fn link(options: &LinkArguments, out: &mut impl Write) -> Result<(), CommandError> {
     let subject = &options.plan.subject;
     let network = options.network.as_deref();
     let (mut document, exercise, from_link) = if catalog::find(subject).is_some() {
-        (source::document(&options.plan, options.seed, network)?.0, Exercise::default(), false)
+        (source::load_document(&options.plan, options.seed, network)?.0, Exercise::default(), false)
     } else {
         if options.plan.scenario.is_some() {
-            return Err(CommandError::ScenarioOfFile);
+            return Err(CommandError::ScenarioWithFile);
         }
-        let ((opened, exercise), from_link) = source::from_outside(subject, &options.plan.files)?;
-        opened.warnings.iter().for_each(|warning| say(&format!("orrery: {warning}")));
+        let ((opened, exercise), from_link) = source::open_file_or_link(subject, &options.plan.files)?;
+        opened.warnings.iter().for_each(|warning| print_stderr(&format!("orrery: {warning}")));
         let mut document = opened.document;
-        source::change(&options.plan, options.seed, network, &mut document)?;
+        source::apply_options(&options.plan, options.seed, network, &mut document)?;
         (document, exercise, from_link)
     };
     match options.at {
@@ -52,11 +52,11 @@ fn opening_event(document: &Document, subject: &str) -> Result<u32, CommandError
         PropertyStatus::Broken { event, .. } => Some(event),
         _ => None,
     });
-    Ok(broken.min().or_else(|| last_entry(recording)).unwrap_or(0))
+    Ok(broken.min().or_else(|| last_scripted_event(recording)).unwrap_or(0))
 }
 
 /// Event of the last entry of the script that has happened.
-fn last_entry(recording: &Recording) -> Option<u32> {
+fn last_scripted_event(recording: &Recording) -> Option<u32> {
     let script = &recording.plan().script;
     let is_entry = |act: &Action| script.iter().any(|scripted| scripted.act == *act);
     recording.acts(1, recording.last()).iter().rev().find(|(_, act)| is_entry(act)).map(|(event, _)| *event)

@@ -11,7 +11,7 @@ use super::error::CommandError;
 use super::subject::did_you_mean;
 
 #[derive(Serialize)]
-struct Listed {
+struct AlgorithmListing {
     id: &'static str,
     name: &'static str,
     purpose: &'static str,
@@ -82,18 +82,18 @@ pub fn list(names: &[String], json: bool, out: &mut impl Write) -> Result<(), Co
     let named = named.collect::<Result<Vec<&CatalogEntry>, _>>()?;
     let entries = if names.is_empty() { catalog::listed().collect() } else { named };
     for entry in entries {
-        let listed = listed(entry);
+        let listed = listing_of(entry);
         if json {
             serde_json::to_writer(&mut *out, &listed)?;
             writeln!(out)?;
         } else {
-            describe(&listed, entry, out)?;
+            write_listing(&listed, entry, out)?;
         }
     }
     Ok(())
 }
 
-fn listed(entry: &CatalogEntry) -> Listed {
+fn listing_of(entry: &CatalogEntry) -> AlgorithmListing {
     let card = entry.card;
     let plan = Plan::new(card);
     let algorithm = entry.algorithm(&plan);
@@ -118,7 +118,7 @@ fn listed(entry: &CatalogEntry) -> Listed {
         };
         Request { name: kind.name.to_owned(), argument: kind.argument.map(argument) }
     };
-    Listed {
+    AlgorithmListing {
         id: card.id,
         name: card.name,
         purpose: card.purpose,
@@ -133,8 +133,8 @@ fn listed(entry: &CatalogEntry) -> Listed {
     }
 }
 
-fn describe(listed: &Listed, entry: &CatalogEntry, out: &mut impl Write) -> Result<(), CommandError> {
-    let Listed { id, name, purpose, processes, .. } = listed;
+fn write_listing(listed: &AlgorithmListing, entry: &CatalogEntry, out: &mut impl Write) -> Result<(), CommandError> {
+    let AlgorithmListing { id, name, purpose, processes, .. } = listed;
     writeln!(out, "{id}: {name}\n  {purpose}")?;
     if let Some(file) = listed.program {
         writeln!(out, "  As a program that you can change: {file}")?;

@@ -6,23 +6,23 @@ use crate::lesson::{Lessons, SubmissionReport, grade_all, reports_csv};
 use crate::question::Questions;
 
 use super::error::CommandError;
-use super::files::{display_name, text_of};
-use super::outcome::say;
+use super::files::{display_name, read_text};
+use super::outcome::print_stderr;
 
 /// Longest text with links, in bytes.
-const LONGEST: usize = 32 << 20;
+const MAX_INPUT_BYTES: usize = 32 << 20;
 
 pub fn mark(file: &str, json: bool, out: &mut impl Write) -> Result<(), CommandError> {
-    let text = text_of(file, LONGEST)?;
-    let marked = grade_all(&text, &Lessons::shipped(), &Questions::shipped());
-    if marked.is_empty() {
+    let text = read_text(file, MAX_INPUT_BYTES)?;
+    let graded = grade_all(&text, &Lessons::shipped(), &Questions::shipped());
+    if graded.is_empty() {
         return Err(CommandError::NoLinks { path: display_name(file).to_owned() });
     }
     let mut reports: Vec<SubmissionReport> = Vec::new();
-    for (number, report) in (1..).zip(marked) {
+    for (number, report) in (1..).zip(graded) {
         match report {
             Ok(report) => reports.push(report),
-            Err(problem) => say(&format!("orrery: link {number}: {problem}")),
+            Err(problem) => print_stderr(&format!("orrery: link {number}: {problem}")),
         }
     }
     if !json {

@@ -14,6 +14,6 @@ pub enum ExitOutcome {
 }
 
 /// A sentence on standard error. If nobody listens there, there is nobody to tell.
-pub fn say(sentence: &str) {
-    let _unheard = writeln!(io::stderr(), "{}", escape_controls(sentence));
+pub fn print_stderr(sentence: &str) {
+    let _ignored = writeln!(io::stderr(), "{}", escape_controls(sentence));
 }

@@ -12,25 +12,25 @@ use crate::scene::draw::display_list::DisplayList;
 use crate::scene::draw::theme::Tone;
 
 use super::error::CommandError;
-use super::outcome::say;
+use super::outcome::print_stderr;
 
 /// Pixels of a PNG to one of the picture, if nobody says otherwise.
-pub const SHARPNESS: u32 = 2;
+pub const DEFAULT_PIXEL_RATIO: u32 = 2;
 
 /// Endings of pictures that are not written here.
-const OTHERS: [&str; 10] = ["jpg", "jpeg", "gif", "webp", "avif", "bmp", "tif", "tiff", "eps", "emf"];
+const UNSUPPORTED_EXTENSIONS: [&str; 10] = ["jpg", "jpeg", "gif", "webp", "avif", "bmp", "tif", "tiff", "eps", "emf"];
 
 /// Picture that is ready to be written.
 pub struct FinishedPicture<'a> {
     pub list: &'a DisplayList,
     pub colours: &'a Colours,
     /// Nothing: transparent.
-    pub ground: Option<Tone>,
+    pub background: Option<Tone>,
     pub title: &'a str,
     /// Read out instead of the picture.
     pub description: &'a str,
     /// Pixels of a PNG to one of the picture.
-    pub sharpness: u32,
+    pub pixel_ratio: u32,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -41,12 +41,14 @@ enum Format {
 }
 
 /// Format of a file by its name. What has no ending that says otherwise is SVG.
-fn format(path: &str) -> Result<Format, CommandError> {
-    let ending = path.rsplit_once('.').map_or(String::new(), |(_, ending)| ending.to_lowercase());
-    match ending.as_str() {
+fn format_of_path(path: &str) -> Result<Format, CommandError> {
+    let extension = path.rsplit_once('.').map_or(String::new(), |(_, extension)| extension.to_lowercase());
+    match extension.as_str() {
         "png" => Ok(Format::Png),
         "pdf" => Ok(Format::Pdf),
-        other if OTHERS.contains(&other) => Err(CommandError::PictureEnding { path: path.to_owned() }),
+        other if UNSUPPORTED_EXTENSIONS.contains(&other) => {
+            Err(CommandError::PictureExtension { path: path.to_owned() })
+        }
         _ => Ok(Format::Svg),
     }
 }
@@ -54,22 +56,22 @@ fn format(path: &str) -> Result<Format, CommandError> {
 impl FinishedPicture<'_> {
     /// Writes the picture to a file, or as SVG to the output. Nothing is written before the whole picture is there.
     pub fn write(&self, path: Option<&str>, out: &mut impl Write) -> Result<(), CommandError> {
-        let format = path.map_or(Ok(Format::Svg), format)?;
+        let format = path.map_or(Ok(Format::Svg), format_of_path)?;
         let bytes = match format {
             Format::Svg => self.svg().into_bytes(),
             Format::Png => {
                 let large =
                     || CommandError::Picture("the picture is too large for a PNG; take a lower --sharpness".to_owned());
-                png(self.list, self.colours, self.ground, self.sharpness).ok_or_else(large)?
+                png(self.list, self.colours, self.background, self.pixel_ratio).ok_or_else(large)?
             }
-            Format::Pdf => pdf(self.list, self.colours, self.ground, self.title),
+            Format::Pdf => pdf(self.list, self.colours, self.background, self.title),
         };
         let missing_letters = missing_letters(self.list);
         if format != Format::Svg && !missing_letters.is_empty() {
             let named: Vec<String> = missing_letters.iter().take(5).map(char::to_string).collect();
             let more = if missing_letters.len() > named.len() { " and others" } else { "" };
             let named = named.join(", ");
-            say(&format!(
+            print_stderr(&format!(
                 "orrery: the fonts of PNG and PDF lack {named}{more}, which are drawn as boxes; an SVG has them"
             ));
         }
@@ -83,7 +85,7 @@ impl FinishedPicture<'_> {
     }
 
     fn svg(&self) -> String {
-        let (title, description, background) = (self.title, self.description, self.ground);
+        let (title, description, background) = (self.title, self.description, self.background);
         svg_in(self.list, self.colours, &SvgOptions { title, description, background, ..SvgOptions::default() })
     }
 }
@@ -97,8 +99,8 @@ mod tests {
         let cases =
             [("a.png", Format::Png), ("a.b/C.PDF", Format::Pdf), ("a.svg", Format::Svg), ("/dev/stdout", Format::Svg)];
         for (path, expected) in cases {
-            assert_eq!(format(path).ok(), Some(expected), "{path}");
+            assert_eq!(format_of_path(path).ok(), Some(expected), "{path}");
         }
-        assert!(format("a.jpg").is_err());
+        assert!(format_of_path("a.jpg").is_err());
     }
 }

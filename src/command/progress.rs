@@ -5,22 +5,27 @@ use std::io::{IsTerminal, Write, stderr};
 use std::time::{Duration, Instant};
 
 /// Time between two reports on a terminal.
-const TERMINAL: Duration = Duration::from_secs(1);
+const TERMINAL_INTERVAL: Duration = Duration::from_secs(1);
 /// Time between two reports in a log.
-const ELSEWHERE: Duration = Duration::from_secs(10);
+const LOG_INTERVAL: Duration = Duration::from_secs(10);
 
 pub struct Progress {
     began: Instant,
     /// Time at which the next line is due.
-    next: Duration,
-    terminal: bool,
-    written: bool,
+    next_due: Duration,
+    is_terminal: bool,
+    has_written: bool,
 }
 
 impl Progress {
     pub fn begin() -> Progress {
-        let terminal = stderr().is_terminal();
-        Progress { began: Instant::now(), next: if terminal { TERMINAL } else { ELSEWHERE }, terminal, written: false }
+        let is_terminal = stderr().is_terminal();
+        Progress {
+            began: Instant::now(),
+            next_due: if is_terminal { TERMINAL_INTERVAL } else { LOG_INTERVAL },
+            is_terminal,
+            has_written: false,
+        }
     }
 
     pub fn elapsed(&self) -> Duration {
@@ -29,29 +34,30 @@ impl Progress {
 
     /// Says at once, on a terminal, what is worth knowing before the end.
     pub fn announce(&mut self, news: &str) {
-        if self.terminal {
-            let _unheard = writeln!(stderr(), "\r{news}\x1b[K");
+        if self.is_terminal {
+            let _ignored = writeln!(stderr(), "\r{news}\x1b[K");
         }
     }
 
     /// Says how far it is if a line is due.
-    pub fn tell(&mut self, how_far: impl FnOnce() -> String) {
+    pub fn report_if_due(&mut self, progress_text: impl FnOnce() -> String) {
         let elapsed = self.elapsed();
-        if elapsed < self.next {
+        if elapsed < self.next_due {
             return;
         }
-        let line = format!("orrery: {} s: {}", elapsed.as_secs(), how_far());
+        let line = format!("orrery: {} s: {}", elapsed.as_secs(), progress_text());
         // If nobody listens there, there is nobody to tell.
-        let _unheard = if self.terminal { write!(stderr(), "\r{line}\x1b[K") } else { writeln!(stderr(), "{line}") };
-        (self.next, self.written) = (elapsed + if self.terminal { TERMINAL } else { ELSEWHERE }, true);
+        let _ignored = if self.is_terminal { write!(stderr(), "\r{line}\x1b[K") } else { writeln!(stderr(), "{line}") };
+        (self.next_due, self.has_written) =
+            (elapsed + if self.is_terminal { TERMINAL_INTERVAL } else { LOG_INTERVAL }, true);
     }
 }
 
 /// Removes the line of progress from a terminal.
 impl Drop for Progress {
     fn drop(&mut self) {
-        if self.terminal && self.written {
-            let _unheard = write!(stderr(), "\r\x1b[K");
+        if self.is_terminal && self.has_written {
+            let _ignored = write!(stderr(), "\r\x1b[K");
         }
     }
 }

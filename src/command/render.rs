@@ -19,19 +19,19 @@ use super::source;
 use super::values::PictureView;
 
 /// Share of both views that the diagram takes.
-const DIAGRAM: f32 = 0.63;
+const DIAGRAM_HEIGHT_SHARE: f32 = 0.63;
 /// Pixels for each step of a stretch, if the picture is not to have another size.
-const STEP: f32 = 26.0;
+const PX_PER_STEP: f32 = 26.0;
 
 /// Draws the run.
 pub fn render(options: &RenderArguments, out: &mut impl Write) -> Result<(), CommandError> {
-    let (session, title) = opened(options)?;
+    let (session, title) = open_session(options)?;
     let (name, event) = (session.card().name.to_owned(), session.playback.event);
     let description = sentence::event(session.recording(), event);
     let (list, figure) = match options.view {
-        PictureView::Watch => watched(session, options)?,
+        PictureView::Watch => calm_picture(session, options)?,
         PictureView::Tools(views) => {
-            let (session, figure) = framed(session, views, options)?;
+            let (session, figure) = lay_out_views(session, views, options)?;
             let upwards = options.time == TimeDirection::Up;
             let finish = |diagram: DisplayList| if upwards { upward(&diagram) } else { diagram };
             (session.figure_with(&figure, event as f32, finish), figure)
@@ -44,35 +44,36 @@ pub fn render(options: &RenderArguments, out: &mut impl Write) -> Result<(), Com
     let picture = FinishedPicture {
         list: &list,
         colours: &colours,
-        ground: (!figure.clear).then_some(Tone::Canvas),
+        background: (!figure.clear).then_some(Tone::Canvas),
         title: &format!("{name}: {title}, step {event}"),
         description: &description,
-        sharpness: figure.sharpness,
+        pixel_ratio: figure.sharpness,
     };
     picture.write(options.out.as_deref(), out)
 }
 
 /// The run at the event that is shown, and its title.
-fn opened(options: &RenderArguments) -> Result<(Session, String), CommandError> {
+fn open_session(options: &RenderArguments) -> Result<(Session, String), CommandError> {
     let run = &options.run;
     let subject = &run.plan.subject;
-    let (document, usual) = source::document(&run.plan, run.seed, run.network.as_deref())?;
+    let (document, default_events) = source::load_document(&run.plan, run.seed, run.network.as_deref())?;
     let entry = document.entry().map_err(|error| source::document_error(subject, error))?;
     let mut replayed = source::replay_and_warn(&document, subject)?;
     let branch = document.view.branch as usize;
     let recording = &mut replayed.branches.get_mut(branch).recording;
     let has_end = run.end.until.is_some() || run.end.events.is_some();
-    let last = source::record(recording, run.end, usual);
+    let last = source::record_to_end(recording, run.end, default_events);
     // A file and a scenario say where to look; of a run that has only just been thought of, the end is shown.
-    let opens = !has_end && (document.origin.is_some() || run.plan.scenario.is_some() || document.view.event > 0);
-    let usual_event = if opens { document.view.event.min(last) } else { last };
-    let event = options.at.unwrap_or(usual_event);
+    let has_opening_event =
+        !has_end && (document.origin.is_some() || run.plan.scenario.is_some() || document.view.event > 0);
+    let default_event = if has_opening_event { document.view.event.min(last) } else { last };
+    let event = options.at.unwrap_or(default_event);
     if event > last {
         return Err(CommandError::BeyondTheEnd { option: "--at", at: event, last });
     }
     let mut session = Session::from_branches(entry, replayed.branches, branch, event);
-    let shared = document.view.axis.as_deref().and_then(TimeAxis::named);
-    session.view.looks.axis = options.axis.or(shared).unwrap_or_default();
+    let document_axis = document.view.axis.as_deref().and_then(TimeAxis::named);
+    session.view.looks.axis = options.axis.or(document_axis).unwrap_or_default();
     session.view.looks.stamp = document.view.stamps.as_deref().and_then(TimestampKind::named).unwrap_or_default();
     session.view.looks.arrangement = match options.layout {
         Some(layout) => ArenaArrangement { layout, ..ArenaArrangement::default() },
@@ -89,7 +90,7 @@ fn opened(options: &RenderArguments) -> Result<(Session, String), CommandError> 
 }
 
 /// Options that all views share.
-fn common(options: &RenderArguments) -> ExportOptions {
+fn common_options(options: &RenderArguments) -> ExportOptions {
     ExportOptions {
         ink: options.theme,
         sharpness: options.sharpness,
@@ -101,31 +102,31 @@ fn common(options: &RenderArguments) -> ExportOptions {
 }
 
 /// The calm view, as large as a slide unless another size is asked for.
-fn watched(mut session: Session, options: &RenderArguments) -> Result<(DisplayList, ExportOptions), CommandError> {
-    let foreign = [
+fn calm_picture(mut session: Session, options: &RenderArguments) -> Result<(DisplayList, ExportOptions), CommandError> {
+    let unsupported = [
         ("--from", options.from.is_some()),
         ("--axis", options.axis.is_some()),
         ("--layout", options.layout.is_some()),
         ("--time", options.time != TimeDirection::Right),
     ];
-    if let Some((name, _)) = foreign.into_iter().find(|(_, is_given)| *is_given) {
+    if let Some((name, _)) = unsupported.into_iter().find(|(_, is_given)| *is_given) {
         return Err(CommandError::Picture(format!("--view watch has no {name}; leave it out, or take --view both")));
     }
-    let usual = common(options);
-    let (width, height) = (options.width.unwrap_or(usual.width), options.height.unwrap_or(usual.height));
-    let figure = ExportOptions { width, height, ..usual };
+    let defaults = common_options(options);
+    let (width, height) = (options.width.unwrap_or(defaults.width), options.height.unwrap_or(defaults.height));
+    let figure = ExportOptions { width, height, ..defaults };
     session.view.density = Density::Simple;
     Ok((session.calm_figure(&figure), figure))
 }
 
 /// The size of the picture and what is in it. The diagram of the session then shows the stretch that was asked for.
-fn framed(
+fn lay_out_views(
     mut session: Session,
     views: ExportViews,
     options: &RenderArguments,
 ) -> Result<(Session, ExportOptions), CommandError> {
-    let down = options.time != TimeDirection::Right;
-    let mut figure = ExportOptions { views, ..common(options) };
+    let is_vertical = options.time != TimeDirection::Right;
+    let mut figure = ExportOptions { views, ..common_options(options) };
     let (theme, event) = (figure.colours(), session.playback.event);
     let scale = theme.enlargement();
     let view = if views == ExportViews::Arena { "arena" } else { "space-time" };
@@ -133,25 +134,28 @@ fn framed(
     let (mut width, mut height) = outside::usual_size(&session, view, theme).ok_or_else(unknown)?;
     if let Some(from) = options.from {
         if from >= event {
-            return Err(CommandError::EmptyStretch { from, at: event });
+            return Err(CommandError::EmptyEventRange { from, at: event });
         }
         let time_scale = session.time_scale();
-        let wanted = (time_scale.position_of_event(event as f32) - time_scale.position_of_event(from as f32) + 5.0)
-            * STEP
+        let needed_length = (time_scale.position_of_event(event as f32) - time_scale.position_of_event(from as f32)
+            + 5.0)
+            * PX_PER_STEP
             * scale;
-        let along = if down { &mut height } else { &mut width };
-        *along = along.max(wanted);
+        let axis_length = if is_vertical { &mut height } else { &mut width };
+        *axis_length = axis_length.max(needed_length);
     }
     if views == ExportViews::Both {
-        height /= DIAGRAM;
+        height /= DIAGRAM_HEIGHT_SHARE;
     }
     let side = |side: f32| (side.ceil() as u32).clamp(*EXPORT_SIZE_RANGE.start(), *EXPORT_SIZE_RANGE.end());
     figure.width = options.width.unwrap_or(side(width));
     // The legend names what the diagram shows, so the diagram is laid out first.
-    let area = |height: f32| (figure.width as f32, if views == ExportViews::Both { height * DIAGRAM } else { height });
+    let area = |height: f32| {
+        (figure.width as f32, if views == ExportViews::Both { height * DIAGRAM_HEIGHT_SHARE } else { height })
+    };
     session.lay_out(options.from.map(|from| (from, event)), area(height), scale);
     figure.height = options.height.unwrap_or(side(height + session.figure_frame_height(&figure)));
-    let room = figure.height as f32 - session.figure_frame_height(&figure);
-    session.lay_out(options.from.map(|from| (from, event)), area(room.max(1.0)), scale);
+    let available_height = figure.height as f32 - session.figure_frame_height(&figure);
+    session.lay_out(options.from.map(|from| (from, event)), area(available_height.max(1.0)), scale);
     Ok((session, figure))
 }

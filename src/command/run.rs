@@ -11,7 +11,7 @@ use serde::Serialize;
 
 use super::arguments::{RunArguments, RunEnd};
 use super::error::CommandError;
-use super::outcome::{ExitOutcome, say};
+use super::outcome::{ExitOutcome, print_stderr};
 use super::source;
 use super::walker::{RunWalker, WalkedEvent};
 
@@ -61,7 +61,7 @@ struct Summary {
     unmet_assumptions: Vec<String>,
     /// Entries of the script that did not happen, and why.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    script: Vec<NotApplied>,
+    script: Vec<UnappliedEntry>,
     /// Variables of each process, as text, if they are asked for.
     #[serde(skip_serializing_if = "Option::is_none")]
     states: Option<Map<String, Map<&'static str, String>>>,
@@ -80,7 +80,7 @@ struct Messages {
 
 /// An entry of the script that did not happen.
 #[derive(Serialize)]
-struct NotApplied {
+struct UnappliedEntry {
     /// From 1.
     entry: usize,
     act: String,
@@ -97,63 +97,67 @@ struct Violation {
 }
 
 pub fn run(run: &RunArguments, json: bool, states: bool, out: &mut impl Write) -> Result<ExitOutcome, CommandError> {
-    let (document, usual_events) = source::document(&run.plan, run.seed, run.network.as_deref())?;
+    let (document, default_events) = source::load_document(&run.plan, run.seed, run.network.as_deref())?;
     let replayed = source::replay_and_warn(&document, &run.plan.subject)?;
     let recording = replayed.branches.get(document.view.branch as usize).recording.clone();
     let RunEnd { until, events } = run.end;
     let limit = match (events, until) {
         (Some(events), _) => events,
         (None, Some(_)) => MAX_EVENTS,
-        (None, None) => usual_events.max(recording.len()),
+        (None, None) => default_events.max(recording.len()),
     };
     if !json {
         let card = recording.algorithm().card();
         for missing in recording.unmet_assumptions() {
-            say(&format!("orrery: {} {missing}", card.name));
+            print_stderr(&format!("orrery: {} {missing}", card.name));
         }
     }
     let mut walk = RunWalker::new(recording);
     let mut summary = Summary::default();
     loop {
-        let walked = walk.here();
-        summary.count(&walked);
+        let walked = walk.current_event();
+        summary.count_event(&walked);
         if json {
-            serde_json::to_writer(&mut *out, &event(&walked))?;
+            serde_json::to_writer(&mut *out, &event_record(&walked))?;
             writeln!(out)?;
         } else {
-            line(&walked, out)?;
+            write_event_line(&walked, out)?;
         }
-        if summary.events >= limit || !walk.next(until.unwrap_or(Time(u64::MAX))) {
+        if summary.events >= limit || !walk.advance(until.unwrap_or(Time(u64::MAX))) {
             break;
         }
     }
     if until.is_some() && events.is_none() && summary.events >= limit {
-        say(&format!("orrery: the run is longer than {limit} events and stops there"));
+        print_stderr(&format!("orrery: the run is longer than {limit} events and stops there"));
     }
     if walk.is_exhausted() {
-        say("orrery: the program has worked for too long, so its run stops here; look for lines that go on and on");
+        print_stderr(
+            "orrery: the program has worked for too long, so its run stops here; look for lines that go on and on",
+        );
     }
-    summary.close(&walk);
+    summary.finish(&walk);
     summary.states = states.then(|| variables(walk.world()));
     if json {
         serde_json::to_writer(&mut *out, &SummaryLine { summary: &summary })?;
         writeln!(out)?;
     } else {
-        for NotApplied { entry, act, why } in &summary.script {
-            say(&format!("orrery: entry {entry} of the script, {act}: {why}"));
+        for UnappliedEntry { entry, act, why } in &summary.script {
+            print_stderr(&format!("orrery: entry {entry} of the script, {act}: {why}"));
         }
-        conclude(&summary, &walk, out)?;
+        write_summary(&summary, &walk, out)?;
     }
     Ok(if summary.violations.is_empty() { ExitOutcome::Success } else { ExitOutcome::Violation })
 }
 
 fn variables(world: &World) -> Map<String, Map<&'static str, String>> {
     let text = |variable: Variable| (variable.name, variable.value.to_string());
-    let of = |process| world.variables(process).into_iter().map(text).collect();
-    ProcessId::all(world.plan().processes).map(|process: ProcessId| (process.to_string(), of(process))).collect()
+    let variables_of = |process| world.variables(process).into_iter().map(text).collect();
+    ProcessId::all(world.plan().processes)
+        .map(|process: ProcessId| (process.to_string(), variables_of(process)))
+        .collect()
 }
 
-fn event(walked: &WalkedEvent<'_>) -> Event {
+fn event_record(walked: &WalkedEvent<'_>) -> Event {
     let row = walked.row;
     let message = walked.message();
     Event {
@@ -167,14 +171,14 @@ fn event(walked: &WalkedEvent<'_>) -> Event {
         label: walked.label(),
         lamport: row.lamport,
         hybrid: walked.stamps.map(|stamps| (stamps.hybrid.latest, stamps.hybrid.count)),
-        physical_us: walked.physical(),
+        physical_us: walked.physical_clock_us(),
         vector: walked.stamps.map(|stamps| stamps.vector.0.clone()),
         detail: Some(walked.detail()).filter(|detail| !detail.is_empty()),
     }
 }
 
 /// Adds 1 to the count of this name.
-fn add(counts: &mut BTreeMap<String, u32>, name: &str) {
+fn increment(counts: &mut BTreeMap<String, u32>, name: &str) {
     match counts.get_mut(name) {
         Some(count) => *count += 1,
         None => _ = counts.insert(name.to_owned(), 1),
@@ -182,13 +186,13 @@ fn add(counts: &mut BTreeMap<String, u32>, name: &str) {
 }
 
 impl Summary {
-    fn count(&mut self, walked: &WalkedEvent<'_>) {
+    fn count_event(&mut self, walked: &WalkedEvent<'_>) {
         self.events = walked.event + 1;
         self.at_us = walked.row.at.0;
         for message in &walked.step.sent {
             if message.id.copy == 0 {
                 self.messages.sent += 1;
-                add(&mut self.messages.by_kind, walked.kind_name(message.kind));
+                increment(&mut self.messages.by_kind, walked.kind_name(message.kind));
             }
             self.count_delivery(message.fate);
         }
@@ -196,7 +200,7 @@ impl Summary {
             self.count_delivery(*status);
         }
         for (name, _) in walked.indications() {
-            add(&mut self.indications, name);
+            increment(&mut self.indications, name);
         }
     }
 
@@ -213,7 +217,7 @@ impl Summary {
         }
     }
 
-    fn close(&mut self, walk: &RunWalker) {
+    fn finish(&mut self, walk: &RunWalker) {
         let world = walk.world();
         let statuses = world.algorithm().properties().iter().zip(world.property_statuses());
         self.violations = statuses
@@ -237,7 +241,7 @@ impl Summary {
                     sentence::action(algorithm, &scripted.act),
                     script::when(algorithm, scripted.when)
                 );
-                Some(NotApplied { entry, act, why: script::trouble(state, over)? })
+                Some(UnappliedEntry { entry, act, why: script::trouble(state, over)? })
             })
             .collect();
         let missing = world.plan().all_unmet_assumptions(&**world.algorithm()).into_iter();
@@ -248,7 +252,7 @@ impl Summary {
 }
 
 /// Event for people: number, time, process, kind, what happened, and the lines of the pseudocode.
-fn line(walked: &WalkedEvent<'_>, out: &mut impl Write) -> Result<(), CommandError> {
+fn write_event_line(walked: &WalkedEvent<'_>, out: &mut impl Write) -> Result<(), CommandError> {
     let row = walked.row;
     let process = row.at_process().map_or("–".to_owned(), |process| process.to_string());
     let label = walked.label().map_or(String::new(), |label| format!("  [{label}]"));
@@ -258,11 +262,11 @@ fn line(walked: &WalkedEvent<'_>, out: &mut impl Write) -> Result<(), CommandErr
 }
 
 /// Says below a violated property why it was not promised.
-pub fn not_promised(reasons: &[String], out: &mut impl Write) -> Result<(), CommandError> {
+pub fn write_not_promised(reasons: &[String], out: &mut impl Write) -> Result<(), CommandError> {
     reasons.iter().try_for_each(|why| Ok(writeln!(out, "             not promised here: {why}")?))
 }
 
-fn conclude(summary: &Summary, walk: &RunWalker, out: &mut impl Write) -> Result<(), CommandError> {
+fn write_summary(summary: &Summary, walk: &RunWalker, out: &mut impl Write) -> Result<(), CommandError> {
     let Messages { sent, delivered, lost, by_kind } = &summary.messages;
     let list = |counts: &BTreeMap<String, u32>| {
         let each: Vec<String> = counts.iter().map(|(name, count)| format!("{count} {name}")).collect();
@@ -283,7 +287,7 @@ fn conclude(summary: &Summary, walk: &RunWalker, out: &mut impl Write) -> Result
         };
         writeln!(out, "property     {}: {state}", info.name)?;
         let violation = summary.violations.iter().find(|violation| violation.property == info.name);
-        not_promised(violation.map_or(&[], |violation| &violation.not_promised), out)?;
+        write_not_promised(violation.map_or(&[], |violation| &violation.not_promised), out)?;
     }
     // In the order in which the algorithm declares them, which no map keeps.
     for process in ProcessId::all(world.plan().processes).filter(|_| summary.states.is_some()) {

@@ -10,40 +10,40 @@ use crate::scene::words::script;
 use crate::sim::{Action, Plan, ScriptEntry};
 
 use super::error::CommandError;
-use super::files::{STANDARD_INPUT, text_of};
-use super::outcome::say;
+use super::files::{STANDARD_INPUT, read_text};
+use super::outcome::print_stderr;
 
 /// Greatest size of a file with a script.
 const MAX_SCRIPT_BYTES: usize = 8 << 20;
 
 /// Adds entries to the script of a plan, each at its time.
-pub fn add(given: &[String], entry: &CatalogEntry, plan: &mut Plan) -> Result<(), CommandError> {
+pub fn add_entries(given: &[String], entry: &CatalogEntry, plan: &mut Plan) -> Result<(), CommandError> {
     if given.is_empty() {
         return Ok(());
     }
     let algorithm = entry.algorithm(plan);
-    for words in given {
-        let is_file = words == STANDARD_INPUT || Path::new(words).is_file();
-        let text = if is_file { text_of(words, MAX_SCRIPT_BYTES)? } else { words.clone() };
+    for argument in given {
+        let is_file = argument == STANDARD_INPUT || Path::new(argument).is_file();
+        let text = if is_file { read_text(argument, MAX_SCRIPT_BYTES)? } else { argument.clone() };
         let entries = read_script(&text, &*algorithm, plan).map_err(CommandError::Script)?;
-        entries.into_iter().for_each(|entry| insert(&mut plan.script, entry));
+        entries.into_iter().for_each(|entry| insert_by_time(&mut plan.script, entry));
     }
     Ok(())
 }
 
 /// Entries with a time are carried out in their order, so a new one stands before what is due later.
-fn insert(script: &mut Vec<ScriptEntry>, entry: ScriptEntry) {
+fn insert_by_time(script: &mut Vec<ScriptEntry>, entry: ScriptEntry) {
     let at = |entry: &ScriptEntry| match entry.when {
         When::At(at) => Some(at),
         When::After(_) | When::Once(_) => None,
     };
     let later = |due: Time| script.iter().position(|other| at(other).is_some_and(|other| other > due));
-    let place = at(&entry).and_then(later).unwrap_or(script.len());
-    script.insert(place, entry);
+    let index = at(&entry).and_then(later).unwrap_or(script.len());
+    script.insert(index, entry);
 }
 
 /// Names requests of a script whose number means nothing, because they take none.
-pub fn warn_of_idle_numbers(entry: &CatalogEntry, plan: &Plan) {
+pub fn warn_unused_arguments(entry: &CatalogEntry, plan: &Plan) {
     if !plan.script.iter().any(|scripted| matches!(scripted.act, Action::Request { argument: 1.., .. })) {
         return;
     }
@@ -55,7 +55,7 @@ pub fn warn_of_idle_numbers(entry: &CatalogEntry, plan: &Plan) {
         };
         if argument > 0 {
             let when = script::when(&*algorithm, scripted.when);
-            say(&format!(
+            print_stderr(&format!(
                 "orrery: entry {number} of the script, {when}: “{}” takes no number, and {argument} is ignored",
                 kind.name
             ));
@@ -73,8 +73,8 @@ mod tests {
     fn a_new_entry_stands_before_what_is_due_later() {
         let entry = |when| ScriptEntry { when, act: Action::Fault(Fault::Crash { process: ProcessId(0) }) };
         let mut script = vec![entry(When::At(Time(5))), entry(When::After(3)), entry(When::At(Time(9)))];
-        insert(&mut script, entry(When::At(Time(7))));
-        insert(&mut script, entry(When::After(4)));
+        insert_by_time(&mut script, entry(When::At(Time(7))));
+        insert_by_time(&mut script, entry(When::After(4)));
         let due: Vec<When> = script.iter().map(|entry| entry.when).collect();
         assert_eq!(due, [When::At(Time(5)), When::After(3), When::At(Time(7)), When::At(Time(9)), When::After(4)]);
     }

@@ -15,13 +15,13 @@ use crate::trace::Recording;
 use super::arguments::{PlanArguments, RunEnd};
 use super::error::CommandError;
 use super::files::{self, RecordFile, STANDARD_INPUT, display_name};
-use super::outcome::say;
+use super::outcome::print_stderr;
 use super::progress::Progress;
 use super::script;
 use super::subject::is_link;
 
 /// The run that the options describe, and how many events it has when nobody says otherwise. `network` is the name of a preset.
-pub fn document(
+pub fn load_document(
     options: &PlanArguments,
     seed: Option<u64>,
     network: Option<&str>,
@@ -39,16 +39,18 @@ pub fn document(
             }
         },
         None => {
-            let ((opened, _), _) = from_outside(&options.subject, &options.files)?;
+            let ((opened, _), _) = open_file_or_link(&options.subject, &options.files)?;
             if options.scenario.is_some() {
-                return Err(CommandError::ScenarioOfFile);
+                return Err(CommandError::ScenarioWithFile);
             }
             for warning in &opened.warnings {
                 match warning {
                     Warning::EarlierRules { .. } if options.current_rules => {}
-                    Warning::EarlierRules { .. } => say(&format!("orrery: {warning} (--current-rules applies them)")),
-                    Warning::Remarks { count, first } => remark(&options.subject, *count, first),
-                    _ => say(&format!("orrery: {warning}")),
+                    Warning::EarlierRules { .. } => {
+                        print_stderr(&format!("orrery: {warning} (--current-rules applies them)"))
+                    }
+                    Warning::Remarks { count, first } => print_remarks(&options.subject, *count, first),
+                    _ => print_stderr(&format!("orrery: {warning}")),
                 }
             }
             let document = opened.document;
@@ -60,41 +62,41 @@ pub fn document(
             (document, events)
         }
     };
-    change(options, seed, network, &mut document)?;
+    apply_options(options, seed, network, &mut document)?;
     let entry = document.entry().map_err(|error| document_error(&options.subject, error))?;
     document.validate().map_err(|error| document_error(&options.subject, error))?;
     name_processes(document.plan.process_names());
     let algorithm = entry.algorithm(&document.plan);
     for id in &document.plan.variants {
         if let Some(why) = algorithm.idle_variant(id, &document.plan) {
-            say(&format!("orrery: the variant {id} changes nothing here: {why}"));
+            print_stderr(&format!("orrery: the variant {id} changes nothing here: {why}"));
         }
     }
     Ok((document, events))
 }
 
 /// Lays the options over a document, whose plan then fits its algorithm.
-pub fn change(
+pub fn apply_options(
     options: &PlanArguments,
     seed: Option<u64>,
     network: Option<&str>,
     document: &mut Document,
 ) -> Result<(), CommandError> {
     let entry = document.entry().map_err(|error| document_error(&options.subject, error))?;
-    apply(options, &mut document.plan);
+    apply_to_plan(options, &mut document.plan);
     document.plan.seed = seed.unwrap_or(document.plan.seed);
     if let Some(id) = network {
         document.plan.network = preset(id)?;
     }
-    entry.validate(&document.plan).map_err(|error| with_names(entry, error))?;
-    script::warn_of_idle_numbers(entry, &document.plan);
-    script::add(&options.script, entry, &mut document.plan)?;
+    entry.validate(&document.plan).map_err(|error| with_known_names(entry, error))?;
+    script::warn_unused_arguments(entry, &document.plan);
+    script::add_entries(&options.script, entry, &mut document.plan)?;
     entry.validate(&document.plan)?;
     Ok(())
 }
 
 /// Names the settings that there are, where one is asked for that there is not.
-fn with_names(entry: &CatalogEntry, error: PlanError) -> CommandError {
+fn with_known_names(entry: &CatalogEntry, error: PlanError) -> CommandError {
     let known: Vec<&str> = match error {
         PlanError::UnknownVariant { .. } => entry.card.variants.iter().map(|variant| variant.id).collect(),
         PlanError::UnknownParameter { .. } => entry.card.parameters.iter().map(|parameter| parameter.name).collect(),
@@ -105,13 +107,13 @@ fn with_names(entry: &CatalogEntry, error: PlanError) -> CommandError {
 
 /// Runs the document again within the limits of time and memory, and reports its progress.
 pub fn replay(document: &Document, subject: &str) -> Result<ReplayedDocument, CommandError> {
-    const SLICE: u32 = 5_000;
+    const EVENTS_PER_SLICE: u32 = 5_000;
     let replay_in_slices = || {
         let mut replay = DocumentReplay::new(document.clone())?;
         let mut progress = Progress::begin();
-        while !replay.advance(SLICE, progress.elapsed())? {
+        while !replay.advance(EVENTS_PER_SLICE, progress.elapsed())? {
             let (done, all) = replay.progress();
-            progress.tell(|| format!("{done} of {all} events are made again"));
+            progress.report_if_due(|| format!("{done} of {all} events are made again"));
         }
         Ok(replay.finish())
     };
@@ -122,21 +124,21 @@ pub fn replay(document: &Document, subject: &str) -> Result<ReplayedDocument, Co
 pub fn replay_and_warn(document: &Document, subject: &str) -> Result<ReplayedDocument, CommandError> {
     let replayed = replay(document, subject)?;
     for warning in &replayed.warnings {
-        say(&format!("orrery: {warning}"));
+        print_stderr(&format!("orrery: {warning}"));
     }
     Ok(replayed)
 }
 
 /// Records as far as `run` would go, and says which event is the last.
-pub fn record(recording: &mut Recording, end: RunEnd, usual_events: u32) -> u32 {
+pub fn record_to_end(recording: &mut Recording, end: RunEnd, default_events: u32) -> u32 {
     let Some(until) = end.until else {
-        recording.record_to(end.events.unwrap_or(usual_events));
+        recording.record_to(end.events.unwrap_or(default_events));
         return recording.last().min(end.events.map_or(u32::MAX, |events| events - 1));
     };
-    let later = |recording: &Recording| recording.row(recording.last()).is_some_and(|row| row.at > until);
-    let most = end.events.unwrap_or(MAX_EVENTS);
-    while recording.len() < most && !later(recording) && recording.record() {}
-    let within = recording.rows(0, recording.last().min(most - 1)).take_while(|(_, row)| row.at <= until);
+    let is_past_end = |recording: &Recording| recording.row(recording.last()).is_some_and(|row| row.at > until);
+    let max_events = end.events.unwrap_or(MAX_EVENTS);
+    while recording.len() < max_events && !is_past_end(recording) && recording.record() {}
+    let within = recording.rows(0, recording.last().min(max_events - 1)).take_while(|(_, row)| row.at <= until);
     within.last().map_or(0, |(event, _)| event)
 }
 
@@ -147,7 +149,7 @@ fn preset(id: &str) -> Result<Network, CommandError> {
 }
 
 /// Lays the options over the plan.
-fn apply(options: &PlanArguments, plan: &mut Plan) {
+fn apply_to_plan(options: &PlanArguments, plan: &mut Plan) {
     if let Some(kind) = options.links {
         plan.stack.kind = kind;
     }
@@ -161,7 +163,7 @@ fn apply(options: &PlanArguments, plan: &mut Plan) {
 }
 
 /// The run that a subject stands for with what goes along with it, and whether it was a link. `more`: other files of the same run.
-pub fn from_outside(subject: &str, more: &[String]) -> Result<((OpenedDocument, Exercise), bool), CommandError> {
+pub fn open_file_or_link(subject: &str, more: &[String]) -> Result<((OpenedDocument, Exercise), bool), CommandError> {
     if is_link(subject) {
         return open_exercise(subject).map(|opened| (opened, true)).map_err(CommandError::Link);
     }
@@ -169,8 +171,8 @@ pub fn from_outside(subject: &str, more: &[String]) -> Result<((OpenedDocument, 
     let from_link = subject == STANDARD_INPUT && !files[0].text.trim_start().starts_with('{');
     let inputs: Vec<_> = files.iter().map(|file| RecordInput::trimmed(&file.name, &file.text)).collect();
     if let [file] = files.as_slice() {
-        if file.name.ends_with(PROGRAM) || is_program(&file.text) {
-            return program(file).map(|document| (document, false));
+        if file.name.ends_with(PROGRAM_EXTENSION) || is_program(&file.text) {
+            return open_program(file).map(|document| (document, false));
         }
         let own = open_native_input(&inputs[0]);
         // JSON that does not even name Orrery may be a record that nobody knows.
@@ -186,44 +188,45 @@ pub fn from_outside(subject: &str, more: &[String]) -> Result<((OpenedDocument, 
 }
 
 /// Ending of files with programs.
-const PROGRAM: &str = ".orr";
+const PROGRAM_EXTENSION: &str = ".orr";
 
 /// The run that a program begins with.
-fn program(file: &RecordFile) -> Result<(OpenedDocument, Exercise), CommandError> {
+fn open_program(file: &RecordFile) -> Result<(OpenedDocument, Exercise), CommandError> {
     let text = strip_bom(&file.text);
-    let wrong = |mistakes: Vec<Mistake>| {
+    let to_error = |mistakes: Vec<Mistake>| {
         let path = display_name(&file.name);
         CommandError::Program(mistakes.iter().flat_map(|mistake| mistake_lines(path, text, mistake)).collect())
     };
-    let document = Document::of_program(text).map_err(wrong)?;
+    let document = Document::of_program(text).map_err(to_error)?;
     Ok((OpenedDocument { document, warnings: Vec::new() }, Exercise::default()))
 }
 
 /// Longest part of a program's line that is printed with a mistake, in characters.
-const SHOWN: usize = 200;
+const MAX_QUOTED_CHARS: usize = 200;
 
 /// A mistake in a sentence, then its line with marks under the word.
 fn mistake_lines(path: &str, text: &str, mistake: &Mistake) -> Vec<String> {
     let SourceLocation { line, column, length } = mistake.place;
     let sentence = format!("orrery: {path}: {mistake}");
-    let written = usize::from(line).checked_sub(1).and_then(|before| text.lines().nth(before));
-    let written: String = written.unwrap_or_default().replace('\t', " ").chars().take(SHOWN).collect();
+    let source_line = usize::from(line).checked_sub(1).and_then(|before| text.lines().nth(before));
+    let source_line: String =
+        source_line.unwrap_or_default().replace('\t', " ").chars().take(MAX_QUOTED_CHARS).collect();
     let before = usize::from(column).saturating_sub(1);
-    if written.trim().is_empty() || before > written.chars().count() {
+    if source_line.trim().is_empty() || before > source_line.chars().count() {
         return vec![sentence];
     }
-    let marks = "^".repeat(usize::from(length).clamp(1, SHOWN));
-    vec![sentence, format!("    {written}"), format!("    {}{marks}", " ".repeat(before))]
+    let carets = "^".repeat(usize::from(length).clamp(1, MAX_QUOTED_CHARS));
+    vec![sentence, format!("    {source_line}"), format!("    {}{carets}", " ".repeat(before))]
 }
 
 /// Says what a record does not tell, or what of it was left out.
-fn remark(subject: &str, count: usize, first: &str) {
+fn print_remarks(subject: &str, count: usize, first: &str) {
     let more = match count {
         1 => String::new(),
         2 => " There is one more such place.".to_owned(),
         count => format!(" There are {} more such places.", count - 1),
     };
-    say(&format!("orrery: {}: {first}{more}", display_name(subject)));
+    print_stderr(&format!("orrery: {}: {first}{more}", display_name(subject)));
 }
 
 /// Error of a document, with the name of the file or link.

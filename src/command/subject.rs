@@ -13,7 +13,10 @@ pub fn did_you_mean(name: &str) -> String {
     let others = catalog::OTHER_NAMES.iter().flat_map(|(id, names)| names.split(';').map(|name| (name.trim(), *id)));
     let known: Vec<(&str, &str)> = ids.chain(others).collect();
     let near = nearest_name(name, known.iter().map(|(name, _)| *name));
-    let begun = known.iter().map(|(known, _)| *known).find(|known| known.split('-').next() == Some(name));
-    let id = near.as_deref().or(begun).and_then(|near| known.iter().find(|(name, _)| *name == near).map(|(_, id)| *id));
+    let prefix_match = known.iter().map(|(known, _)| *known).find(|known| known.split('-').next() == Some(name));
+    let id = near
+        .as_deref()
+        .or(prefix_match)
+        .and_then(|near| known.iter().find(|(name, _)| *name == near).map(|(_, id)| *id));
     id.map_or_else(String::new, |id| format!(" (did you mean {id}?)"))
 }

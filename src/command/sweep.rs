@@ -12,36 +12,36 @@ use serde::Serialize;
 
 use super::arguments::{RunEnd, SweepArguments};
 use super::error::CommandError;
-use super::outcome::{ExitOutcome, say};
-use super::run::not_promised;
+use super::outcome::{ExitOutcome, print_stderr};
+use super::run::write_not_promised;
 use super::{late, source};
 
 /// Run as JSON. These names are public: add, never rename.
 #[derive(Serialize)]
-struct OneRun {
+struct RunReport {
     #[serde(with = "seed")]
     seed: u64,
     outcome: &'static str,
-    properties: Vec<OneProperty>,
+    properties: Vec<PropertyVerdict>,
     messages: u32,
     events: u32,
     #[serde(skip_serializing_if = "Option::is_none")]
-    decided: Option<At>,
+    decided: Option<EventAndTime>,
     at_us: u64,
     over: bool,
     digest: String,
 }
 
 #[derive(Serialize)]
-struct OneProperty {
+struct PropertyVerdict {
     name: String,
     verdict: &'static str,
     #[serde(flatten, skip_serializing_if = "Option::is_none")]
-    since: Option<At>,
+    since: Option<EventAndTime>,
 }
 
 #[derive(Serialize)]
-struct At {
+struct EventAndTime {
     event: u32,
     at_us: u64,
 }
@@ -56,10 +56,10 @@ struct SummaryLine {
 struct Summary {
     runs: u32,
     outcomes: Map<&'static str, u32>,
-    properties: Vec<Property>,
-    messages: Option<Spread>,
-    events: Option<Spread>,
-    decided: Option<Spread>,
+    properties: Vec<PropertySummary>,
+    messages: Option<DistributionReport>,
+    events: Option<DistributionReport>,
+    decided: Option<DistributionReport>,
     /// Assumptions of the algorithm that the plan does not meet, in sentences.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     unmet_assumptions: Vec<String>,
@@ -67,7 +67,7 @@ struct Summary {
 }
 
 #[derive(Serialize)]
-struct Property {
+struct PropertySummary {
     name: String,
     verdicts: Map<&'static str, u32>,
     /// If it was violated: those of the unmet assumptions without which it is not promised.
@@ -75,12 +75,12 @@ struct Property {
     not_promised: Vec<String>,
     /// Times at which the property was reached, of the runs in which it was.
     #[serde(skip_serializing_if = "Option::is_none")]
-    reached: Option<Spread>,
+    reached: Option<DistributionReport>,
 }
 
 /// Times are in microseconds.
 #[derive(Serialize)]
-struct Spread {
+struct DistributionReport {
     runs: u32,
     min: u64,
     quartiles: [u64; 3],
@@ -98,19 +98,19 @@ struct Histogram {
 
 pub fn sweep(options: &SweepArguments, out: &mut impl Write) -> Result<ExitOutcome, CommandError> {
     if options.from_each {
-        return late::late(options, out);
+        return late::sweep_from_each(options, out);
     }
-    let (document, usual_events) = source::document(&options.plan, None, options.network.as_deref())?;
+    let (document, default_events) = source::load_document(&options.plan, None, options.network.as_deref())?;
     let by_hand: usize = document.branches.iter().map(|branch| branch.decisions.len()).sum();
     if by_hand > 0 {
         let times = if by_hand == 1 { "once".to_owned() } else { format!("{by_hand} times") };
-        say(&format!("orrery: what was done by hand ({times}) belongs to one run and is left out"));
+        print_stderr(&format!("orrery: what was done by hand ({times}) belongs to one run and is left out"));
     }
     let RunEnd { until, events } = options.end;
     let events = match (events, until) {
         (Some(events), _) => events,
         (None, Some(_)) => crate::document::MAX_EVENTS,
-        (None, None) => usual_events,
+        (None, None) => default_events,
     };
     let job = SweepPlan::new(&document, events, until.unwrap_or(FOREVER))
         .map_err(|error| source::document_error(&options.plan.subject, error))?;
@@ -119,13 +119,13 @@ pub fn sweep(options: &SweepArguments, out: &mut impl Write) -> Result<ExitOutco
     let missing = job.plan.all_unmet_assumptions(&*algorithm).into_iter();
     let missing: Vec<String> = missing.map(|missing| format!("{} {missing}", algorithm.card().name)).collect();
     if !options.json {
-        missing.iter().for_each(|missing| say(&format!("orrery: {missing}")));
+        missing.iter().for_each(|missing| print_stderr(&format!("orrery: {missing}")));
     }
     let mut totals = SweepSummary::default();
-    on_every_core(&job, options.seeds, |outcome| {
+    run_in_parallel(&job, options.seeds, |outcome| {
         totals.add(&outcome);
         if options.json {
-            serde_json::to_writer(&mut *out, &one_run(&outcome, properties))?;
+            serde_json::to_writer(&mut *out, &run_report(&outcome, properties))?;
             writeln!(out)?;
         }
         Ok(())
@@ -135,16 +135,16 @@ pub fn sweep(options: &SweepArguments, out: &mut impl Write) -> Result<ExitOutco
         serde_json::to_writer(&mut *out, &SummaryLine { summary: Summary { unmet_assumptions: missing, ..summary } })?;
         writeln!(out)?;
     } else {
-        describe(&totals, &summary, properties, &format!("{}: {}", algorithm.card().name, document.title), out)?;
+        write_summary(&totals, &summary, properties, &format!("{}: {}", algorithm.card().name, document.title), out)?;
     }
     Ok(if totals.violated() > 0 { ExitOutcome::Violation } else { ExitOutcome::Success })
 }
 
 /// Runs every seed, and hands the outcomes over in the order of their seeds.
-fn on_every_core(
+fn run_in_parallel(
     job: &SweepPlan,
     (first, last): (u64, u64),
-    mut each: impl FnMut(RunOutcome) -> Result<(), CommandError>,
+    mut on_outcome: impl FnMut(RunOutcome) -> Result<(), CommandError>,
 ) -> Result<(), CommandError> {
     let cores = thread::available_parallelism().map_or(1, |cores| cores.get());
     let (next, (sender, receiver)) = (AtomicU64::new(0), mpsc::channel());
@@ -167,7 +167,7 @@ fn on_every_core(
             waiting.insert(outcome.seed, outcome);
             while let Some(outcome) = waiting.remove(&wanted) {
                 // Returning drops the receiver, and the others stop at their next seed.
-                if let Err(problem) = each(outcome) {
+                if let Err(problem) = on_outcome(outcome) {
                     drop(receiver);
                     return Err(problem);
                 }
@@ -183,14 +183,14 @@ fn on_every_core(
     })
 }
 
-fn one_run(outcome: &RunOutcome, properties: &[PropertyInfo<&str>]) -> OneRun {
-    let at = |moment: EventTime| At { event: moment.event, at_us: moment.at.0 };
+fn run_report(outcome: &RunOutcome, properties: &[PropertyInfo<&str>]) -> RunReport {
+    let at = |moment: EventTime| EventAndTime { event: moment.event, at_us: moment.at.0 };
     let each = properties.iter().zip(&outcome.verdicts);
-    OneRun {
+    RunReport {
         seed: outcome.seed,
         outcome: outcome.standing().word(),
         properties: each
-            .map(|(info, verdict)| OneProperty {
+            .map(|(info, verdict)| PropertyVerdict {
                 name: info.name.to_owned(),
                 verdict: verdict.standing.word(),
                 since: verdict.since.map(at),
@@ -206,9 +206,9 @@ fn one_run(outcome: &RunOutcome, properties: &[PropertyInfo<&str>]) -> OneRun {
 }
 
 /// Counts by their words, without those that are zero.
-fn by_word(counts: &[u32; 5]) -> Map<&'static str, u32> {
-    let all = FinalStatus::ALL.into_iter().zip(*counts).filter(|(_, count)| *count > 0);
-    all.map(|(standing, count)| (standing.word(), count)).collect()
+fn counts_by_status(counts: &[u32; 5]) -> Map<&'static str, u32> {
+    let distribution = FinalStatus::ALL.into_iter().zip(*counts).filter(|(_, count)| *count > 0);
+    distribution.map(|(standing, count)| (standing.word(), count)).collect()
 }
 
 fn summary(
@@ -217,33 +217,33 @@ fn summary(
     not_promised: impl Fn(&PropertyInfo<&str>) -> Vec<String>,
 ) -> Summary {
     let property =
-        |(info, (counts, reached)): (&PropertyInfo<&str>, (&[u32; 5], &crate::sweep::ValueCounts))| Property {
+        |(info, (counts, reached)): (&PropertyInfo<&str>, (&[u32; 5], &crate::sweep::ValueCounts))| PropertySummary {
             name: info.name.to_owned(),
-            verdicts: by_word(counts),
+            verdicts: counts_by_status(counts),
             not_promised: if counts[FinalStatus::Violated as usize] > 0 { not_promised(info) } else { Vec::new() },
-            reached: reached.distribution().map(spread),
+            reached: reached.distribution().map(distribution_report),
         };
     Summary {
         runs: totals.runs,
-        outcomes: by_word(&totals.standings),
+        outcomes: counts_by_status(&totals.standings),
         properties: properties.iter().zip(totals.properties.iter().zip(&totals.reached)).map(property).collect(),
-        messages: totals.messages.distribution().map(spread),
-        events: totals.events.distribution().map(spread),
-        decided: totals.decided.distribution().map(spread),
+        messages: totals.messages.distribution().map(distribution_report),
+        events: totals.events.distribution().map(distribution_report),
+        decided: totals.decided.distribution().map(distribution_report),
         unmet_assumptions: Vec::new(),
         digest: format!("{:016x}", totals.digest),
     }
 }
 
-fn spread(all: Distribution) -> Spread {
-    let Distribution { values, min, quartiles, max, first, width, bins } = all;
-    Spread { runs: values, min, quartiles, max, histogram: Histogram { first, width, bins } }
+fn distribution_report(distribution: Distribution) -> DistributionReport {
+    let Distribution { values, min, quartiles, max, first, width, bins } = distribution;
+    DistributionReport { runs: values, min, quartiles, max, histogram: Histogram { first, width, bins } }
 }
 
 /// The longest bar of a histogram, in letters.
-const BAR: u32 = 40;
+const MAX_BAR_CHARS: u32 = 40;
 
-fn describe(
+fn write_summary(
     totals: &SweepSummary,
     summary: &Summary,
     properties: &[PropertyInfo<&str>],
@@ -251,41 +251,42 @@ fn describe(
     out: &mut impl Write,
 ) -> Result<(), CommandError> {
     let counts = |counts: &[u32; 5]| {
-        let each: Vec<String> = by_word(counts).iter().map(|(word, count)| format!("{word} {count}")).collect();
+        let each: Vec<String> =
+            counts_by_status(counts).iter().map(|(word, count)| format!("{word} {count}")).collect();
         each.join(", ")
     };
     writeln!(out, "{title}, {} runs", totals.runs)?;
     writeln!(out, "outcomes     {}", counts(&totals.standings))?;
     for (property, verdicts) in summary.properties.iter().zip(&totals.properties) {
         writeln!(out, "property     {}: {}", property.name, counts(verdicts))?;
-        not_promised(&property.not_promised, out)?;
+        write_not_promised(&property.not_promised, out)?;
     }
     let number = |value: u64| value.to_string();
     let time = |value: u64| Time(value).to_string();
-    histogram("messages sent", totals.messages.distribution(), number, out)?;
-    histogram("events", totals.events.distribution(), number, out)?;
-    histogram("time to the first decision", totals.decided.distribution(), time, out)?;
+    write_histogram("messages sent", totals.messages.distribution(), number, out)?;
+    write_histogram("events", totals.events.distribution(), number, out)?;
+    write_histogram("time to the first decision", totals.decided.distribution(), time, out)?;
     for (info, reached) in properties.iter().zip(&totals.reached) {
-        histogram(&format!("time until reached: {}", info.name), reached.distribution(), time, out)?;
+        write_histogram(&format!("time until reached: {}", info.name), reached.distribution(), time, out)?;
     }
     writeln!(out, "\ndigest       {:016x}", totals.digest)?;
     Ok(())
 }
 
-fn histogram(
+fn write_histogram(
     what: &str,
-    all: Option<Distribution>,
-    shown: fn(u64) -> String,
+    distribution: Option<Distribution>,
+    format_value: fn(u64) -> String,
     out: &mut impl Write,
 ) -> Result<(), CommandError> {
-    let Some(Distribution { values, min, quartiles, max, first, width, bins }) = all else { return Ok(()) };
-    let [lower, median, upper] = quartiles.map(shown);
-    let (min, max) = (shown(min), shown(max));
+    let Some(Distribution { values, min, quartiles, max, first, width, bins }) = distribution else { return Ok(()) };
+    let [lower, median, upper] = quartiles.map(format_value);
+    let (min, max) = (format_value(min), format_value(max));
     writeln!(out, "\n{what} ({values} runs): least {min}, quartiles {lower} | {median} | {upper}, most {max}")?;
-    let most = bins.iter().copied().max().unwrap_or(0).max(1);
-    for (place, count) in bins.iter().enumerate() {
-        let bar = "#".repeat((u64::from(*count) * u64::from(BAR)).div_ceil(u64::from(most)) as usize);
-        writeln!(out, "{:>12}  {bar} {count}", shown(first + place as u64 * width))?;
+    let max_count = bins.iter().copied().max().unwrap_or(0).max(1);
+    for (index, count) in bins.iter().enumerate() {
+        let bar = "#".repeat((u64::from(*count) * u64::from(MAX_BAR_CHARS)).div_ceil(u64::from(max_count)) as usize);
+        writeln!(out, "{:>12}  {bar} {count}", format_value(first + index as u64 * width))?;
     }
     Ok(())
 }

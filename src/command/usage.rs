@@ -38,8 +38,8 @@ const EXAMPLES: [(&str, &str); 26] = [
 ];
 
 /// The sentence for what Clap has refused of these words. The first one after “orrery” is the command, if there is one.
-pub fn explain(error: &clap::Error, words: &[String]) -> CommandError {
-    let first = words.get(1).cloned().unwrap_or_default();
+pub fn explain(error: &clap::Error, args: &[String]) -> CommandError {
+    let first = args.get(1).cloned().unwrap_or_default();
     let text = |kind| match error.get(kind) {
         Some(ContextValue::String(text)) => text.as_str(),
         Some(ContextValue::Strings(all)) => all.first().map_or("", String::as_str),
@@ -67,8 +67,8 @@ pub fn explain(error: &clap::Error, words: &[String]) -> CommandError {
             CommandError::TwoSubjects { command, second: named.to_owned() }
         }
         ErrorKind::UnknownArgument => match (command.as_str(), option.as_str()) {
-            ("sweep", "--seed") => CommandError::SeedOfSweep,
-            ("check", "--until" | "--events") => CommandError::EndOfCheck { option },
+            ("sweep", "--seed") => CommandError::SeedInSweep,
+            ("check", "--until" | "--events") => CommandError::RunLimitInCheck { option },
             _ => {
                 let suggestion = match option.trim_start_matches('-') {
                     fault @ ("crash" | "pause" | "recover" | "resume") => {
@@ -80,33 +80,33 @@ pub fn explain(error: &clap::Error, words: &[String]) -> CommandError {
                 CommandError::UnknownOption { command, option, suggestion }
             }
         },
-        ErrorKind::TooManyValues => CommandError::ValueOfFlag { option, given },
-        ErrorKind::ArgumentConflict => CommandError::Twice { option },
+        ErrorKind::TooManyValues => CommandError::FlagWithValue { option, given },
+        ErrorKind::ArgumentConflict => CommandError::RepeatedOption { option },
         ErrorKind::InvalidValue if given.is_empty() => {
             let example = EXAMPLES.iter().find(|(name, _)| *name == option).map(|(_, example)| *example);
-            let example = own_example(&option, words).or(example).or(known.first().map(String::as_str));
+            let example = algorithm_example(&option, args).or(example).or(known.first().map(String::as_str));
             let example = example.unwrap_or_default().to_owned();
             CommandError::NoValue { option, example }
         }
         ErrorKind::InvalidValue => {
-            CommandError::Value { option, reason: format!("“{given}” is not {}", either(known)) }
+            CommandError::InvalidValue { option, reason: format!("“{given}” is not {}", join_with_or(known)) }
         }
         ErrorKind::MissingRequiredArgument => match error.get(ContextKind::InvalidArg) {
             Some(ContextValue::Strings(missing)) if missing.iter().all(|name| name.starts_with('-')) => {
                 CommandError::NoSeeds
             }
-            _ => CommandError::NoSubject { wanted: subject(&command), command },
+            _ => CommandError::NoSubject { wanted: expected_subject(&command), command },
         },
         _ => match error.source() {
-            Some(reason) => CommandError::Value { option, reason: reason.to_string() },
+            Some(reason) => CommandError::InvalidValue { option, reason: reason.to_string() },
             None => CommandError::Usage(error.kind().to_string()),
         },
     }
 }
 
 /// Example of a value for the algorithm that the words name.
-fn own_example(option: &str, words: &[String]) -> Option<&'static str> {
-    let entry = words.iter().find_map(|word| catalog::find(word))?;
+fn algorithm_example(option: &str, args: &[String]) -> Option<&'static str> {
+    let entry = args.iter().find_map(|word| catalog::find(word))?;
     match option {
         "--scenario" => (entry.scenarios)().first().map(|scenario| scenario.id),
         "--variant" => entry.card.variants.first().map(|variant| variant.id),
@@ -115,7 +115,7 @@ fn own_example(option: &str, words: &[String]) -> Option<&'static str> {
 }
 
 /// Argument that a command needs.
-fn subject(command: &str) -> &'static str {
+fn expected_subject(command: &str) -> &'static str {
     match command {
         "history" => "a file",
         "mark" => "a file with the links",
@@ -129,7 +129,7 @@ fn suggestion(similar: &str) -> String {
 }
 
 /// `a, b or c`
-fn either(names: &[String]) -> String {
+fn join_with_or(names: &[String]) -> String {
     match names {
         [first @ .., last] if !first.is_empty() => format!("{} or {last}", first.join(", ")),
         _ => names.concat(),
@@ -139,11 +139,11 @@ fn either(names: &[String]) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::command::arguments::definition;
+    use crate::command::arguments::clap_command;
 
     #[test]
     fn every_option_that_takes_a_value_has_an_example() {
-        let mut definition = definition();
+        let mut definition = clap_command();
         definition.build();
         let all = definition.get_subcommands().flat_map(|command| command.get_arguments());
         for arg in all.filter(|arg| !arg.is_positional() && arg.get_action().takes_values()) {

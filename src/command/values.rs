@@ -19,7 +19,7 @@ use clap::builder::{PossibleValue, PossibleValuesParser, StringValueParser, Type
 use thiserror::Error;
 
 /// Value of `--at` and `--from`, in words.
-pub const EVENT: &str = "the number of an event";
+pub const EXPECTED_EVENT: &str = "the number of an event";
 
 /// What a picture of a run shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -64,24 +64,24 @@ pub const BLANKS: [(&str, Blanks); 4] =
 #[derive(Debug, Error)]
 pub enum ValueError {
     #[error("“{given}” is not {wanted}")]
-    Form { given: String, wanted: &'static str },
+    Malformed { given: String, wanted: &'static str },
     #[error("there is no seed from {first} to {last}; the smaller number comes first")]
-    NoSeedBetween { first: u64, last: u64 },
+    EmptySeedRange { first: u64, last: u64 },
     #[error("{given} seeds are more than the limit of {limit}")]
-    ManySeeds { given: u128, limit: u64 },
+    TooManySeeds { given: u128, limit: u64 },
     #[error("{0}")]
     Budget(String),
 }
 
-fn bad(given: &str, wanted: &'static str) -> ValueError {
-    ValueError::Form { given: given.to_owned(), wanted }
+fn malformed(given: &str, wanted: &'static str) -> ValueError {
+    ValueError::Malformed { given: given.to_owned(), wanted }
 }
 
 /// Text for which a shell offers these names; whether others are right too depends on the rest of the command line.
 #[derive(Clone, Copy)]
-pub struct Suggested(pub fn() -> Vec<&'static str>);
+pub struct WithCompletions(pub fn() -> Vec<&'static str>);
 
-impl TypedValueParser for Suggested {
+impl TypedValueParser for WithCompletions {
     type Value = String;
 
     fn parse_ref(
@@ -98,24 +98,24 @@ impl TypedValueParser for Suggested {
     }
 }
 
-pub fn algorithms() -> Vec<&'static str> {
+pub fn algorithm_ids() -> Vec<&'static str> {
     catalog::listed().map(|entry| entry.card.id).collect()
 }
 
-pub fn networks() -> Vec<&'static str> {
+pub fn network_ids() -> Vec<&'static str> {
     PRESETS.iter().map(|preset| preset.id).collect()
 }
 
-pub fn scenarios() -> Vec<&'static str> {
-    once(catalog::listed().flat_map(|entry| (entry.scenarios)()).map(|scenario| scenario.id))
+pub fn scenario_ids() -> Vec<&'static str> {
+    sorted_unique(catalog::listed().flat_map(|entry| (entry.scenarios)()).map(|scenario| scenario.id))
 }
 
-pub fn variants() -> Vec<&'static str> {
-    once(catalog::listed().flat_map(|entry| entry.card.variants).map(|variant| variant.id))
+pub fn variant_ids() -> Vec<&'static str> {
+    sorted_unique(catalog::listed().flat_map(|entry| entry.card.variants).map(|variant| variant.id))
 }
 
 /// In order, each name once.
-fn once(names: impl Iterator<Item = &'static str>) -> Vec<&'static str> {
+fn sorted_unique(names: impl Iterator<Item = &'static str>) -> Vec<&'static str> {
     names.collect::<Set<_>>().into_iter().collect()
 }
 
@@ -126,13 +126,13 @@ pub fn colours() -> [(&'static str, ExportColours); 4] {
 }
 
 /// Width or height of a picture.
-pub fn side(given: &str) -> Result<u32, ValueError> {
+pub fn parse_picture_side(given: &str) -> Result<u32, ValueError> {
     let side = given.parse().ok().filter(|side| EXPORT_SIZE_RANGE.contains(side));
-    side.ok_or_else(|| bad(given, "a number of pixels from 200 to 4000"))
+    side.ok_or_else(|| malformed(given, "a number of pixels from 200 to 4000"))
 }
 
-pub fn sharpness(given: &str) -> Result<u32, ValueError> {
-    given.parse().ok().filter(|sharpness| (1..=3).contains(sharpness)).ok_or_else(|| bad(given, "1, 2 or 3"))
+pub fn parse_sharpness(given: &str) -> Result<u32, ValueError> {
+    given.parse().ok().filter(|sharpness| (1..=3).contains(sharpness)).ok_or_else(|| malformed(given, "1, 2 or 3"))
 }
 
 /// The value that goes by one of these names.
@@ -142,7 +142,7 @@ where
 {
     PossibleValuesParser::new(known.each_ref().map(|(name, _)| *name)).try_map(move |given| {
         let found = known.iter().find(|(name, _)| *name == given).map(|(_, value)| value.clone());
-        found.ok_or_else(|| bad(&given, "one of the names"))
+        found.ok_or_else(|| malformed(&given, "one of the names"))
     })
 }
 
@@ -153,43 +153,43 @@ pub fn layouts() -> [(&'static str, ArenaLayout); 6] {
 }
 
 /// A number that is `wanted`.
-pub fn number<T: FromStr>(wanted: &'static str) -> impl Fn(&str) -> Result<T, ValueError> + Clone + Send + Sync {
-    move |given| given.parse().map_err(|_| bad(given, wanted))
+pub fn number_parser<T: FromStr>(wanted: &'static str) -> impl Fn(&str) -> Result<T, ValueError> + Clone + Send + Sync {
+    move |given| given.parse().map_err(|_| malformed(given, wanted))
 }
 
-pub fn events(given: &str) -> Result<u32, ValueError> {
+pub fn parse_event_count(given: &str) -> Result<u32, ValueError> {
     let count = given.parse().ok().filter(|count| (1..=MAX_EVENTS).contains(count));
-    count.ok_or_else(|| bad(given, "a number of events from 1 to 1000000"))
+    count.ok_or_else(|| malformed(given, "a number of events from 1 to 1000000"))
 }
 
 /// `name=value`
-pub fn setting(given: &str) -> Result<(String, i64), ValueError> {
+pub fn parse_setting(given: &str) -> Result<(String, i64), ValueError> {
     let read = || {
         let (name, value) = given.split_once('=')?;
         Some((name.to_owned(), value.parse().ok()?))
     };
-    read().ok_or_else(|| bad(given, "a name, “=” and a whole number"))
+    read().ok_or_else(|| malformed(given, "a name, “=” and a whole number"))
 }
 
 /// `A..B` or `A-B`, both included; `B` alone from 1 on.
-pub fn seeds(given: &str) -> Result<(u64, u64), ValueError> {
+pub fn parse_seeds(given: &str) -> Result<(u64, u64), ValueError> {
     let read = || {
         let (first, last) = given.split_once("..").or_else(|| given.split_once('-')).unwrap_or(("1", given));
         Some((first.parse().ok()?, last.parse().ok()?))
     };
     let (first, last): (u64, u64) =
-        read().ok_or_else(|| bad(given, "two whole numbers in 64 bits with “..” between them"))?;
+        read().ok_or_else(|| malformed(given, "two whole numbers in 64 bits with “..” between them"))?;
     if last < first {
-        return Err(ValueError::NoSeedBetween { first, last });
+        return Err(ValueError::EmptySeedRange { first, last });
     }
     if last - first >= MAX_SEEDS {
-        return Err(ValueError::ManySeeds { given: u128::from(last - first) + 1, limit: MAX_SEEDS });
+        return Err(ValueError::TooManySeeds { given: u128::from(last - first) + 1, limit: MAX_SEEDS });
     }
     Ok((first, last))
 }
 
 /// `crashes=1,timers=2`
-pub fn budget(given: &str) -> Result<Budget, ValueError> {
+pub fn parse_budget(given: &str) -> Result<Budget, ValueError> {
     Budget::default().read(given).map_err(|error| {
         let text = error.to_string();
         // The option is named already.
@@ -197,12 +197,12 @@ pub fn budget(given: &str) -> Result<Budget, ValueError> {
     })
 }
 
-pub fn datum(given: &str) -> Result<Datum, ValueError> {
-    parse_value(given).map_err(|_| bad(given, "a value such as 0, nil or a word"))
+pub fn parse_datum(given: &str) -> Result<Datum, ValueError> {
+    parse_value(given).map_err(|_| malformed(given, "a value such as 0, nil or a word"))
 }
 
 /// `asynchronous`, `synchronous:50ms`, `partially-synchronous:2s:50ms`
-pub fn timing(given: &str) -> Result<TimingModel, ValueError> {
+pub fn parse_timing(given: &str) -> Result<TimingModel, ValueError> {
     let wanted = "asynchronous, synchronous:Δ or partially-synchronous:GST:Δ, with times such as 50ms";
     let mut parts = given.split(':');
     let model = parts.next().unwrap_or_default();
@@ -213,16 +213,16 @@ pub fn timing(given: &str) -> Result<TimingModel, ValueError> {
         ("partially-synchronous", Some([gst, bound])) => {
             Ok(TimingModel::PartiallySynchronous { gst: *gst, bound: bound.0, before: 100 })
         }
-        _ => Err(bad(given, wanted)),
+        _ => Err(malformed(given, wanted)),
     }
 }
 
-pub fn time(given: &str) -> Result<Time, ValueError> {
-    read_time(given).ok_or_else(|| bad(given, "a time such as 5s, 300ms or 250us"))
+pub fn parse_time(given: &str) -> Result<Time, ValueError> {
+    read_time(given).ok_or_else(|| malformed(given, "a time such as 5s, 300ms or 250us"))
 }
 
 /// Time by the clock on the wall: `60`, `90s` or `10min`.
-pub fn seconds(given: &str) -> Result<u64, ValueError> {
+pub fn parse_seconds(given: &str) -> Result<u64, ValueError> {
     let seconds = given.parse().ok().or_else(|| read_time(given).map(|time| time.0.div_ceil(SECOND)));
-    seconds.ok_or_else(|| bad(given, "a whole number of seconds, or a time such as 10min"))
+    seconds.ok_or_else(|| malformed(given, "a whole number of seconds, or a time such as 10min"))
 }

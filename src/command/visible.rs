@@ -5,15 +5,15 @@ use std::io::{self, Write};
 use crate::model::{escape_controls, is_control_or_bidi};
 
 /// Passes text on. Control characters other than line ends and tabs are written as in JSON, `\u001b`, where they mean the same.
-pub struct Visible<W>(pub W);
+pub struct EscapingWriter<W>(pub W);
 
-impl<W: Write> Write for Visible<W> {
+impl<W: Write> Write for EscapingWriter<W> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        let acts = |letter: char| is_control_or_bidi(letter) && !matches!(letter, '\n' | '\t');
+        let needs_escape = |letter: char| is_control_or_bidi(letter) && !matches!(letter, '\n' | '\t');
         match std::str::from_utf8(bytes) {
-            Ok(text) if text.contains(acts) => {
-                for piece in text.split_inclusive(acts) {
-                    let (seen, hidden) = piece.split_at(piece.find(acts).unwrap_or(piece.len()));
+            Ok(text) if text.contains(needs_escape) => {
+                for piece in text.split_inclusive(needs_escape) {
+                    let (seen, hidden) = piece.split_at(piece.find(needs_escape).unwrap_or(piece.len()));
                     self.0.write_all(seen.as_bytes())?;
                     self.0.write_all(escape_controls(hidden).as_bytes())?;
                 }
@@ -34,7 +34,7 @@ mod tests {
 
     #[test]
     fn control_characters_are_seen() {
-        let mut out = Visible(Vec::new());
+        let mut out = EscapingWriter(Vec::new());
         writeln!(out, "\u{1b}[2Jred\u{9b}m\r\tété").expect("a vector takes everything");
         assert_eq!(String::from_utf8_lossy(&out.0), "\\u001b[2Jred\\u009bm\\r\tété\n");
     }

@@ -36,7 +36,7 @@ impl RunWalker {
     }
 
     /// The event at which the walk stands.
-    pub fn here(&mut self) -> WalkedEvent<'_> {
+    pub fn current_event(&mut self) -> WalkedEvent<'_> {
         let RunWalker { recording, step, scan, event, .. } = self;
         let stamps = scan.next(
             &step.row,
@@ -47,14 +47,14 @@ impl RunWalker {
     }
 
     /// One event further, unless nothing can happen or it would be later than `until`.
-    pub fn next(&mut self, until: Time) -> bool {
+    pub fn advance(&mut self, until: Time) -> bool {
         let next = self.event + 1;
         if !self.recording.record_to(next + 1) || self.recording.row(next).is_none_or(|row| row.at > until) {
             return false;
         }
         let decisions = self.recording.decisions();
         let decision = decisions.binary_search_by_key(&self.event, |decision| decision.after).ok();
-        let done = match decision.map(|place| &decisions[place].action) {
+        let done = match decision.map(|index| &decisions[index].action) {
             Some(action) => self.world.apply(action, Cause::User, &mut self.step).is_ok(),
             None => self.world.advance(&mut self.step),
         };
@@ -84,7 +84,7 @@ impl WalkedEvent<'_> {
     }
 
     /// Physical clock of the event's process, in microseconds.
-    pub fn physical(&self) -> Option<u64> {
+    pub fn physical_clock_us(&self) -> Option<u64> {
         let process = self.stamps.and(self.row.at_process())?;
         Some(self.recording.clock(self.event, process).0)
     }

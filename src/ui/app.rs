@@ -8,20 +8,20 @@ use yew::prelude::*;
 
 use super::api::api;
 use super::browser::address::Address;
-use super::browser::focus::Focus;
+use super::browser::focus::FocusTracker;
 use super::browser::preferences::PreferenceChanges;
 use super::browser::{address, browser, crash_page, texts};
 use super::canvas::animation::AnimationLoop;
 use super::canvas::canvases::Canvases;
 use super::canvas::colours::CanvasColours;
 use super::canvas::film::Film;
-use super::entrance::{self, QuestionFocus, Sheet};
+use super::entrance::{self, CalmPicture, QuestionFocus};
 use super::input::drag_handle::HandleDrag;
 use super::input::drag_process::ProcessDrag;
 use super::input::gesture::Gesture;
 use super::input::listeners;
 use super::input::listeners::Listener;
-use super::input::pull::Pull;
+use super::input::pull::TimeDrag;
 use super::layout::embed::Embed;
 use super::layout::header;
 pub use super::message::AppMessage;
@@ -48,12 +48,12 @@ pub struct App {
     pub(super) session: SharedSession,
     pub(super) canvases: SharedCanvases,
     /// The picture of the simple view, and its canvas.
-    pub(super) sheet: Rc<RefCell<Option<Sheet>>>,
-    pub(super) sheet_canvas: NodeRef,
+    pub(super) calm_picture: Rc<RefCell<Option<CalmPicture>>>,
+    pub(super) calm_canvas: NodeRef,
     pub(super) animation: Option<AnimationLoop>,
     pub(super) arena: NodeRef,
     pub(super) diagram: NodeRef,
-    pub(super) strip: NodeRef,
+    pub(super) scrubber: NodeRef,
     pub(super) tooltip: NodeRef,
     /// Whether the playhead is being dragged along the time axis.
     pub(super) is_scrubbing: bool,
@@ -65,20 +65,20 @@ pub struct App {
     pub(super) handle_drag: Option<HandleDrag>,
     pub(super) gesture: Gesture,
     /// Pull at the paper of a watched run.
-    pub(super) pull: Option<Pull>,
+    pub(super) time_drag: Option<TimeDrag>,
     /// Distance that the wheel has turned over the simple view since its last whole step, px.
     pub(super) wheel_remainder: f64,
     /// Whether single letters act as commands.
-    pub(super) single_keys: bool,
+    pub(super) uses_single_keys: bool,
     /// Whether the sheet of keys lists all commands.
-    pub(super) all_keys: bool,
+    pub(super) shows_all_keys: bool,
     /// The colours of the canvases.
     pub(super) palette: CanvasColours,
     /// Element with the ring and the spotlight that follow the pointer in a presentation.
     pub(super) pointer_marks: NodeRef,
     pub(super) embed: Option<Embed>,
     pub(super) film: Option<Film>,
-    focus: Focus,
+    focus: FocusTracker,
     question_focus: QuestionFocus,
     lesson_focus: learn::LessonFocus,
     /// Whether the simple view was drawn last, and whether its run was still to come; `None` before the first picture.
@@ -87,7 +87,7 @@ pub struct App {
     /// Time at which the elements last followed the session, in the browser's milliseconds.
     pub(super) rendered_at: f64,
     /// Counter that goes up whenever the words beside the pictures may have changed.
-    pub(super) words_version: u32,
+    pub(super) text_version: u32,
     /// What waits until the tools have loaded: the last message, and what was typed after it.
     pub(super) waiting_for_tools: Vec<SessionMessage>,
     jobs: BackgroundJobs,
@@ -100,18 +100,18 @@ pub struct App {
 
 /// Whether the address asks for no more than the first question, for which the tools are not needed.
 pub fn is_first_visit() -> bool {
-    let run = browser::addressed_run();
-    let is_there = |place: QuestionRef| place.algorithm.is_none_or(|algorithm| has_algorithm(&algorithm));
-    let asks_first = run.is_empty() || address::question(&run).is_some_and(is_there);
-    asks_first && browser::opens_simple(false) && !browser::is_embedded() && !browser::is_presenting()
+    let run = browser::run_in_address();
+    let is_loaded = |question: QuestionRef| question.algorithm.is_none_or(|algorithm| has_algorithm(&algorithm));
+    let asks_first = run.is_empty() || address::parse_question(&run).is_some_and(is_loaded);
+    asks_first && browser::opens_in_simple_view(false) && !browser::is_embedded() && !browser::is_presenting()
 }
 
 /// Messages that bring back the lessons, programs and lectures which the browser has stored.
 fn stored_work() -> [SessionMessage; 3] {
     [
-        LessonMessage::Recall(browser::lessons()).into(),
-        WriteMessage::RestoreSaved(browser::programs()).into(),
-        LectureMessage::RestoreSaved(browser::lectures()).into(),
+        LessonMessage::Recall(browser::stored_lessons()).into(),
+        WriteMessage::RestoreSaved(browser::stored_programs()).into(),
+        LectureMessage::RestoreSaved(browser::stored_lectures()).into(),
     ]
 }
 
@@ -135,30 +135,30 @@ impl Component for App {
         if tools::loaded().is_some() {
             stored_work().into_iter().for_each(|message| session.update(message));
         }
-        session.view.is_voting = browser::query("vote").as_deref() == Some("1");
-        let run = browser::addressed_run();
-        let is_question = address::question(&run).is_some();
-        if is_question || browser::opens_simple(!run.is_empty() && address::needs_view(&run)) {
+        session.view.is_voting = browser::query_parameter("vote").as_deref() == Some("1");
+        let run = browser::run_in_address();
+        let is_question = address::parse_question(&run).is_some();
+        if is_question || browser::opens_in_simple_view(!run.is_empty() && address::needs_view_parameter(&run)) {
             session.update(QuestionMessage::SetDensity(Density::Simple));
         }
         if !run.is_empty() {
             session.run.is_placeholder = true;
-            session.update(address::opened(run));
+            session.update(address::open_message(run));
         } else if entrance::is_simple(&session) {
             session.update(entrance::first_question());
         }
         let address = Address::new(&session);
-        (session.view.looks.code, session.view.looks.theme) = (browser::code_docked(), browser::theme());
-        session.view.looks.touched = browser::matches("(pointer: coarse), (max-width: 500px)");
-        session.view.keymap = Keymap::read(&browser::keymap());
-        let embed = Embed::read();
+        (session.view.looks.code, session.view.looks.theme) = (browser::is_code_docked(), browser::theme());
+        session.view.looks.touched = browser::matches_media("(pointer: coarse), (max-width: 500px)");
+        session.view.keymap = Keymap::read(&browser::stored_keymap());
+        let embed = Embed::from_address();
         match embed {
-            Some(embed) if embed.watches => session.update(QuestionMessage::SetDensity(Density::Simple)),
+            Some(embed) if embed.is_calm => session.update(QuestionMessage::SetDensity(Density::Simple)),
             // Between its pictures and its row a frame has no place for answers.
             Some(_) => session.update(QuestionMessage::Leave),
             None => {}
         }
-        if let Some(refused) = embed.and_then(|embed| embed.refused) {
+        if let Some(refused) = embed.and_then(|embed| embed.view_error) {
             session.update(PanelMessage::Say(refused.to_owned()));
         }
         if embed.is_none() && browser::is_presenting() {
@@ -172,33 +172,33 @@ impl Component for App {
         App {
             session,
             canvases,
-            sheet: Rc::default(),
-            sheet_canvas: NodeRef::default(),
+            calm_picture: Rc::default(),
+            calm_canvas: NodeRef::default(),
             animation: None,
             arena: NodeRef::default(),
             diagram: NodeRef::default(),
-            strip: NodeRef::default(),
+            scrubber: NodeRef::default(),
             tooltip: NodeRef::default(),
             is_scrubbing: false,
             process_drag: None,
             split_start: None,
             handle_drag: None,
             gesture: Gesture::default(),
-            pull: None,
+            time_drag: None,
             wheel_remainder: 0.0,
-            single_keys: browser::single_keys(),
-            all_keys: false,
+            uses_single_keys: browser::uses_single_keys(),
+            shows_all_keys: false,
             palette: CanvasColours::new(browser::theme()),
             pointer_marks: NodeRef::default(),
             embed,
             film: None,
-            focus: Focus::default(),
+            focus: FocusTracker::default(),
             question_focus: QuestionFocus::default(),
             lesson_focus: learn::LessonFocus::default(),
             attached_for: None,
             address,
             rendered_at: 0.0,
-            words_version: 0,
+            text_version: 0,
             waiting_for_tools: Vec::new(),
             jobs: BackgroundJobs::default(),
             _listeners: listeners,
@@ -209,7 +209,7 @@ impl Component for App {
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
-        self.rendered_at = browser::now();
+        self.rendered_at = browser::now_ms();
         let drawn = (self.is_simple(), self.session.borrow().shows_loading());
         if self.attached_for.replace(drawn) != Some(drawn) {
             self.attach_canvases(ctx);
@@ -217,8 +217,8 @@ impl Component for App {
         if first {
             self.load_tools(ctx);
             self.start_animation(ctx);
-            crash_page::remember(&self.session.borrow().fragment());
-            self.jobs.sync(&self.session, ctx.link().callback(AppMessage::Do));
+            crash_page::set_recovery_fragment(&self.session.borrow().fragment());
+            self.jobs.sync(&self.session, ctx.link().callback(AppMessage::Session));
         }
         let panel = self.session.borrow().view.panel;
         if panel != Panel::None {
@@ -227,7 +227,7 @@ impl Component for App {
         self.focus.follow(&self.session.borrow());
         browser::reveal_code();
         self.refresh();
-        if let Some(sheet) = self.sheet.borrow_mut().as_mut() {
+        if let Some(sheet) = self.calm_picture.borrow_mut().as_mut() {
             // The buttons stand in the picture from the first moment on.
             let session = self.session.borrow();
             sheet.paint(&session);
@@ -241,14 +241,14 @@ impl Component for App {
     }
 
     fn update(&mut self, ctx: &Context<Self>, message: AppMessage) -> bool {
-        if message.may_change_words() {
-            self.words_version = self.words_version.wrapping_add(1);
+        if message.may_change_text() {
+            self.text_version = self.text_version.wrapping_add(1);
         }
         match message {
-            AppMessage::Do(message) => {
+            AppMessage::Session(message) => {
                 let tick = matches!(message, SessionMessage::Playback(PlaybackMessage::Tick(_)));
                 self.perform(ctx, message);
-                if tick && memo::is_too_fast_to_read(&self.session.borrow(), browser::now() - self.rendered_at) {
+                if tick && memo::is_too_fast_to_read(&self.session.borrow(), browser::now_ms() - self.rendered_at) {
                     // The pictures go on; nobody could read the words.
                     self.refresh();
                     return false;
@@ -256,31 +256,31 @@ impl Component for App {
                 true
             }
             AppMessage::ChangedByScript => {
-                self.hover(None, None);
+                self.set_hover(None, None);
                 self.follow_session(ctx, true);
                 true
             }
-            AppMessage::Key(event) => self.key(ctx, &event),
+            AppMessage::Key(event) => self.handle_key(ctx, &event),
             AppMessage::PointerLeave => {
-                self.hover(None, None);
+                self.set_hover(None, None);
                 false
             }
-            AppMessage::SheetMove(event) => {
-                if !self.continue_pull(ctx, &event) {
-                    self.hover_sheet(&event);
+            AppMessage::CalmMove(event) => {
+                if !self.continue_time_drag(ctx, &event) {
+                    self.hover_calm_picture(&event);
                 }
                 false
             }
-            AppMessage::SheetPress(event) => {
-                self.start_pull(&event);
+            AppMessage::CalmPress(event) => {
+                self.start_time_drag(&event);
                 false
             }
-            AppMessage::SheetWheel(event) => {
-                self.wheel_over_time(ctx, &event);
+            AppMessage::CalmWheel(event) => {
+                self.step_by_wheel(ctx, &event);
                 false
             }
-            AppMessage::SheetClick(event) => {
-                self.click_sheet(ctx, &event);
+            AppMessage::CalmClick(event) => {
+                self.click_calm_picture(ctx, &event);
                 true
             }
             AppMessage::Resize => {
@@ -289,19 +289,19 @@ impl Component for App {
                 std::mem::replace(&mut self.pixel_ratio, browser::pixel_ratio()) != browser::pixel_ratio()
             }
             AppMessage::RepaintAll => {
-                self.canvases.borrow_mut().iter_mut().for_each(Canvases::restore);
-                self.sheet.borrow_mut().iter_mut().for_each(Sheet::restore);
+                self.canvases.borrow_mut().iter_mut().for_each(Canvases::invalidate);
+                self.calm_picture.borrow_mut().iter_mut().for_each(CalmPicture::invalidate);
                 self.refresh();
                 false
             }
-            AppMessage::ColourScheme => {
-                if !browser::has_theme() {
-                    let dark = browser::matches("(prefers-color-scheme: dark)");
+            AppMessage::ColourSchemeChanged => {
+                if !browser::has_stored_theme() {
+                    let dark = browser::matches_media("(prefers-color-scheme: dark)");
                     self.session.borrow_mut().view.looks.theme = if dark { Theme::Dark } else { Theme::Light };
                 }
                 true
             }
-            AppMessage::PixelRatio => {
+            AppMessage::PixelRatioChanged => {
                 self._pixel_ratio_listener = listeners::on_pixel_ratio_change(ctx.link());
                 true
             }
@@ -313,7 +313,7 @@ impl Component for App {
                 self.address.leave_page(&self.session.borrow());
                 false
             }
-            AppMessage::FullScreen => {
+            AppMessage::FullScreenChanged => {
                 self.follow_full_screen(ctx);
                 true
             }
@@ -321,7 +321,7 @@ impl Component for App {
                 let Some(fragment) = self.address.write_scheduled(&self.session.borrow(), self.is_simple()) else {
                     return false;
                 };
-                crash_page::remember(&fragment);
+                crash_page::set_recovery_fragment(&fragment);
                 // The link to the page in full holds it too.
                 self.embed.is_some()
             }
@@ -339,33 +339,33 @@ impl Component for App {
         let session = whole.visible();
         let shared = self.session.clone();
         // What is chosen in what is shown has another number in the whole run.
-        let act = ctx.link().callback(move |message| AppMessage::Do(shared.borrow().to_whole_run(message)));
+        let act = ctx.link().callback(move |message| AppMessage::Session(shared.borrow().to_whole_run(message)));
         let link = ctx.link();
         let presenting = session.view.presenting.is_some();
         let is_coming = whole.shows_loading();
         let simple = self.is_simple() && !is_coming;
         let tools = tools::loaded();
-        let program = tools.filter(|_| simple).and_then(|tools| (tools.program)(self, &act));
+        let program = tools.filter(|_| simple).and_then(|tools| (tools.program_editor)(self, &act));
         let class = match self.embed {
             Some(embed) => classes!(embed.class(), simple.then_some("is-simple")),
             None => classes!(
                 presenting.then_some("is-presenting"),
                 (simple || is_coming).then_some("is-simple"),
                 program.is_some().then_some("is-writing"),
-                room::class(&whole)
+                room::page_classes(&whole)
             ),
         };
-        let watched = tools.filter(|_| simple).and_then(|tools| (tools.watched)(&whole, &act));
+        let watched = tools.filter(|_| simple).and_then(|tools| (tools.watch_parts)(&whole, &act));
         let spoken = match &watched {
-            Some(watched) if !session.playback.playing => watched.spoken.clone(),
+            Some(watched) if !session.playback.playing => watched.announcement.clone(),
             Some(_) => String::new(),
-            None if simple => entrance::spoken(&whole),
+            None if simple => entrance::announcement(&whole),
             None => whole.feedback.spoken.clone(),
         };
         html! {
             <>
             if let Some(tools) = tools {
-                { (tools.above)(self, &act) }
+                { (tools.top_strip)(self, &act) }
             } else if !self.waiting_for_tools.is_empty() {
                 // Something was pressed that needs them.
                 <p class="arriving" role="status">{ "Loading …" }</p>
@@ -375,15 +375,15 @@ impl Component for App {
                 <div key={if is_coming { "coming" } else if simple { "simple" } else { "tools" }} class="under" inert={session.view.panel != Panel::None}>
                     if simple {
                         { program }
-                        { entrance::page(session, (&self.sheet_canvas, &self.tooltip), link, &act, watched.as_ref()) }
+                        { entrance::page(session, (&self.calm_canvas, &self.tooltip), link, &act, watched.as_ref()) }
                     } else if let Some(tools) = tools {
                         { (tools.workbench)(self, ctx, &act) }
                     }
                 </div>
-                if let Some(tools) = tools { { (tools.room)(self, &act) } }
+                if let Some(tools) = tools { { (tools.presenter_overlay)(self, &act) } }
                 <div class="unseen" role="status" aria-live="polite">{ spoken }</div>
                 { header::notice(&whole, &act) }
-                if let Some(tools) = tools { { (tools.over)(self, ctx, &act) } }
+                if let Some(tools) = tools { { (tools.overlays)(self, ctx, &act) } }
             </div>
             </>
         }
@@ -393,7 +393,7 @@ impl Component for App {
 impl App {
     /// Is the simple view shown? A page inside another one has its own.
     pub(super) fn is_simple(&self) -> bool {
-        self.embed.is_none_or(|embed| embed.watches) && entrance::is_simple(&self.session.borrow())
+        self.embed.is_none_or(|embed| embed.is_calm) && entrance::is_simple(&self.session.borrow())
     }
 
     /// Hands a message to the session, and plans what follows.
@@ -408,7 +408,7 @@ impl App {
             self.waiting_for_tools.push(message);
             return self.load_tools(ctx);
         }
-        self.words_version = self.words_version.wrapping_add(u32::from(!memo::is_diagram_only(&message)));
+        self.text_version = self.text_version.wrapping_add(u32::from(!memo::is_diagram_only(&message)));
         let message = match message {
             SessionMessage::Run(RunMessage::Open(text)) => {
                 SessionMessage::Run(RunMessage::Opening(OpenMessage::Begin(text)))
@@ -418,7 +418,7 @@ impl App {
         let preferences = PreferenceChanges::before(&message, &self.session.borrow());
         // Beside a question there is no place for the pseudocode.
         let wants_code = matches!(message, SessionMessage::View(ViewMessage::ToggleCode));
-        let needs_tools = entrance::needs_tools(&message) || wants_code && !self.session.borrow().is_watched();
+        let needs_tools = entrance::needs_workbench(&message) || wants_code && !self.session.borrow().is_watched();
         if self.is_simple() && needs_tools {
             self.session.borrow_mut().update(QuestionMessage::SetDensity(Density::Tools));
         }
@@ -430,17 +430,17 @@ impl App {
                 | SessionMessage::Question(QuestionMessage::Loaded(..))
                 | SessionMessage::Explore(ExploreMessage::Learn(_))
         );
-        let keeps_tooltip = tooltip::outlives(&message);
-        let code = self.session.borrow().view.looks.code;
-        self.focus.note();
+        let keeps_tooltip = tooltip::stays_after(&message);
+        let was_code_docked = self.session.borrow().view.looks.code;
+        self.focus.remember_focused();
         self.session.borrow_mut().update(message);
-        preferences.after(&self.session.borrow());
-        if self.session.borrow().view.looks.code != code {
-            browser::set_code_docked(!code);
+        preferences.store_changed(&self.session.borrow());
+        if self.session.borrow().view.looks.code != was_code_docked {
+            browser::set_code_docked(!was_code_docked);
         }
         if !keeps_tooltip {
             // What the pointer was on may have moved, or may not be known.
-            self.hover(None, None);
+            self.set_hover(None, None);
         }
         self.follow_session(ctx, changes_address);
     }
@@ -454,17 +454,17 @@ impl App {
         if changes_address {
             self.address.schedule_write(&self.session.borrow(), ctx.link());
         }
-        self.jobs.sync(&self.session, ctx.link().callback(AppMessage::Do));
+        self.jobs.sync(&self.session, ctx.link().callback(AppMessage::Session));
     }
 
     /// Opens what the address names, after the browser went there.
     fn open_address(&mut self, ctx: &Context<Self>) {
-        let run = browser::addressed_run();
+        let run = browser::run_in_address();
         if !run.is_empty() {
             self.address.is_navigating = true;
             // A phone takes the code of the next question in the same tab.
-            self.session.borrow_mut().view.is_voting = browser::query("vote").as_deref() == Some("1");
-            self.perform(ctx, address::opened(run));
+            self.session.borrow_mut().view.is_voting = browser::query_parameter("vote").as_deref() == Some("1");
+            self.perform(ctx, address::open_message(run));
         }
     }
 
@@ -486,7 +486,7 @@ impl App {
         let waiting = std::mem::take(&mut self.waiting_for_tools);
         match arrived {
             Ok(()) => {
-                texts::keep_all_when_idle();
+                texts::prefetch_when_idle();
                 stored_work().into_iter().chain(waiting).for_each(|message| self.perform(ctx, message));
             }
             Err(why) => self.perform(ctx, PanelMessage::Say(why).into()),
@@ -514,7 +514,7 @@ impl App {
             canvases.set_colours(self.palette.colours.clone(), theme.enlargement(), browser::prefers_reduced_motion());
             canvases.follow(&self.session.borrow());
         }
-        if let Some(sheet) = self.sheet.borrow_mut().as_mut() {
+        if let Some(sheet) = self.calm_picture.borrow_mut().as_mut() {
             sheet.set_colours(self.palette.colours.clone(), browser::prefers_reduced_motion());
             sheet.follow(&self.session.borrow());
         }
@@ -523,7 +523,7 @@ impl App {
         }
     }
 
-    fn key(&mut self, ctx: &Context<Self>, event: &KeyboardEvent) -> bool {
+    fn handle_key(&mut self, ctx: &Context<Self>, event: &KeyboardEvent) -> bool {
         let Some(message) = self.key_message(event) else { return false };
         event.prevent_default();
         self.perform(ctx, message);

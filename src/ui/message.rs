@@ -8,17 +8,17 @@ use crate::session::SessionMessage;
 
 /// Messages to the root component.
 pub enum AppMessage {
-    Do(SessionMessage),
+    Session(SessionMessage),
     /// A script has changed the session.
     ChangedByScript,
     Key(KeyboardEvent),
     PointerMove(CanvasId, PointerEvent),
     PointerLeave,
     /// The pointer moves over the sheet, which is the picture of the simple view.
-    SheetMove(PointerEvent),
-    SheetClick(MouseEvent),
-    SheetPress(PointerEvent),
-    SheetWheel(WheelEvent),
+    CalmMove(PointerEvent),
+    CalmClick(MouseEvent),
+    CalmPress(PointerEvent),
+    CalmWheel(WheelEvent),
     Press(CanvasId, PointerEvent),
     Release(PointerEvent),
     DoubleClick(CanvasId, MouseEvent),
@@ -27,23 +27,23 @@ pub enum AppMessage {
     /// A canvas has lost its contents, or the fonts have arrived.
     RepaintAll,
     /// The system has become dark or light.
-    ColourScheme,
+    ColourSchemeChanged,
     /// A pixel of the page has another size on the screen.
-    PixelRatio,
+    PixelRatioChanged,
     /// The browser went to another address: back, forward, or as somebody typed it.
     Navigated,
     /// The browser closes the page, or loads it again.
     LeavePage,
     /// The page fills the screen, or does no longer.
-    FullScreen,
-    SingleKeys(bool),
+    FullScreenChanged,
+    SetSingleKeys(bool),
     /// The sheet of keys shows all commands.
-    AllKeys(bool),
+    ShowAllKeys(bool),
     Export(ExportCommand),
     Copy(String),
-    File(Option<web_sys::File>),
+    OpenFile(Option<web_sys::File>),
     /// Files of one recorded run.
-    Files(Vec<web_sys::File>),
+    OpenFiles(Vec<web_sys::File>),
     Save,
     WriteAddress,
     /// The tools have arrived, or not.
@@ -52,16 +52,16 @@ pub enum AppMessage {
 
 impl AppMessage {
     /// Whether it can change the words beside the pictures other than by a message to the session.
-    pub fn may_change_words(&self) -> bool {
+    pub fn may_change_text(&self) -> bool {
         !matches!(
             self,
-            AppMessage::Do(_)
+            AppMessage::Session(_)
                 | AppMessage::Key(_)
                 | AppMessage::Wheel(_)
                 | AppMessage::PointerMove(..)
-                | AppMessage::SheetMove(_)
+                | AppMessage::CalmMove(_)
                 | AppMessage::PointerLeave
-                | AppMessage::Export(ExportCommand::Frame)
+                | AppMessage::Export(ExportCommand::NextFrame)
         )
     }
 }

@@ -18,10 +18,10 @@ use super::browser::sheets;
 use super::canvas::canvases::Canvases;
 use super::canvas::export;
 use super::challenge;
-use super::entrance::{Places, Watched};
+use super::entrance::{ElementRects, WatchParts};
 use super::watch;
 use super::workbench;
-use super::workers::jobs::Work;
+use super::workers::jobs::ToolJobs;
 use super::workers::{check_runner, jobs, sweep_runner};
 use super::write;
 use crate::scene::draw::theme::Theme;
@@ -31,36 +31,36 @@ use crate::session;
 use crate::session::{ExportOptions, Session, SessionMessage, Shown};
 
 /// Function that draws the view with this name, on this axis or that of the page, in a size in pixels, as SVG.
-type Picture = fn(&Shown, Option<TimeAxis>, &str, Theme, (f32, f32)) -> Result<String, String>;
+type SvgFn = fn(&Shown, Option<TimeAxis>, &str, Theme, (f32, f32)) -> Result<String, String>;
 
 /// Functions of the tools, for the rest of the page.
 pub struct Tools {
     /// Strip above the page.
-    pub above: fn(&App, &Callback<SessionMessage>) -> Html,
+    pub top_strip: fn(&App, &Callback<SessionMessage>) -> Html,
     pub workbench: fn(&App, &Context<App>, &Callback<SessionMessage>) -> Html,
     /// Presenter's controls over the pictures.
-    pub room: fn(&App, &Callback<SessionMessage>) -> Html,
+    pub presenter_overlay: fn(&App, &Callback<SessionMessage>) -> Html,
     /// Panels over everything.
-    pub over: fn(&App, &Context<App>, &Callback<SessionMessage>) -> Html,
+    pub overlays: fn(&App, &Context<App>, &Callback<SessionMessage>) -> Html,
     /// The program that is written, beside its run.
-    pub program: fn(&App, &Callback<SessionMessage>) -> Option<Html>,
+    pub program_editor: fn(&App, &Callback<SessionMessage>) -> Option<Html>,
     /// Parts of the page for a run that is watched.
-    pub watched: fn(&Session, &Callback<SessionMessage>) -> Option<Watched>,
+    pub watch_parts: fn(&Session, &Callback<SessionMessage>) -> Option<WatchParts>,
     /// Sentence over the picture, in which terms of the field explain themselves.
-    pub sentence: fn(&Shown, String, &Callback<SessionMessage>) -> Html,
+    pub sentence_heading: fn(&Shown, String, &Callback<SessionMessage>) -> Html,
     /// What happened in the step that is shown.
-    pub step: fn(&Shown) -> String,
+    pub step_sentence: fn(&Shown) -> String,
     /// Makes its picture one that is watched, and gives the places of the buttons in it.
-    pub watched_picture: fn(&Shown, &mut Options),
-    pub watched_places: fn(&Shown, &Layout, (f32, f32)) -> Places,
+    pub set_watch_options: fn(&Shown, &mut Options),
+    pub watch_button_rects: fn(&Shown, &Layout, (f32, f32)) -> ElementRects,
     pub update: fn(&mut App, &Context<App>, AppMessage) -> bool,
     /// Draws a frame of the workbench's pictures: how many events playback goes on, and whether another frame is needed.
     pub tick: fn(&mut Canvases, &Session, f64) -> (u32, bool),
     /// Starts and stops searches and sweeps as the session wants.
-    pub work: fn(&mut Work, &SharedSession, &Callback<SessionMessage>),
-    pub print: fn(&Session) -> Option<()>,
+    pub sync_jobs: fn(&mut ToolJobs, &SharedSession, &Callback<SessionMessage>),
+    pub fill_print_sheet: fn(&Session) -> Option<()>,
     /// Pictures for scripts.
-    pub svg: Picture,
+    pub svg: SvgFn,
     pub marks: fn(&SharedCanvases, &Session, &str) -> Result<JsValue, String>,
     pub png: fn(&Shown, &ExportOptions) -> Result<Promise, String>,
     /// The calm view for scripts.
@@ -83,7 +83,7 @@ pub fn loaded() -> Option<&'static Tools> {
 }
 
 /// The tools, for calls that cannot wait.
-pub fn needed() -> Result<&'static Tools, String> {
+pub fn require() -> Result<&'static Tools, String> {
     loaded().ok_or_else(|| "this needs more of the page than has arrived: await orrery.ready first".to_owned())
 }
 
@@ -111,7 +111,7 @@ const STYLES: &str = include_str!("../../static/tools.css");
 #[cfg(feature = "parts")]
 #[wasm_split(tools, fallible)]
 fn part() -> Result<&'static Tools, SplitLoaderError> {
-    Ok(all())
+    Ok(install())
 }
 
 /// A program that is not cut has them from the start.
@@ -120,27 +120,27 @@ async fn part() -> Result<&'static Tools, std::convert::Infallible> {
     Ok(all())
 }
 
-fn all() -> &'static Tools {
+fn install() -> &'static Tools {
     session::load_tools();
-    sheets::adopt(STYLES);
-    sheets::adopt(watch::STYLES);
+    sheets::adopt_styles(STYLES);
+    sheets::adopt_styles(watch::STYLES);
     &Tools {
-        above: workbench::above,
+        top_strip: workbench::top_strip,
         workbench: workbench::page,
-        room: workbench::room,
-        over: workbench::over,
-        program: write::program,
-        watched: challenge::watched,
-        sentence: watch::sentence,
-        step: Shown::step_sentence,
-        watched_picture: write::picture,
-        watched_places: write::places,
+        presenter_overlay: workbench::presenter_overlay,
+        overlays: workbench::overlays,
+        program_editor: write::program_editor,
+        watch_parts: challenge::watch_parts,
+        sentence_heading: watch::sentence_heading,
+        step_sentence: Shown::step_sentence,
+        set_watch_options: write::set_picture_options,
+        watch_button_rects: write::button_rects,
         update: workbench::update,
         tick: Canvases::tick,
-        work: jobs::work,
-        print: export::fill_paper,
-        svg: api::picture,
-        marks: api::marks_of,
+        sync_jobs: jobs::sync_tool_jobs,
+        fill_print_sheet: export::fill_print_sheet,
+        svg: api::picture_svg,
+        marks: api::canvas_marks,
         png: export::png,
         calm_svg: export::calm_svg,
         calm_png: export::calm_png,

@@ -8,7 +8,7 @@ use super::canvas::canvases::CanvasId;
 use super::canvas::export::{self, ExportCommand};
 use super::canvas::film::Film;
 use super::input::gesture;
-use super::layout::opening::opening;
+use super::layout::opening::progress_notice;
 use super::layout::{branches, coming, compare, dock, embed, header, legend, presentation, question};
 use super::layout::{side, split, touch_bar, tracks};
 use super::learn;
@@ -23,79 +23,79 @@ use crate::session::{ActMessage, PanelMessage, SelectionMessage, SessionMessage,
 const PROGRESS_MS: f64 = 200.0;
 
 /// Strip above the page: an open lesson, or a question among all tools.
-pub fn above(app: &App, act: &Callback<SessionMessage>) -> Html {
+pub fn top_strip(app: &App, act: &Callback<SessionMessage>) -> Html {
     let whole = app.session.borrow();
     if whole.view.presenting.is_some() || app.embed.is_some() {
         return html! {};
     }
-    html! { <>{ learn::strip(&whole, act) }{ question::strip(&whole, act) }</> }
+    html! { <>{ learn::lesson_strip(&whole, act) }{ question::strip(&whole, act) }</> }
 }
 
 /// Pictures and tools, in the order in which the keyboard comes to them; or what stands there until their run is here.
 pub fn page(app: &App, ctx: &Context<App>, act: &Callback<SessionMessage>) -> Html {
     let whole = app.session.borrow();
     if let Some(view) = whole.loading_view() {
-        return coming::coming(&whole, &view, app.embed.is_none(), act);
+        return coming::loading_page(&whole, &view, app.embed.is_none(), act);
     }
     let (session, link) = (whole.visible(), ctx.link());
     let pane = |pane: CanvasId, canvas: &NodeRef, class: &'static str, label: String| {
         let moved = link.callback(move |event| AppMessage::PointerMove(pane, event));
         let pressed = link.callback(move |event| AppMessage::Press(pane, event));
-        let twice = link.callback(move |event| AppMessage::DoubleClick(pane, event));
+        let double_clicked = link.callback(move |event| AppMessage::DoubleClick(pane, event));
         html! {
             <canvas
                 ref={canvas.clone()} class={class} role="img" aria-label={label}
-                onpointermove={moved} onpointerdown={pressed} ondblclick={twice}
+                onpointermove={moved} onpointerdown={pressed} ondblclick={double_clicked}
                 onpointerup={link.callback(AppMessage::Release)}
                 onpointercancel={link.callback(AppMessage::Release)}
                 onpointerleave={link.callback(|_| AppMessage::PointerLeave)}
             />
         }
     };
-    let part = |draw| memo::memo(&app.session, act, app.words_version, draw);
+    let memoised = |draw| memo::memo(&app.session, act, app.text_version, draw);
     let diagram_label = compare::diagram_label(session);
     let presenting = session.view.presenting.is_some();
     // How far a talk has come tells nothing of what comes next.
-    let measured: &Shown =
+    let progress_run: &Shown =
         if whole.lens.process.is_none() && whole.question_view().is_none() { &whole } else { session };
-    let alone = presenting || app.embed.is_some();
+    let pictures_only = presenting || app.embed.is_some();
     html! {
         <>
-            if !alone {
-                { part(header::header) }
-                { part(header::properties) }
+            if !pictures_only {
+                { memoised(header::header) }
+                { memoised(header::properties_row) }
             }
             <main class={compare::stage_class(session)} onwheel={link.callback(AppMessage::Wheel)}>
                 <h1 class="unseen">{ format!("{}: {}", session.card().name, session.run.title) }</h1>
                 { pane(CanvasId::Arena, &app.arena, "arena", session.arena_label()) }
                 { pane(CanvasId::Diagram, &app.diagram, "diagram", diagram_label) }
-                if !alone {
-                    { part(split::split) }
+                if !pictures_only {
+                    { memoised(split::split_controls) }
                 }
                 <div class="tooltip" ref={app.tooltip.clone()} aria-hidden="true"></div>
             </main>
-            if !alone {
-                { part(side::side) }
-                { part(tracks::tracks) }
+            if !pictures_only {
+                { memoised(side::sidebar) }
+                { memoised(tracks::tracks) }
             }
             <footer class="dock">
-                <div class={branches::rows(session)}>
-                    <canvas ref={app.strip.clone()} class="strip-canvas" aria-hidden="true"></canvas>
-                    if !alone {
+                <div class={branches::strip_classes(session)}>
+                    <canvas ref={app.scrubber.clone()} class="strip-canvas" aria-hidden="true"></canvas>
+                    if !pictures_only {
                         { dock::scrubber(session, act) }
                         { dock::minimap(session, act) }
-                        { branches::names(session, act) }
+                        { branches::track_labels(session, act) }
                     }
                 </div>
-                if !alone {
+                if !pictures_only {
                     { dock::transport(session, act) }
                     { legend::legend(session, act) }
                 }
             </footer>
             if app.embed.is_some() {
-                { embed::row(session, act, &browser::fragment()) }
+                { embed::controls(session, act, &browser::fragment()) }
             } else if presenting {
-                { presentation::band(measured, act) }
+                { presentation::caption_bar(progress_run, act) }
             } else {
                 { touch_bar::bar(session, act) }
             }
@@ -104,7 +104,7 @@ pub fn page(app: &App, ctx: &Context<App>, act: &Callback<SessionMessage>) -> Ht
 }
 
 /// Presenter's controls over the pictures.
-pub fn room(app: &App, act: &Callback<SessionMessage>) -> Html {
+pub fn presenter_overlay(app: &App, act: &Callback<SessionMessage>) -> Html {
     let whole = app.session.borrow();
     let session = whole.visible();
     if session.view.presenting.is_none() {
@@ -112,21 +112,21 @@ pub fn room(app: &App, act: &Callback<SessionMessage>) -> Html {
     }
     html! {
         <>
-            if app.is_simple() { { room::over(&whole, act) } } else { { room::over_tools(&whole) } }
+            if app.is_simple() { { room::calm_overlay(&whole, act) } } else { { room::workbench_overlay(&whole) } }
             { presentation::curtain(session, act) }
-            { presentation::pointer(session, &app.pointer_marks) }
+            { presentation::pointer_overlay(session, &app.pointer_marks) }
         </>
     }
 }
 
 /// Overlays of the page: panels, and the run that is being opened.
-pub fn over(app: &App, ctx: &Context<App>, act: &Callback<SessionMessage>) -> Html {
+pub fn overlays(app: &App, ctx: &Context<App>, act: &Callback<SessionMessage>) -> Html {
     let whole = app.session.borrow();
-    let (keys, painted) = ((app.single_keys, app.all_keys), (&app.session, &app.palette.colours));
+    let (keys, canvas_inputs) = ((app.uses_single_keys, app.shows_all_keys), (&app.session, &app.palette.colours));
     html! {
         <>
-            { opening(&whole, act) }
-            { panels::panel(&whole, ctx.link(), act, keys, app.film.as_ref().map(Film::progress), painted) }
+            { progress_notice(&whole, act) }
+            { panels::panel(&whole, ctx.link(), act, keys, app.film.as_ref().map(Film::progress), canvas_inputs) }
         </>
     }
 }
@@ -139,7 +139,7 @@ pub fn update(app: &mut App, ctx: &Context<App>, message: AppMessage) -> bool {
             false
         }
         AppMessage::Press(pane, event) => {
-            app.press(ctx, pane, &event);
+            app.press_pointer(ctx, pane, &event);
             true
         }
         AppMessage::Release(event) => {
@@ -151,7 +151,7 @@ pub fn update(app: &mut App, ctx: &Context<App>, message: AppMessage) -> bool {
             click
         }
         AppMessage::DoubleClick(pane, event) => {
-            let hit = app.hit(pane, f64::from(event.offset_x()), f64::from(event.offset_y()), false);
+            let hit = app.hit_test(pane, f64::from(event.offset_x()), f64::from(event.offset_y()), false);
             if let Some((HitTarget::Message(_) | HitTarget::Process(_), _)) = hit {
                 app.perform(ctx, SessionMessage::Act(ActMessage::Primary));
             }
@@ -159,52 +159,54 @@ pub fn update(app: &mut App, ctx: &Context<App>, message: AppMessage) -> bool {
         }
         AppMessage::Wheel(event) => {
             event.prevent_default();
-            let place = |at| app.canvases.borrow().as_ref().map(|canvases| canvases.along(at).1);
-            let message = gesture::wheel(&event, app.diagram.cast::<web_sys::Element>().as_ref(), place);
+            let axis_position = |at| app.canvases.borrow().as_ref().map(|canvases| canvases.axis_position(at).1);
+            let message =
+                gesture::wheel_message(&event, app.diagram.cast::<web_sys::Element>().as_ref(), axis_position);
             app.perform(ctx, message);
             true
         }
-        AppMessage::AllKeys(on) => {
-            app.all_keys = on;
+        AppMessage::ShowAllKeys(on) => {
+            app.shows_all_keys = on;
             true
         }
-        AppMessage::Export(output) => {
+        AppMessage::Export(command) => {
             // The bar that says how far a film is need not follow each picture.
-            let shown = !matches!(output, ExportCommand::Frame) || browser::now() - app.rendered_at > PROGRESS_MS;
-            let said = export::perform(output, &app.session, &mut app.film, ctx.link());
-            if let Some(said) = said {
-                app.perform(ctx, SessionMessage::Panel(PanelMessage::Say(said)));
+            let needs_render =
+                !matches!(command, ExportCommand::NextFrame) || browser::now_ms() - app.rendered_at > PROGRESS_MS;
+            let notice = export::perform(command, &app.session, &mut app.film, ctx.link());
+            if let Some(notice) = notice {
+                app.perform(ctx, SessionMessage::Panel(PanelMessage::Say(notice)));
             }
-            shown
+            needs_render
         }
-        AppMessage::SingleKeys(on) => {
-            app.single_keys = on;
+        AppMessage::SetSingleKeys(on) => {
+            app.uses_single_keys = on;
             browser::set_single_keys(on);
             true
         }
         AppMessage::Copy(text) => {
             let link = ctx.link().clone();
-            browser::copy(&text, move |done| {
-                let said =
+            browser::copy_to_clipboard(&text, move |done| {
+                let notice =
                     if done { "Copied." } else { "The browser did not allow copying; select the text and copy it." };
-                link.send_message(AppMessage::Do(SessionMessage::Panel(PanelMessage::Say(said.to_owned()))));
+                link.send_message(AppMessage::Session(SessionMessage::Panel(PanelMessage::Say(notice.to_owned()))));
             });
             false
         }
-        AppMessage::File(file) => {
+        AppMessage::OpenFile(file) => {
             if let Some(file) = file {
                 app.open_file(ctx, file);
             }
             true
         }
-        AppMessage::Files(files) => {
+        AppMessage::OpenFiles(files) => {
             app.open_files(ctx, files);
             false
         }
         AppMessage::Save => {
-            let said = export::save_file(&app.session.borrow());
-            if let Some(said) = said {
-                app.perform(ctx, SessionMessage::Panel(PanelMessage::Say(said)));
+            let notice = export::save_file(&app.session.borrow());
+            if let Some(notice) = notice {
+                app.perform(ctx, SessionMessage::Panel(PanelMessage::Say(notice)));
             }
             true
         }

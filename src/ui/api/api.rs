@@ -8,7 +8,7 @@ use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::prelude::*;
 use yew::Callback;
 
-use super::arguments::{self, Options};
+use super::arguments::{self, CallOptions};
 use crate::scene::draw::theme::Theme;
 use crate::scene::input::time_scale::TimeAxis;
 use crate::session::outside;
@@ -33,40 +33,40 @@ thread_local! {
 pub struct Orrery;
 
 /// Gives the object `orrery`, which `static/boot.js` has put on the window, its calls: a script may hold it since before the program
-/// was there. `changed` hears that the session is another.
-pub fn expose(session: SharedSession, canvases: SharedCanvases, changed: Callback<()>) {
-    PAGE.set(Some((session, canvases, changed)));
-    STAYS_CALM.set(browser::query("view").as_deref() == Some("watch"));
+/// was there. `on_change` hears that the session is another.
+pub fn expose(session: SharedSession, canvases: SharedCanvases, on_change: Callback<()>) {
+    PAGE.set(Some((session, canvases, on_change)));
+    STAYS_CALM.set(browser::query_parameter("view").as_deref() == Some("watch"));
     let calls = JsValue::from(Orrery);
-    free_calls(&calls);
-    let there = Reflect::get(&js_sys::global(), &"orrery".into());
-    if let Some(there) = there.ok().and_then(|found| found.dyn_into::<js_sys::Object>().ok()) {
-        js_sys::Object::set_prototype_of(&there, &calls.into());
+    bind_methods(&calls);
+    let placeholder = Reflect::get(&js_sys::global(), &"orrery".into());
+    if let Some(placeholder) = placeholder.ok().and_then(|found| found.dyn_into::<js_sys::Object>().ok()) {
+        js_sys::Object::set_prototype_of(&placeholder, &calls.into());
     }
 }
 
 /// A script may take a call out of the object and use it alone. The object itself is never given up.
-fn free_calls(object: &JsValue) {
+fn bind_methods(object: &JsValue) {
     let names = Reflect::own_keys(&js_sys::Object::get_prototype_of(object)).unwrap_or_default();
     for name in names.iter().filter(|name| name.is_string() && *name != "constructor") {
         let call = Reflect::get(object, &name).ok().and_then(|call| call.dyn_into::<js_sys::Function>().ok());
-        let own = call.filter(|_| name != "free").map_or(JsValue::UNDEFINED, |call| call.bind0(object).into());
+        let bound = call.filter(|_| name != "free").map_or(JsValue::UNDEFINED, |call| call.bind0(object).into());
         // Without it the call is still there for whoever asks the object.
-        let _ = Reflect::set(object, &name, &own);
+        let _ = Reflect::set(object, &name, &bound);
     }
 }
 
-fn page<T>(call: impl FnOnce(&SharedSession, &Callback<()>) -> Result<T, String>) -> Result<T, JsValue> {
-    let page = PAGE.with_borrow(Clone::clone).ok_or_else(|| error("the page is not ready"))?;
-    call(&page.0, &page.2).map_err(|text| error(&text))
+fn with_session<T>(call: impl FnOnce(&SharedSession, &Callback<()>) -> Result<T, String>) -> Result<T, JsValue> {
+    let page = PAGE.with_borrow(Clone::clone).ok_or_else(|| js_error("the page is not ready"))?;
+    call(&page.0, &page.2).map_err(|text| js_error(&text))
 }
 
-pub(in crate::ui) fn error(text: &str) -> JsValue {
+pub(in crate::ui) fn js_error(text: &str) -> JsValue {
     js_sys::Error::new(text).into()
 }
 
 /// The value that JavaScript would read from the same as JSON: what is missing is `null`, a map an object.
-pub(in crate::ui) fn value(given: &impl Serialize) -> Result<JsValue, String> {
+pub(in crate::ui) fn to_js_value(given: &impl Serialize) -> Result<JsValue, String> {
     given.serialize(&Serializer::json_compatible()).map_err(|error| error.to_string())
 }
 
@@ -75,18 +75,18 @@ pub(in crate::ui) fn value(given: &impl Serialize) -> Result<JsValue, String> {
 /// The session is changed here and now: the component takes its messages later, and the caller would be told of the
 /// state before.
 fn perform(message: SessionMessage) -> Result<(), JsValue> {
-    change(|session| session.apply_or_explain(message))
+    change_session(|session| session.apply_or_explain(message))
 }
 
 /// Changes the session here and now, and lets the page follow.
-pub(in crate::ui) fn change<T>(act: impl FnOnce(&mut Session) -> Result<T, String>) -> Result<T, JsValue> {
-    page(|session, changed| {
+pub(in crate::ui) fn change_session<T>(mutate: impl FnOnce(&mut Session) -> Result<T, String>) -> Result<T, JsValue> {
+    with_session(|session, on_change| {
         // Scripts work with what all tools show, unless the address names the calm view.
         if !STAYS_CALM.get() {
             session.borrow_mut().update(QuestionMessage::SetDensity(Density::Tools));
         }
-        let done = act(&mut session.borrow_mut());
-        changed.emit(());
+        let done = mutate(&mut session.borrow_mut());
+        on_change.emit(());
         done
     })
 }
@@ -98,11 +98,11 @@ impl Orrery {
         if let Some(text) = what.as_string() {
             return perform(SessionMessage::Run(RunMessage::Open(text)));
         }
-        let word = |name: &str| Reflect::get(&what, &name.into()).ok().filter(|found| !found.is_undefined());
+        let field = |name: &str| Reflect::get(&what, &name.into()).ok().filter(|found| !found.is_undefined());
         // What says its version is a document.
-        match word("algorithm").and_then(|algorithm| algorithm.as_string()) {
-            Some(algorithm) if word("orrery").is_none() && word("plan").is_none() => {
-                let options = Options::new("load", what, &["algorithm", "scenario"]);
+        match field("algorithm").and_then(|algorithm| algorithm.as_string()) {
+            Some(algorithm) if field("orrery").is_none() && field("plan").is_none() => {
+                let options = CallOptions::new("load", what, &["algorithm", "scenario"]);
                 perform(SessionMessage::Run(RunMessage::Load { algorithm, scenario: options.text("scenario") }))
             }
             _ => perform(SessionMessage::Run(RunMessage::Open(arguments::json("load", &what)?))),
@@ -124,54 +124,54 @@ impl Orrery {
 
     /// The event at the playhead.
     pub fn event(&self) -> Result<u32, JsValue> {
-        page(|session, _| Ok(session.borrow().playback.event))
+        with_session(|session, _| Ok(session.borrow().playback.event))
     }
 
     /// The next-up list, with reasons for what is refused.
     pub fn enabled(&self) -> Result<JsValue, JsValue> {
-        page(|session, _| value(&outside::enabled(&session.borrow())))
+        with_session(|session, _| to_js_value(&outside::enabled(&session.borrow())))
     }
 
     /// Performs an action, as a click does. An action in the past makes a fork.
     pub fn act(&self, action: JsValue) -> Result<(), JsValue> {
-        let action = outside::action(&arguments::json("act", &action)?).map_err(|text| error(&text))?;
+        let action = outside::action(&arguments::json("act", &action)?).map_err(|text| js_error(&text))?;
         perform(SessionMessage::Act(ActMessage::Action(action)))
     }
 
     /// Without a range, of the whole run.
     pub fn events(&self, from: JsValue, to: JsValue) -> Result<JsValue, JsValue> {
         let (from, to) = (arguments::count("events", &from)?, arguments::count("events", &to)?);
-        page(|session, _| {
+        with_session(|session, _| {
             let session = session.borrow();
-            value(&outside::events(&session, from.unwrap_or(0), to.unwrap_or(session.recording().last())))
+            to_js_value(&outside::events(&session, from.unwrap_or(0), to.unwrap_or(session.recording().last())))
         })
     }
 
     /// The vector clock of this event.
     pub fn vector(&self, event: JsValue) -> Result<JsValue, JsValue> {
         let event = arguments::count("vector", &event)?.unwrap_or(0);
-        page(|session, _| value(&outside::vector(&session.borrow(), event)))
+        with_session(|session, _| to_js_value(&outside::vector(&session.borrow(), event)))
     }
 
     /// The variables of every process after this event.
     pub fn state(&self, event: JsValue) -> Result<JsValue, JsValue> {
         let event = arguments::count("state", &event)?;
-        page(|session, _| {
+        with_session(|session, _| {
             let session = session.borrow();
             let last = session.recording().last();
             if event.is_some_and(|event| event > last) {
                 arguments::warn("state", &format!("the newest event is {last}; this is the state after it"));
             }
-            value(&outside::state(&session, event.unwrap_or(session.playback.event)))
+            to_js_value(&outside::state(&session, event.unwrap_or(session.playback.event)))
         })
     }
 
     pub fn summary(&self) -> Result<JsValue, JsValue> {
-        page(|session, _| value(&outside::summary(&session.borrow())))
+        with_session(|session, _| to_js_value(&outside::summary(&session.borrow())))
     }
 
     pub fn forks(&self) -> Result<JsValue, JsValue> {
-        page(|session, _| value(&outside::forks(&session.borrow())))
+        with_session(|session, _| to_js_value(&outside::forks(&session.borrow())))
     }
 
     /// Goes to the fork with this number, from 0.
@@ -185,29 +185,29 @@ impl Orrery {
     /// The picture of this moment: `{view: "space-time" | "arena" | "watch", theme: "light" | "dark" | "projector",
     /// axis: "step" | "real" | "logical" | "local", width, height}`; without an axis, the one that is shown.
     pub fn svg(&self, options: JsValue) -> Result<String, JsValue> {
-        let options = Options::new("svg", options, &["view", "theme", "axis", "width", "height"]);
-        let theme = theme(&options.text("theme").unwrap_or_else(|| "light".to_owned()))?;
-        let side = |name: &str, usual: u32| options.number(name, usual, (100, 8000));
+        let options = CallOptions::new("svg", options, &["view", "theme", "axis", "width", "height"]);
+        let theme = parse_theme(&options.text("theme").unwrap_or_else(|| "light".to_owned()))?;
+        let side = |name: &str, default: u32| options.number(name, default, (100, 8000));
         let view = options.text("view").unwrap_or_else(|| "space-time".to_owned());
         if view == "watch" {
             let (ink, width, height) = (ExportColours::Theme(theme), side("width", 1280), side("height", 720));
             let figure = ExportOptions { ink, width, height, ..ExportOptions::default() };
-            return page(|session, _| Ok((tools::needed()?.calm_svg)(&mut session.borrow_mut(), &figure)));
+            return with_session(|session, _| Ok((tools::require()?.calm_svg)(&mut session.borrow_mut(), &figure)));
         }
         let size = (side("width", 1046) as f32, side("height", 384) as f32);
         let named = |name: String| {
             let names = || TimeAxis::ALL.map(TimeAxis::name).join(", ");
-            TimeAxis::named(&name).ok_or_else(|| error(&format!("there is no time axis “{name}”; use {}", names())))
+            TimeAxis::named(&name).ok_or_else(|| js_error(&format!("there is no time axis “{name}”; use {}", names())))
         };
         let axis = options.text("axis").map(named).transpose()?;
-        page(|session, _| (tools::needed()?.svg)(&session.borrow(), axis, &view, theme, size))
+        with_session(|session, _| (tools::require()?.svg)(&session.borrow(), axis, &view, theme, size))
     }
 
     /// A promise of the picture of this moment as a PNG (a `Blob`): `{view: "both" | "space-time" | "arena" | "watch", theme: "light" |
     /// "dark" | "projector" | "greys", width, height, scale: 1 | 2 | 3, words, legend, clear}`.
     pub fn png(&self, options: JsValue) -> Result<js_sys::Promise, JsValue> {
         let known = ["view", "theme", "width", "height", "scale", "words", "legend", "clear"];
-        let options = Options::new("png", options, &known);
+        let options = CallOptions::new("png", options, &known);
         let view = options.text("view");
         let is_calm = view.as_deref() == Some("watch");
         let views = match view.as_deref() {
@@ -215,12 +215,12 @@ impl Orrery {
             Some("space-time") => ExportViews::Diagram,
             Some("arena") => ExportViews::Arena,
             Some(other) => {
-                return Err(error(&format!("there is no view “{other}”; use watch, both, space-time or arena")));
+                return Err(js_error(&format!("there is no view “{other}”; use watch, both, space-time or arena")));
             }
         };
         let ink = match options.text("theme").as_deref() {
             Some("greys") => ExportColours::Greys,
-            name => ExportColours::Theme(theme(name.unwrap_or("light"))?),
+            name => ExportColours::Theme(parse_theme(name.unwrap_or("light"))?),
         };
         let figure = ExportOptions {
             views,
@@ -229,44 +229,44 @@ impl Orrery {
             height: options.number("height", 720, (100, 4000)),
             sharpness: options.number("scale", 1, (1, 3)),
             words: options.flag("words").unwrap_or(is_calm),
-            legend: options.is("legend"),
-            clear: options.is("clear"),
+            legend: options.is_true("legend"),
+            clear: options.is_true("clear"),
             ..ExportOptions::default()
         };
         if is_calm {
-            return page(|session, _| (tools::needed()?.calm_png)(&mut session.borrow_mut(), &figure));
+            return with_session(|session, _| (tools::require()?.calm_png)(&mut session.borrow_mut(), &figure));
         }
-        page(|session, _| (tools::needed()?.png)(session.borrow().visible(), &figure))
+        with_session(|session, _| (tools::require()?.png)(session.borrow().visible(), &figure))
     }
 
     /// The marks of a picture on the page, each with its sentence and a point of the window where the pointer is on it.
     pub fn marks(&self, options: JsValue) -> Result<JsValue, JsValue> {
-        let view = Options::new("marks", options, &["view"]).text("view");
+        let view = CallOptions::new("marks", options, &["view"]).text("view");
         let canvases = PAGE.with_borrow(|page| page.as_ref().map(|page| page.1.clone())).unwrap_or_default();
-        page(|session, _| {
-            (tools::needed()?.marks)(&canvases, &session.borrow(), view.as_deref().unwrap_or("space-time"))
+        with_session(|session, _| {
+            (tools::require()?.marks)(&canvases, &session.borrow(), view.as_deref().unwrap_or("space-time"))
         })
     }
 
     /// The document of this run, as the file holds it.
     pub fn scenario(&self) -> Result<JsValue, JsValue> {
-        let text = page(|session, _| session.borrow().file())?.1;
+        let text = with_session(|session, _| session.borrow().file())?.1;
         js_sys::JSON::parse(&text)
     }
 
     /// The fragment that reopens this run at this event.
     pub fn link(&self) -> Result<String, JsValue> {
-        page(|session, _| Ok(session.borrow().fragment()))
+        with_session(|session, _| Ok(session.borrow().fragment()))
     }
 
     /// Records until the run has this number of events. Returns the time that it took, ms.
     pub fn record(&self, events: JsValue) -> Result<f64, JsValue> {
         let events = arguments::count("record", &events)?.unwrap_or(0);
-        page(|session, changed| {
-            let began = crate::ui::browser::browser::now();
+        with_session(|session, on_change| {
+            let began = crate::ui::browser::browser::now_ms();
             session.borrow_mut().record_to(events);
-            let took = crate::ui::browser::browser::now() - began;
-            changed.emit(());
+            let took = crate::ui::browser::browser::now_ms() - began;
+            on_change.emit(());
             Ok(took)
         })
     }
@@ -283,13 +283,13 @@ impl Orrery {
     }
 }
 
-fn theme(name: &str) -> Result<Theme, JsValue> {
+fn parse_theme(name: &str) -> Result<Theme, JsValue> {
     let names = || Theme::ALL.map(Theme::name).join(", ");
-    Theme::named(name).ok_or_else(|| error(&format!("there is no theme “{name}”; use {}", names())))
+    Theme::named(name).ok_or_else(|| js_error(&format!("there is no theme “{name}”; use {}", names())))
 }
 
 /// The picture of this moment for [`Orrery::svg`].
-pub(in crate::ui) fn picture(
+pub(in crate::ui) fn picture_svg(
     session: &Shown,
     axis: Option<TimeAxis>,
     view: &str,
@@ -301,12 +301,12 @@ pub(in crate::ui) fn picture(
 }
 
 /// The marks of the canvas with this view, for [`Orrery::marks`]; none where the page does not show it.
-pub(in crate::ui) fn marks_of(canvases: &SharedCanvases, session: &Session, view: &str) -> Result<JsValue, String> {
+pub(in crate::ui) fn canvas_marks(canvases: &SharedCanvases, session: &Session, view: &str) -> Result<JsValue, String> {
     let pane = match view {
         "space-time" => CanvasId::Diagram,
         "arena" => CanvasId::Arena,
         other => return Err(format!("there is no view “{other}”; use space-time or arena")),
     };
     let canvases = canvases.borrow();
-    value(&canvases.as_ref().map_or(Vec::new(), |canvases| canvases.marks(session, pane)))
+    to_js_value(&canvases.as_ref().map_or(Vec::new(), |canvases| canvases.marks(session, pane)))
 }

@@ -4,21 +4,21 @@
 use js_sys::{JSON, Object, Reflect};
 use wasm_bindgen::prelude::*;
 
-use super::api::error;
+use super::api::js_error;
 
 /// The options of one call. What is read here is read before the session is: a getter may call the page in turn.
-pub struct Options {
-    call: &'static str,
-    given: JsValue,
+pub struct CallOptions {
+    method: &'static str,
+    object: JsValue,
 }
 
-impl Options {
+impl CallOptions {
     /// Warns of each option that the call does not know.
-    pub fn new(call: &'static str, given: JsValue, known: &[&str]) -> Options {
-        let options = Options { call, given };
-        if !options.given.is_object() && options.given.is_truthy() {
+    pub fn new(call: &'static str, given: JsValue, known: &[&str]) -> CallOptions {
+        let options = CallOptions { method: call, object: given };
+        if !options.object.is_object() && options.object.is_truthy() {
             options.warn("its options are an object; this is ignored");
-        } else if let Some(object) = options.given.dyn_ref::<Object>() {
+        } else if let Some(object) = options.object.dyn_ref::<Object>() {
             let names: Vec<String> = Object::keys(object).iter().filter_map(|name| name.as_string()).collect();
             for name in names.iter().filter(|name| !known.contains(&name.as_str())) {
                 options.warn(&format!("it has no option “{name}”; there are {}", known.join(", ")));
@@ -28,11 +28,11 @@ impl Options {
     }
 
     fn warn(&self, what: &str) {
-        warn(self.call, what);
+        warn(self.method, what);
     }
 
     fn get(&self, name: &str) -> Option<JsValue> {
-        let found = Reflect::get(&self.given, &name.into()).ok()?;
+        let found = Reflect::get(&self.object, &name.into()).ok()?;
         (!found.is_undefined() && !found.is_null()).then_some(found)
     }
 
@@ -46,20 +46,20 @@ impl Options {
     }
 
     /// A whole number; one out of this range is taken as the nearest in it.
-    pub fn number(&self, name: &str, usual: u32, (least, most): (u32, u32)) -> u32 {
-        let Some(found) = self.get(name) else { return usual };
+    pub fn number(&self, name: &str, default: u32, (min, max): (u32, u32)) -> u32 {
+        let Some(found) = self.get(name) else { return default };
         let Some(number) = found.as_f64().filter(|number| !number.is_nan()) else {
             self.warn(&format!("“{name}” is ignored, because it is no number"));
-            return usual;
+            return default;
         };
-        let taken = number.clamp(least.into(), most.into());
+        let taken = number.clamp(min.into(), max.into());
         if taken != number {
-            self.warn(&format!("“{name}” can be {least} to {most}; {taken} is taken"));
+            self.warn(&format!("“{name}” can be {min} to {max}; {taken} is taken"));
         }
         taken as u32
     }
 
-    pub fn is(&self, name: &str) -> bool {
+    pub fn is_true(&self, name: &str) -> bool {
         self.flag(name).unwrap_or(false)
     }
 
@@ -81,7 +81,7 @@ pub fn number(call: &str, given: &JsValue) -> Result<Option<f64>, JsValue> {
     }
     match f64::try_from(given.clone()) {
         Ok(number) if !number.is_nan() => Ok(Some(number.trunc())),
-        _ => Err(error(&format!("orrery.{call} takes a number, and this is none"))),
+        _ => Err(js_error(&format!("orrery.{call} takes a number, and this is none"))),
     }
 }
 
@@ -89,7 +89,7 @@ pub fn number(call: &str, given: &JsValue) -> Result<Option<f64>, JsValue> {
 pub fn count(call: &str, given: &JsValue) -> Result<Option<u32>, JsValue> {
     match number(call, given)? {
         Some(number) if number < 0.0 => {
-            Err(error(&format!("orrery.{call} takes a whole number from 0, and this is {number}")))
+            Err(js_error(&format!("orrery.{call} takes a whole number from 0, and this is {number}")))
         }
         number => Ok(number.map(|number| number as u32)),
     }
@@ -99,5 +99,5 @@ pub fn count(call: &str, given: &JsValue) -> Result<Option<u32>, JsValue> {
 /// and a field that nobody knows is found.
 pub fn json(call: &str, given: &JsValue) -> Result<String, JsValue> {
     let text = JSON::stringify(given).ok().map(JsValue::from).and_then(|text| text.as_string());
-    text.ok_or_else(|| error(&format!("orrery.{call} takes what can be written as JSON, and this cannot")))
+    text.ok_or_else(|| js_error(&format!("orrery.{call} takes what can be written as JSON, and this cannot")))
 }

@@ -5,14 +5,14 @@ use std::cell::RefCell;
 use js_sys::{Function, JSON, Promise, Reflect};
 use wasm_bindgen::prelude::*;
 
-use super::api::{Orrery, change, error, value};
+use super::api::{Orrery, change_session, js_error, to_js_value};
 use super::arguments;
 use crate::session::{CheckJob, Session};
 use crate::ui::app::SharedSession;
 
 /// Promise that is settled when the search with this number ends.
 struct PendingPromise {
-    number: u32,
+    check_number: u32,
     resolve: Function,
     reject: Function,
 }
@@ -35,65 +35,65 @@ impl Orrery {
     /// be refused in the panel rejects it.
     pub fn check(&self, options: JsValue) -> Promise {
         let text = if options.is_undefined() { Ok("{}".to_owned()) } else { arguments::json("check", &options) };
-        let number = text.and_then(|text| change(|session| session.start_check_for_script(&text)));
+        let number = text.and_then(|text| change_session(|session| session.start_check_for_script(&text)));
         Promise::new(&mut |resolve, reject| match &number {
             Ok(number) => SUBSCRIBERS.with_borrow_mut(|subscribers| {
-                subscribers.waiting.push(PendingPromise { number: *number, resolve, reject })
+                subscribers.waiting.push(PendingPromise { check_number: *number, resolve, reject })
             }),
-            Err(error) => call(&reject, error),
+            Err(error) => call_script(&reject, error),
         })
     }
 
     /// Calls `listener` with `{states, transitions, depth, …}` while a search goes on.
     pub fn on(&self, event: JsValue, listener: JsValue) -> Result<(), JsValue> {
-        let listener = known("on", &event, listener)?;
+        let listener = validate_listener("on", &event, listener)?;
         SUBSCRIBERS.with_borrow_mut(|subscribers| subscribers.listeners.push(listener));
         Ok(())
     }
 
     pub fn off(&self, event: JsValue, listener: JsValue) -> Result<(), JsValue> {
-        let listener = known("off", &event, listener)?;
+        let listener = validate_listener("off", &event, listener)?;
         SUBSCRIBERS.with_borrow_mut(|subscribers| subscribers.listeners.retain(|other| *other != listener));
         Ok(())
     }
 }
 
 /// The function that is to hear of this event, if there is such an event.
-fn known(call: &str, event: &JsValue, listener: JsValue) -> Result<Function, JsValue> {
+fn validate_listener(call: &str, event: &JsValue, listener: JsValue) -> Result<Function, JsValue> {
     let event = event.as_string().unwrap_or_default();
     if event != "progress" {
-        return Err(error(&format!("there is no event “{event}”; there is progress")));
+        return Err(js_error(&format!("there is no event “{event}”; there is progress")));
     }
-    listener.dyn_into().map_err(|_| error(&format!("orrery.{call} takes a function that is to hear of it")))
+    listener.dyn_into().map_err(|_| js_error(&format!("orrery.{call} takes a function that is to hear of it")))
 }
 
 /// Calls a script's function. Errors that it throws are ignored, because they are the script's own.
-fn call(function: &Function, given: &JsValue) {
+fn call_script(function: &Function, given: &JsValue) {
     let _ = function.call1(&JsValue::UNDEFINED, given);
 }
 
 /// Tells those who wait what has become of the last search. They may call the page in turn, so it is left alone meanwhile.
 pub fn notify(session: &SharedSession) {
     let calls = due_calls(&session.borrow());
-    calls.iter().for_each(|(function, given)| call(function, given));
+    calls.iter().for_each(|(function, given)| call_script(function, given));
 }
 
 fn due_calls(session: &Session) -> Vec<(Function, JsValue)> {
     let mut calls = Vec::new();
     let Some(check) = &session.workspace.checks.last else { return calls };
-    let over = |waiting: &mut PendingPromise| waiting.number < check.number || !check.running;
+    let is_over = |waiting: &mut PendingPromise| waiting.check_number < check.number || !check.running;
     let news = (check.number, check.news.millis, check.news.over);
     let (listeners, settled) = SUBSCRIBERS.with_borrow_mut(|subscribers| {
         let is_new = std::mem::replace(&mut subscribers.last_progress, news) != news && check.news.rounds > 0;
         (
             if is_new { subscribers.listeners.clone() } else { Vec::new() },
-            subscribers.waiting.extract_if(.., over).collect::<Vec<_>>(),
+            subscribers.waiting.extract_if(.., is_over).collect::<Vec<_>>(),
         )
     });
-    if let (false, Ok(progress)) = (listeners.is_empty(), value(&check.progress())) {
+    if let (false, Ok(progress)) = (listeners.is_empty(), to_js_value(&check.progress())) {
         calls.extend(listeners.into_iter().map(|listener| (listener, progress.clone())));
     }
-    for PendingPromise { number, resolve, reject } in settled {
+    for PendingPromise { check_number: number, resolve, reject } in settled {
         let result = if number < check.number {
             Err("another search was started".to_owned())
         } else if check.failed {
@@ -103,7 +103,7 @@ fn due_calls(session: &Session) -> Vec<(Function, JsValue)> {
         };
         calls.push(match result {
             Ok(report) => (resolve, report),
-            Err(text) => (reject, error(&text)),
+            Err(text) => (reject, js_error(&text)),
         });
     }
     calls
@@ -111,7 +111,7 @@ fn due_calls(session: &Session) -> Vec<(Function, JsValue)> {
 
 /// Report of a search, with the run that was searched and what was found as a fork of it.
 fn report(check: &CheckJob) -> Result<JsValue, String> {
-    let report = value(&check.report())?;
+    let report = to_js_value(&check.report())?;
     if let Some(text) = check.best().and_then(|goal| check.document(goal)) {
         let scenario = JSON::parse(&text).map_err(|_| "the browser could not read a document".to_owned())?;
         let _ = Reflect::set(&report, &"scenario".into(), &scenario);

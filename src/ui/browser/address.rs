@@ -15,17 +15,18 @@ use crate::session::{
 use crate::ui::app::{App, AppMessage};
 
 /// Before the name of a question, which holds nothing of its run: `#question=two-phase-commit/both-voted-yes/1`.
-const QUESTION: &str = "#question=";
+const QUESTION_PREFIX: &str = "#question=";
 
 /// The page where programs are written.
-const WRITE: &str = "#write";
+const WRITE_FRAGMENT: &str = "#write";
 
 /// Before the id of a lesson and the number of its part: `#lesson=snapshots/2`.
-const LESSON: &str = "#lesson=";
+const LESSON_PREFIX: &str = "#lesson=";
 
 /// The part of a lesson that a fragment names.
-pub fn lesson(fragment: &str) -> Option<LessonMessage> {
-    let (id, number) = fragment.strip_prefix(LESSON).map(|named| named.split_once('/').unwrap_or((named, "")))?;
+pub fn parse_lesson(fragment: &str) -> Option<LessonMessage> {
+    let (id, number) =
+        fragment.strip_prefix(LESSON_PREFIX).map(|named| named.split_once('/').unwrap_or((named, "")))?;
     let id = id.to_owned();
     Some(match number.parse::<u16>() {
         Ok(number) => LessonMessage::OpenAt(id, number.saturating_sub(1)),
@@ -34,41 +35,41 @@ pub fn lesson(fragment: &str) -> Option<LessonMessage> {
 }
 
 /// The lesson that is shown, or that is to begin as soon as its files are here.
-fn of_lesson(session: &Session) -> Option<String> {
-    let (id, place) = session.lesson_and_beat()?;
-    Some(format!("{LESSON}{id}/{}", place + 1))
+fn lesson_fragment(session: &Session) -> Option<String> {
+    let (id, index) = session.lesson_and_beat()?;
+    Some(format!("{LESSON_PREFIX}{id}/{}", index + 1))
 }
 
 /// The part of a lesson, or the challenge with what was done in it.
-pub fn of_task(session: &Session) -> Option<String> {
-    of_lesson(session).or_else(|| session.challenge_link().map(str::to_owned))
+pub fn task_fragment(session: &Session) -> Option<String> {
+    lesson_fragment(session).or_else(|| session.challenge_link().map(str::to_owned))
 }
 
 /// Whether an address must say `view=watch` for this fragment to open calmly. The name of a question, a lesson or a laboratory need not.
-pub fn needs_view(fragment: &str) -> bool {
-    ![QUESTION, LESSON, lab::LAB_LINK_PREFIX].iter().any(|sign| fragment.starts_with(sign))
+pub fn needs_view_parameter(fragment: &str) -> bool {
+    ![QUESTION_PREFIX, LESSON_PREFIX, lab::LAB_LINK_PREFIX].iter().any(|prefix| fragment.starts_with(prefix))
 }
 
 /// The question that a fragment names, of those that ship.
-pub fn question(fragment: &str) -> Option<QuestionRef> {
-    QuestionRef::parse(fragment.strip_prefix(QUESTION)?)
+pub fn parse_question(fragment: &str) -> Option<QuestionRef> {
+    QuestionRef::parse(fragment.strip_prefix(QUESTION_PREFIX)?)
 }
 
-pub fn of_question(place: &QuestionRef) -> String {
-    format!("{QUESTION}{}", place.to_path())
+pub fn question_fragment(question: &QuestionRef) -> String {
+    format!("{QUESTION_PREFIX}{}", question.to_path())
 }
 
 /// Records of more events than this take a while to write.
-const LONG: usize = 2_000;
+const LONG_RUN_EVENTS: usize = 2_000;
 /// Files of more bytes than this are not written at every step.
-const LARGE: usize = 512 << 10;
+const LARGE_FILE_BYTES: usize = 512 << 10;
 /// Time from a change of the session until the address is written, ms.
 const WRITE_DELAY_MS: u32 = 350;
 
 /// Opens what an address names.
-pub fn opened(run: String) -> SessionMessage {
-    match (question(&run), lesson(&run)) {
-        _ if run == WRITE => WriteMessage::Show.into(),
+pub fn open_message(run: String) -> SessionMessage {
+    match (parse_question(&run), parse_lesson(&run)) {
+        _ if run == WRITE_FRAGMENT => WriteMessage::Show.into(),
         _ if run.starts_with(lab::LAB_LINK_PREFIX) => LabMessage::Open(run).into(),
         _ if Attempt::is_link(&run) => ChallengeMessage::OpenLink(run).into(),
         (Some(place), _) => QuestionMessage::Open(place).into(),
@@ -113,12 +114,12 @@ impl Address {
     pub fn follow_opened(&mut self, session: &Session, is_simple: bool) -> bool {
         let is_another = std::mem::replace(&mut self.runs_opened, session.run.opened) != session.run.opened;
         if is_another {
-            browser::to_top();
+            browser::scroll_to_top();
         }
         if is_another && !self.is_navigating && !self.is_embedded {
             // Back leads to the step at which the last run was left. A question, a lesson or a laboratory keeps its name.
             let here = browser::fragment();
-            if !session.run.left.is_empty() && needs_view(&here) && !Attempt::is_link(&here) {
+            if !session.run.left.is_empty() && needs_view_parameter(&here) && !Attempt::is_link(&here) {
                 write_entry(HistoryEntry::Same, &session.run.left, None);
             }
             self.write(session, is_simple, HistoryEntry::New);
@@ -153,14 +154,15 @@ impl Address {
     fn write(&mut self, session: &Session, is_simple: bool, entry: HistoryEntry) -> String {
         // The picture of a long log comes first; its link or its file follows with the scheduled write.
         let recorded = session.recording().plan().recorded.as_ref();
-        let is_deferred = entry == HistoryEntry::New && recorded.is_some_and(|recorded| recorded.0.events.len() > LONG);
+        let is_deferred =
+            entry == HistoryEntry::New && recorded.is_some_and(|recorded| recorded.0.events.len() > LONG_RUN_EVENTS);
         let fragment = if is_deferred { String::new() } else { fragment_of(session, is_simple) };
         if !fragment.is_empty() || self.is_embedded {
             // After a reload the same thing is opened again, and Back must not lead to it.
             let entry = if fragment == browser::fragment() { HistoryEntry::Same } else { entry };
             // Whoever copies the address gives others the view that they see.
-            let is_watched = is_simple && (self.is_embedded || needs_view(&fragment));
-            write_entry(entry, &browser::with_view(&fragment, is_watched), None);
+            let is_watched = is_simple && (self.is_embedded || needs_view_parameter(&fragment));
+            write_entry(entry, &browser::address_with_view(&fragment, is_watched), None);
             return fragment;
         }
         if entry == HistoryEntry::New {
@@ -177,7 +179,7 @@ impl Address {
     /// Stores the file of a run that no link holds in the present entry of the browser's history.
     fn store_file(&mut self, session: &Session) {
         let file = session.file().ok().map(|(_, text)| text);
-        let is_large = file.as_ref().is_some_and(|file| file.len() > LARGE);
+        let is_large = file.as_ref().is_some_and(|file| file.len() > LARGE_FILE_BYTES);
         self.stored_digest = is_large.then(|| session.content_digest());
         write_entry(HistoryEntry::Same, "", file);
     }
@@ -188,10 +190,11 @@ fn fragment_of(session: &Session, is_simple: bool) -> String {
     let asked = session.named_question().filter(|_| is_simple);
     let asked = asked.as_ref().or(session.awaited_question());
     let drawing = Some(&session.workspace.drawing).filter(|_| session.view.panel == Panel::Draw);
-    let begins = session.is_choosing_program().then(|| WRITE.to_owned());
+    let write_page = session.is_choosing_program().then(|| WRITE_FRAGMENT.to_owned());
     let worksheet = drawing.and_then(DrawingPanel::worksheet_link);
     let lab = session.lab_link().map(str::to_owned);
-    let named = lab.or(begins).or(worksheet).or_else(|| of_task(session)).or_else(|| asked.map(of_question));
+    let named =
+        lab.or(write_page).or(worksheet).or_else(|| task_fragment(session)).or_else(|| asked.map(question_fragment));
     named.or_else(|| session.own_question_fragment()).unwrap_or_else(|| session.fragment())
 }
 

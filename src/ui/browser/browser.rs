@@ -9,7 +9,7 @@ use crate::recorded::file_text;
 use crate::scene::draw::theme::Theme;
 
 const THEME_KEY: &str = "orrery.theme";
-const KEYS_KEY: &str = "orrery.single-keys";
+const SINGLE_KEYS_KEY: &str = "orrery.single-keys";
 const KEYMAP_KEY: &str = "orrery.keys";
 const PRESENT_KEY: &str = "orrery.presenting";
 const LESSONS_KEY: &str = "orrery.lessons";
@@ -19,11 +19,11 @@ const LECTURES_KEY: &str = "orrery.lectures";
 const CODE_KEY: &str = "orrery.code";
 const VIEW_KEY: &str = "orrery.view";
 /// Name of the simple view, in the storage and in the address.
-const SIMPLE: &str = "simple";
+const SIMPLE_VIEW: &str = "simple";
 /// View of a run that is watched, as links name it.
-const WATCH: &str = "watch";
-const VIEW_WATCH: &str = "view=watch";
-const TOOLS: &str = "tools";
+const WATCH_VIEW: &str = "watch";
+const WATCH_PARAMETER: &str = "view=watch";
+const TOOLS_VIEW: &str = "tools";
 
 pub fn document() -> Option<web_sys::Document> {
     web_sys::window()?.document()
@@ -34,17 +34,17 @@ fn document_root() -> Option<Element> {
 }
 
 /// The browser's answer to a media query, to ask and to listen to.
-pub fn media(query: &str) -> Option<web_sys::MediaQueryList> {
+pub fn media_query(query: &str) -> Option<web_sys::MediaQueryList> {
     web_sys::window().and_then(|window| window.match_media(query).ok().flatten())
 }
 
-pub fn matches(query: &str) -> bool {
-    media(query).is_some_and(|list| list.matches())
+pub fn matches_media(query: &str) -> bool {
+    media_query(query).is_some_and(|list| list.matches())
 }
 
 /// Whether the person's system asks for reduced motion.
 pub fn prefers_reduced_motion() -> bool {
-    matches("(prefers-reduced-motion: reduce)")
+    matches_media("(prefers-reduced-motion: reduce)")
 }
 
 /// The theme in force, as `theme.js` or a later choice has set it.
@@ -61,58 +61,58 @@ pub fn set_theme(theme: Theme) {
 }
 
 /// The theme of the next visit.
-pub fn keep_theme(theme: Theme) {
-    remember(THEME_KEY, theme.name());
+pub fn store_theme(theme: Theme) {
+    write_storage(THEME_KEY, theme.name());
 }
 
 /// Has the person ever chosen a theme?
-pub fn has_theme() -> bool {
-    recall(THEME_KEY).is_some()
+pub fn has_stored_theme() -> bool {
+    read_storage(THEME_KEY).is_some()
 }
 
 /// The person's own keys, as they were written.
-pub fn keymap() -> String {
-    recall(KEYMAP_KEY).unwrap_or_default()
+pub fn stored_keymap() -> String {
+    read_storage(KEYMAP_KEY).unwrap_or_default()
 }
 
-pub fn keep_keymap(text: &str) {
-    remember(KEYMAP_KEY, text);
+pub fn store_keymap(text: &str) {
+    write_storage(KEYMAP_KEY, text);
 }
 
 /// Progress in lessons, as text that the browser has kept.
-pub fn lessons() -> String {
-    recall(LESSONS_KEY).unwrap_or_default()
+pub fn stored_lessons() -> String {
+    read_storage(LESSONS_KEY).unwrap_or_default()
 }
 
-pub fn keep_lessons(text: &str) {
-    remember(LESSONS_KEY, text);
+pub fn store_lessons(text: &str) {
+    write_storage(LESSONS_KEY, text);
 }
 
 /// Marks of the laboratories that the browser has kept.
-pub fn lab_marks() -> u16 {
-    recall(LABS_KEY).and_then(|marks| marks.parse().ok()).unwrap_or(0)
+pub fn stored_lab_badges() -> u16 {
+    read_storage(LABS_KEY).and_then(|badges| badges.parse().ok()).unwrap_or(0)
 }
 
-pub fn keep_lab_marks(marks: u16) {
-    remember(LABS_KEY, &marks.to_string());
+pub fn store_lab_badges(badges: u16) {
+    write_storage(LABS_KEY, &badges.to_string());
 }
 
 /// Programs of the person's own, as text that the browser has kept.
-pub fn programs() -> String {
-    recall(PROGRAMS_KEY).unwrap_or_default()
+pub fn stored_programs() -> String {
+    read_storage(PROGRAMS_KEY).unwrap_or_default()
 }
 
-pub fn keep_programs(text: &str) {
-    remember(PROGRAMS_KEY, text);
+pub fn store_programs(text: &str) {
+    write_storage(PROGRAMS_KEY, text);
 }
 
 /// Lectures of the person's own, as text that the browser has kept.
-pub fn lectures() -> String {
-    recall(LECTURES_KEY).unwrap_or_default()
+pub fn stored_lectures() -> String {
+    read_storage(LECTURES_KEY).unwrap_or_default()
 }
 
-pub fn keep_lectures(text: &str) {
-    remember(LECTURES_KEY, text);
+pub fn store_lectures(text: &str) {
+    write_storage(LECTURES_KEY, text);
 }
 
 /// Is the run presented? This outlives a reload of the page and no more.
@@ -120,7 +120,7 @@ pub fn is_presenting() -> bool {
     tab_storage().is_some_and(|storage| matches!(storage.get_item(PRESENT_KEY), Ok(Some(_))))
 }
 
-pub fn keep_presenting(on: bool) {
+pub fn store_presenting(on: bool) {
     if let Some(storage) = tab_storage().filter(|_| !is_embedded()) {
         // Without it a reload merely ends the presentation.
         let _ = if on { storage.set_item(PRESENT_KEY, "on") } else { storage.remove_item(PRESENT_KEY) };
@@ -130,22 +130,23 @@ pub fn keep_presenting(on: bool) {
 /// Does the page open in the simple view? The address may say so (`?view=watch` or `?view=tools`). A first visit does, and so
 /// does who left it so; but a run that somebody was sent, or kept, is shown with all tools, unless it was this tab that showed
 /// it simply before a reload.
-pub fn opens_simple(has_run: bool) -> bool {
-    match query("view").as_deref() {
-        Some(WATCH) => return true,
-        Some(SIMPLE) if !is_embedded() => return true,
-        Some(TOOLS) => return false,
+pub fn opens_in_simple_view(has_run: bool) -> bool {
+    match query_parameter("view").as_deref() {
+        Some(WATCH_VIEW) => return true,
+        Some(SIMPLE_VIEW) if !is_embedded() => return true,
+        Some(TOOLS_VIEW) => return false,
         _ => {}
     }
-    let here = tab_storage().and_then(|storage| storage.get_item(VIEW_KEY).ok().flatten());
-    let kept = if has_run { here } else { Some(recall(VIEW_KEY).unwrap_or_else(|| SIMPLE.to_owned())) };
-    !is_embedded() && kept.as_deref() == Some(SIMPLE)
+    let tab_view = tab_storage().and_then(|storage| storage.get_item(VIEW_KEY).ok().flatten());
+    let stored =
+        if has_run { tab_view } else { Some(read_storage(VIEW_KEY).unwrap_or_else(|| SIMPLE_VIEW.to_owned())) };
+    !is_embedded() && stored.as_deref() == Some(SIMPLE_VIEW)
 }
 
 /// The view of the next visit, and of this tab after a reload.
-pub fn keep_view(simple: bool) {
-    let name = if simple { SIMPLE } else { TOOLS };
-    remember(VIEW_KEY, name);
+pub fn store_view(simple: bool) {
+    let name = if simple { SIMPLE_VIEW } else { TOOLS_VIEW };
+    write_storage(VIEW_KEY, name);
     if let Some(storage) = tab_storage().filter(|_| !is_embedded()) {
         // Without it a reload merely opens all tools.
         let _ = storage.set_item(VIEW_KEY, name);
@@ -159,38 +160,38 @@ pub fn is_full_screen() -> bool {
 }
 
 /// A value from the address's query.
-pub fn query(name: &str) -> Option<String> {
+pub fn query_parameter(name: &str) -> Option<String> {
     let search = web_sys::window()?.location().search().ok()?;
     let pairs = search.strip_prefix('?').unwrap_or(&search).split('&');
     pairs.filter_map(|pair| pair.split_once('=')).find(|(key, _)| *key == name).map(|(_, value)| value.to_owned())
 }
 
 /// Single letters act as commands unless the person has switched that off.
-pub fn single_keys() -> bool {
-    recall(KEYS_KEY).as_deref() != Some("off")
+pub fn uses_single_keys() -> bool {
+    read_storage(SINGLE_KEYS_KEY).as_deref() != Some("off")
 }
 
 pub fn set_single_keys(on: bool) {
-    remember(KEYS_KEY, if on { "on" } else { "off" });
+    write_storage(SINGLE_KEYS_KEY, if on { "on" } else { "off" });
 }
 
-pub fn code_docked() -> bool {
-    recall(CODE_KEY).as_deref() == Some("docked")
+pub fn is_code_docked() -> bool {
+    read_storage(CODE_KEY).as_deref() == Some("docked")
 }
 
 pub fn set_code_docked(docked: bool) {
-    remember(CODE_KEY, if docked { "docked" } else { "folded" });
+    write_storage(CODE_KEY, if docked { "docked" } else { "folded" });
 }
 
 /// Brings the first lit line of the docked pseudocode into sight, and moves nothing else.
 pub fn reveal_code() {
     if let Some(viewport) = element("code-room") {
-        reveal_lit_line(&viewport, 1.0 / 3.0);
+        reveal_highlighted_line(&viewport, 1.0 / 3.0);
     }
 }
 
 /// Scrolls the first lit line of a listing into sight if it is not, to this fraction of the height.
-pub fn reveal_lit_line(viewport: &Element, fraction: f64) {
+pub fn reveal_highlighted_line(viewport: &Element, fraction: f64) {
     if let Ok(Some(lit)) = viewport.query_selector(".is-lit") {
         let (line, view) = (lit.get_bounding_client_rect(), viewport.get_bounding_client_rect());
         if line.top() < view.top() || line.bottom() > view.bottom() {
@@ -211,28 +212,28 @@ fn storage() -> Option<web_sys::Storage> {
 
 /// Does the page stand in another one? Then it stores nothing.
 pub fn is_embedded() -> bool {
-    query("embed").as_deref() == Some("1")
+    query_parameter("embed").as_deref() == Some("1")
 }
 
 /// Storage may be refused, for example in a private window; then the choice lasts as long as the page.
-fn remember(key: &str, value: &str) {
+fn write_storage(key: &str, value: &str) {
     if let Some(storage) = storage().filter(|_| !is_embedded()) {
         let _ = storage.set_item(key, value);
     }
 }
 
-fn recall(key: &str) -> Option<String> {
+fn read_storage(key: &str) -> Option<String> {
     storage()?.get_item(key).ok().flatten()
 }
 
 /// The run that the address names: its fragment, or the file that is kept beside an address for a run that no link holds.
-pub fn addressed_run() -> String {
+pub fn run_in_address() -> String {
     let fragment = fragment();
     if fragment.len() > 1 {
         return fragment;
     }
-    let kept = web_sys::window().and_then(|window| window.history().ok()).and_then(|history| history.state().ok());
-    kept.and_then(|kept| kept.as_string()).unwrap_or_default()
+    let stored = web_sys::window().and_then(|window| window.history().ok()).and_then(|history| history.state().ok());
+    stored.and_then(|stored| stored.as_string()).unwrap_or_default()
 }
 
 /// The part of the address after `#`, with it.
@@ -252,19 +253,19 @@ pub fn address() -> String {
 }
 
 /// The query and the fragment of an address that names the view of a run.
-pub fn with_view(fragment: &str, is_watched: bool) -> String {
+pub fn address_with_view(fragment: &str, is_watched: bool) -> String {
     let search = web_sys::window().and_then(|window| window.location().search().ok()).unwrap_or_default();
     // Of two views in an address the first would count.
-    let is_replaced = |pair: &str| pair == VIEW_WATCH || is_watched && pair.starts_with("view=");
+    let is_replaced = |pair: &str| pair == WATCH_PARAMETER || is_watched && pair.starts_with("view=");
     let others = search.trim_start_matches('?').split('&').filter(|pair| !pair.is_empty() && !is_replaced(pair));
-    let all: Vec<&str> = others.chain(is_watched.then_some(VIEW_WATCH)).collect();
+    let all: Vec<&str> = others.chain(is_watched.then_some(WATCH_PARAMETER)).collect();
     // Without a query the address needs its path: an empty one would keep the query that it has.
     let path = web_sys::window().and_then(|window| window.location().pathname().ok()).unwrap_or_default();
     if all.is_empty() { format!("{path}{fragment}") } else { format!("{path}?{}{fragment}", all.join("&")) }
 }
 
 /// Puts text on the clipboard; `done` hears whether that worked.
-pub fn copy(text: &str, done: impl FnOnce(bool) + 'static) {
+pub fn copy_to_clipboard(text: &str, done: impl FnOnce(bool) + 'static) {
     let Some(window) = web_sys::window() else { return done(false) };
     // Outside a secure context there is no clipboard at all.
     let navigator: wasm_bindgen::JsValue = window.navigator().into();
@@ -277,9 +278,9 @@ pub fn copy(text: &str, done: impl FnOnce(bool) + 'static) {
 }
 
 /// Saves text as a file on the person's machine.
-pub fn download(name: &str, kind: &str, text: &str) -> Option<()> {
+pub fn download(name: &str, mime_type: &str, text: &str) -> Option<()> {
     let options = web_sys::BlobPropertyBag::new();
-    options.set_type(kind);
+    options.set_type(mime_type);
     let parts = js_sys::Array::of1(&text.into());
     download_blob(name, &web_sys::Blob::new_with_str_sequence_and_options(&parts, &options).ok()?)
 }
@@ -298,7 +299,7 @@ pub fn download_blob(name: &str, blob: &web_sys::Blob) -> Option<()> {
 }
 
 /// Is the person typing, or on a control that has its own use for Enter and Space?
-pub fn takes_keys(element: Option<Element>, key: &str) -> bool {
+pub fn consumes_key(element: Option<Element>, key: &str) -> bool {
     let Some(element) = element else { return false };
     let name = element.tag_name().to_ascii_lowercase();
     let kind = element.get_attribute("type").unwrap_or_default();
@@ -371,12 +372,12 @@ pub fn sync_selects() {
 }
 
 /// Number of workers for a sweep, from 1 to 8: the processor cores that the browser reports.
-pub fn cores() -> u32 {
+pub fn worker_count() -> u32 {
     web_sys::window().map_or(0.0, |window| window.navigator().hardware_concurrency()).clamp(1.0, 8.0) as u32
 }
 
 /// The address of the program's own script, which a worker loads too.
-pub fn program() -> Option<String> {
+pub fn script_url() -> Option<String> {
     let page = document()?;
     let named = page.query_selector("meta[name=\"orrery:program\"]").ok()??.get_attribute("content")?;
     let base = page.base_uri().ok()??;
@@ -384,47 +385,51 @@ pub fn program() -> Option<String> {
 }
 
 /// Milliseconds since the page, or the worker, began.
-pub fn now() -> f64 {
+pub fn now_ms() -> f64 {
     // A worker has no window.
     let performance = js_sys::Reflect::get(&js_sys::global(), &"performance".into()).ok();
     performance.map_or(0.0, |performance| performance.unchecked_into::<web_sys::Performance>().now())
 }
 
-/// Calls `act` with every such event, until the result is dropped. It may prevent what the browser would do.
-pub fn listen(target: &web_sys::EventTarget, name: &'static str, act: impl FnMut(JsValue) + 'static) -> EventListener {
-    listen_in(EventListenerPhase::Bubble, target, name, act)
+/// Calls `handler` with every such event, until the result is dropped. It may prevent what the browser would do.
+pub fn listen(
+    target: &web_sys::EventTarget,
+    name: &'static str,
+    handler: impl FnMut(JsValue) + 'static,
+) -> EventListener {
+    listen_in_phase(EventListenerPhase::Bubble, target, name, handler)
 }
 
 /// Listens as `listen` does, in one phase of the event: on its way down or up.
-pub fn listen_in(
+pub fn listen_in_phase(
     phase: EventListenerPhase,
     target: &web_sys::EventTarget,
     name: &'static str,
-    mut act: impl FnMut(JsValue) + 'static,
+    mut handler: impl FnMut(JsValue) + 'static,
 ) -> EventListener {
     let options = EventListenerOptions { phase, passive: false };
-    EventListener::new_with_options(target, name, options, move |event| act(event.clone().into()))
+    EventListener::new_with_options(target, name, options, move |event| handler(event.clone().into()))
 }
 
 /// Scrolls the page back to its beginning.
-pub fn to_top() {
+pub fn scroll_to_top() {
     if let Some(window) = web_sys::window() {
         window.scroll_to_with_x_and_y(0.0, 0.0);
     }
 }
 
 /// Calls by its name what the bindings do not have, or do not let fail.
-pub fn call(owner: &JsValue, name: &str, given: &[&JsValue]) -> Result<JsValue, JsValue> {
+pub fn call_method(owner: &JsValue, name: &str, arguments: &[&JsValue]) -> Result<JsValue, JsValue> {
     let method: js_sys::Function = js_sys::Reflect::get(owner, &name.into())?.dyn_into()?;
-    js_sys::Reflect::apply(&method, owner, &list(given))
+    js_sys::Reflect::apply(&method, owner, &js_array(arguments))
 }
 
-pub fn list(given: &[&JsValue]) -> js_sys::Array {
+pub fn js_array(given: &[&JsValue]) -> js_sys::Array {
     given.iter().map(|value| (*value).clone()).collect()
 }
 
 /// An object with these fields.
-pub fn object(fields: &[(&str, JsValue)]) -> js_sys::Object {
+pub fn js_object(fields: &[(&str, JsValue)]) -> js_sys::Object {
     let object = js_sys::Object::new();
     // An object of our own takes every field.
     fields.iter().for_each(|(name, value)| _ = js_sys::Reflect::set(&object, &(*name).into(), value));
@@ -437,13 +442,13 @@ pub fn pixel_ratio() -> f64 {
 }
 
 /// Reads a file as text, or tells in a sentence why that cannot be.
-pub fn read(file: &web_sys::File, then: impl FnOnce(Result<String, String>) + 'static) {
+pub fn read_file(file: &web_sys::File, then: impl FnOnce(Result<String, String>) + 'static) {
     let file = file.clone();
-    wasm_bindgen_futures::spawn_local(async move { then(text_of(&file).await) });
+    wasm_bindgen_futures::spawn_local(async move { then(read_file_text(&file).await) });
 }
 
 /// Text of a file, however it was saved. The error is the end of a sentence.
-pub async fn text_of(file: &web_sys::File) -> Result<String, String> {
+pub async fn read_file_text(file: &web_sys::File) -> Result<String, String> {
     let bytes = wasm_bindgen_futures::JsFuture::from(file.array_buffer()).await;
     let bytes = bytes.map_err(|_| "the browser could not read the file".to_owned())?;
     file_text(js_sys::Uint8Array::new(&bytes).to_vec()).map_err(|error| error.to_string())

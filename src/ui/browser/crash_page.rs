@@ -6,13 +6,13 @@ use wasm_bindgen::prelude::*;
 use super::browser;
 
 /// The script's object; a worker has none.
-fn rescue() -> Option<JsValue> {
+fn rescue_object() -> Option<JsValue> {
     js_sys::Reflect::get(&js_sys::global(), &"orreryRescue".into()).ok().filter(JsValue::is_object)
 }
 
 /// Notes the fragment of a step at which everything is well, to come back to.
-pub fn remember(fragment: &str) {
-    if let Some(rescue) = rescue() {
+pub fn set_recovery_fragment(fragment: &str) {
+    if let Some(rescue) = rescue_object() {
         // A plain object takes every property.
         let _ = js_sys::Reflect::set(&rescue, &"fragment".into(), &fragment.into());
     }
@@ -23,8 +23,8 @@ pub fn install() {
     yew::set_custom_panic_hook(Box::new(|info| {
         let report = JsValue::from(format!("Orrery {} stopped: {info}", env!("CARGO_PKG_VERSION")));
         web_sys::console::error_1(&report);
-        let Some(rescue) = rescue() else { return };
+        let Some(rescue) = rescue_object() else { return };
         // If even this fails there is nothing left to try.
-        let _ = browser::call(&rescue, "show", &[&report]);
+        let _ = browser::call_method(&rescue, "show", &[&report]);
     }));
 }

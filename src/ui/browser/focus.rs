@@ -6,49 +6,51 @@ use web_sys::{Element, HtmlElement};
 use super::browser;
 use crate::session::{Panel, SessionMessage, Shown, ViewMessage};
 
-/// Number of places that take the focus when they open: the panels over the run, and each part of the page in `PARTS`.
-const PLACES: usize = 3;
+/// Number of places that take the focus when they open: the panels over the run, and each part of the page in `INLINE_REGIONS`.
+const REGION_COUNT: usize = 3;
 /// The part of the page that opens, by its class, and what closes it.
-const PARTS: [(&str, SessionMessage); PLACES - 1] = [
+const INLINE_REGIONS: [(&str, SessionMessage); REGION_COUNT - 1] = [
     ("looks", SessionMessage::View(ViewMessage::ToggleOptions)),
     ("tracks", SessionMessage::View(ViewMessage::ToggleTracks)),
 ];
 
 #[derive(Default)]
-pub struct Focus {
+pub struct FocusTracker {
     panel: Panel,
-    open: [bool; PLACES],
+    open: [bool; REGION_COUNT],
     /// Element that had the focus before the last message. An element under a panel has lost the focus by the time that
     /// the page is drawn.
-    last: Option<HtmlElement>,
+    last_focused: Option<HtmlElement>,
     /// Element that had the focus before each place was opened.
-    before: [Option<HtmlElement>; PLACES],
+    return_to: [Option<HtmlElement>; REGION_COUNT],
 }
 
-impl Focus {
+impl FocusTracker {
     /// Notes which element has the focus, before a message is applied.
-    pub fn note(&mut self) {
-        self.last = browser::focused().and_then(|element| element.dyn_into().ok());
+    pub fn remember_focused(&mut self) {
+        self.last_focused = browser::focused().and_then(|element| element.dyn_into().ok());
     }
 
     /// Moves the focus into what has opened, or back from what has closed, after the page was drawn.
     pub fn follow(&mut self, session: &Shown) {
         let open = [session.view.panel != Panel::None, session.view.looks.shown, session.view.looks.tracks];
-        let another = std::mem::replace(&mut self.panel, session.view.panel) != session.view.panel;
-        let was = std::mem::replace(&mut self.open, open);
-        for place in 0..PLACES {
-            if open[place] && !was[place] {
-                self.before[place] = self.last.clone();
+        let panel_changed = std::mem::replace(&mut self.panel, session.view.panel) != session.view.panel;
+        let was_open = std::mem::replace(&mut self.open, open);
+        for region in 0..REGION_COUNT {
+            if open[region] && !was_open[region] {
+                self.return_to[region] = self.last_focused.clone();
             }
-            match place {
+            match region {
                 // Where there is something to type, typing is why the panel was opened.
-                0 if open[0] && another => _ = browser::focus("panel-field") || browser::focus("panel-first"),
+                0 if open[0] && panel_changed => _ = browser::focus("panel-field") || browser::focus("panel-first"),
                 0 => {}
-                _ if open[place] && !was[place] => _ = browser::focus(PARTS[place - 1].0),
+                _ if open[region] && !was_open[region] => _ = browser::focus(INLINE_REGIONS[region - 1].0),
                 _ => {}
             }
             // What was closed by a key of its own has taken the focus with it; elsewhere it stays.
-            if let Some(before) = self.before[place].take_if(|_| !open[place]).filter(|_| browser::has_lost_focus()) {
+            if let Some(before) =
+                self.return_to[region].take_if(|_| !open[region]).filter(|_| browser::has_lost_focus())
+            {
                 // It may be gone; then the focus stays where the browser puts it.
                 let _ = before.focus();
             }
@@ -58,12 +60,12 @@ impl Focus {
 
 /// Answer to Escape in the part that has the focus. A list that hangs from its name closes at once; a part of the page
 /// closes by the message that is returned.
-pub fn closing(target: &Element) -> Option<Option<SessionMessage>> {
+pub fn handle_escape(target: &Element) -> Option<Option<SessionMessage>> {
     let within = |class: &str| target.closest(&format!(".{class}")).ok().flatten();
     if let Some(list) = within("lacks").filter(|list| list.has_attribute("open")) {
         // Fails only for a name that no attribute can have.
         let _ = list.remove_attribute("open");
         return Some(None);
     }
-    PARTS.into_iter().find(|(class, _)| within(class).is_some()).map(|(_, message)| Some(message))
+    INLINE_REGIONS.into_iter().find(|(class, _)| within(class).is_some()).map(|(_, message)| Some(message))
 }

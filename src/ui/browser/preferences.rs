@@ -11,7 +11,7 @@ pub struct PreferenceChanges {
     sets_keys: bool,
     was_presenting: bool,
     /// The presenter goes on.
-    goes_on: bool,
+    advances_presentation: bool,
     /// Number of changes to the progress in lessons.
     lesson_changes: u32,
     was_simple: bool,
@@ -26,23 +26,23 @@ impl PreferenceChanges {
             ),
             sets_keys: matches!(message, SessionMessage::Keymap(_)),
             was_presenting: session.view.presenting.is_some(),
-            goes_on: matches!(message, SessionMessage::Present(PresentMessage::On)),
+            advances_presentation: matches!(message, SessionMessage::Present(PresentMessage::On)),
             lesson_changes: session.workspace.learning.noted,
             was_simple: entrance::is_simple(session),
         }
     }
 
-    pub fn after(self, session: &Session) {
+    pub fn store_changed(self, session: &Session) {
         let presenting = session.view.presenting.is_some();
         // A theme chosen for a presentation is not stored.
         if self.sets_theme && !presenting {
-            browser::keep_theme(session.view.looks.theme);
+            browser::store_theme(session.view.looks.theme);
         }
         if self.sets_keys {
-            browser::keep_keymap(&session.view.keymap.write());
+            browser::store_keymap(&session.view.keymap.write());
         }
         if session.workspace.learning.noted != self.lesson_changes {
-            browser::keep_lessons(&session.workspace.learning.progress.write());
+            browser::store_lessons(&session.workspace.learning.progress.write());
         }
         // Nor is the view that a presentation shows.
         if entrance::is_simple(session) != self.was_simple
@@ -50,14 +50,14 @@ impl PreferenceChanges {
             && !self.was_presenting
             && !session.is_writing()
         {
-            browser::keep_view(!self.was_simple);
+            browser::store_view(!self.was_simple);
         }
         if presenting != self.was_presenting {
-            presentation::fill_screen(presenting);
-            browser::keep_presenting(presenting);
-        } else if presenting && self.goes_on && !browser::is_full_screen() {
+            presentation::set_full_screen(presenting);
+            browser::store_presenting(presenting);
+        } else if presenting && self.advances_presentation && !browser::is_full_screen() {
             // Escape, a reload and the window of the notes each take the full screen away, and only a press can ask for it again.
-            presentation::fill_screen(true);
+            presentation::set_full_screen(true);
         }
     }
 }

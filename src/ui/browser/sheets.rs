@@ -12,7 +12,7 @@ thread_local! {
 }
 
 /// Gives the page these styles, once.
-pub fn adopt(styles: &'static str) {
+pub fn adopt_styles(styles: &'static str) {
     let is_new = ADOPTED.with_borrow_mut(|adopted| {
         let is_new = !adopted.iter().any(|known| std::ptr::eq(*known, styles));
         adopted.extend(is_new.then_some(styles));
@@ -20,16 +20,16 @@ pub fn adopt(styles: &'static str) {
     });
     if is_new {
         // A browser without such sheets shows the page in the styles that it has.
-        let _ = sheet(styles);
+        let _ = add_style_sheet(styles);
     }
 }
 
 /// The security policy allows no style elements, but sheets that a script of the page makes.
-fn sheet(styles: &str) -> Result<(), JsValue> {
+fn add_style_sheet(styles: &str) -> Result<(), JsValue> {
     let page = browser::document().ok_or(JsValue::NULL)?;
     let make: js_sys::Function = Reflect::get(&js_sys::global(), &"CSSStyleSheet".into())?.dyn_into()?;
     let sheet = Reflect::construct(&make, &Array::new())?;
-    browser::call(&sheet, "replaceSync", &[&styles.into()])?;
+    browser::call_method(&sheet, "replaceSync", &[&styles.into()])?;
     let sheets = Array::from(&Reflect::get(&page, &"adoptedStyleSheets".into())?);
     sheets.push(&sheet);
     Reflect::set(&page, &"adoptedStyleSheets".into(), &sheets).map(drop)

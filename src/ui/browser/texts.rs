@@ -11,19 +11,19 @@ use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 
 /// Milliseconds between the last part of the program and the texts.
-const IDLE: u32 = 3_000;
+const PREFETCH_DELAY_MS: u32 = 3_000;
 /// The element that names the file with all texts.
-const NAMED: &str = "meta[name='orrery:texts']";
+const TEXTS_META_SELECTOR: &str = "meta[name='orrery:texts']";
 
 thread_local! {
     /// All texts by name, once they have arrived.
-    static ALL: RefCell<JsValue> = const { RefCell::new(JsValue::UNDEFINED) };
+    static ALL_TEXTS: RefCell<JsValue> = const { RefCell::new(JsValue::UNDEFINED) };
 }
 
 /// The text with this name; `None` when the page's server does not give it.
-pub async fn text(name: &str) -> Option<String> {
-    let kept = ALL.with_borrow(|all| Reflect::get(all, &name.into()).ok().and_then(|text| text.as_string()));
-    match kept {
+pub async fn load_text(name: &str) -> Option<String> {
+    let cached = ALL_TEXTS.with_borrow(|all| Reflect::get(all, &name.into()).ok().and_then(|text| text.as_string()));
+    match cached {
         Some(text) => Some(text),
         None => fetch(name).await,
     }
@@ -31,25 +31,25 @@ pub async fn text(name: &str) -> Option<String> {
 
 /// Fetches all texts after a while, unless the person asked the browser to save data. Without them each is still fetched when it
 /// is wanted.
-pub fn keep_all_when_idle() {
+pub fn prefetch_when_idle() {
     let window = web_sys::window();
     let connection = window.as_ref().and_then(|window| Reflect::get(&window.navigator(), &"connection".into()).ok());
     let saves = connection.and_then(|connection| Reflect::get(&connection, &"saveData".into()).ok());
     if saves.is_some_and(|saves| saves.is_truthy()) {
         return;
     }
-    Timeout::new(IDLE, || spawn_local(async { _ = keep_all().await })).forget();
+    Timeout::new(PREFETCH_DELAY_MS, || spawn_local(async { _ = prefetch_all().await })).forget();
 }
 
 /// Fetches all texts now, unless they are here. Does the page need no connection any more?
-pub async fn keep_all() -> bool {
-    if ALL.with_borrow(JsValue::is_object) {
+pub async fn prefetch_all() -> bool {
+    if ALL_TEXTS.with_borrow(JsValue::is_object) {
         return true;
     }
-    let named = web_sys::window().and_then(|window| window.document()?.query_selector(NAMED).ok()?);
-    let Some(file) = named.and_then(|named| named.get_attribute("content")) else { return false };
+    let meta = web_sys::window().and_then(|window| window.document()?.query_selector(TEXTS_META_SELECTOR).ok()?);
+    let Some(file) = meta.and_then(|meta| meta.get_attribute("content")) else { return false };
     let Some(texts) = fetch(&file).await.and_then(|text| JSON::parse(&text).ok()) else { return false };
-    ALL.set(texts);
+    ALL_TEXTS.set(texts);
     true
 }
 

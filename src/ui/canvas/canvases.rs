@@ -27,7 +27,7 @@ use crate::session::{Session, Shown};
 use crate::ui::browser::browser;
 
 /// Width of a presented diagram that has the scale 1, px. It grows with the screen.
-const ROOM_WIDTH: f32 = 960.0;
+const PRESENTED_BASE_WIDTH: f32 = 960.0;
 
 /// Canvas that the pointer can act on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -40,7 +40,7 @@ pub enum CanvasId {
 pub struct Canvases {
     arena: Surface,
     diagram: Surface,
-    strip: Surface,
+    scrubber: Surface,
     colours: Rc<Colours>,
     /// Enlargement of the pictures; 1 on a laptop.
     scale: f32,
@@ -51,7 +51,7 @@ pub struct Canvases {
     /// Whether time ran down in the last picture, and its size.
     last_orientation: Option<(bool, (f32, f32))>,
     /// Time for which the diagram has been turning, ms.
-    turning: Option<f32>,
+    rotation_elapsed_ms: Option<f32>,
 }
 
 impl Canvases {
@@ -59,7 +59,7 @@ impl Canvases {
         Some(Canvases {
             arena: Surface::new(arena)?,
             diagram: Surface::new(diagram)?,
-            strip: Surface::new(strip)?,
+            scrubber: Surface::new(strip)?,
             colours: Rc::new(Colours::of(Theme::Light)),
             scale: 1.0,
             reduces_motion: false,
@@ -67,7 +67,7 @@ impl Canvases {
             hover: None,
             geometry: None,
             last_orientation: None,
-            turning: None,
+            rotation_elapsed_ms: None,
         })
     }
 
@@ -77,8 +77,8 @@ impl Canvases {
     }
 
     /// The browser has taken the memory of a canvas and given new: what was prepared in the old one is gone.
-    pub fn restore(&mut self) {
-        [&mut self.arena, &mut self.diagram, &mut self.strip].into_iter().for_each(Surface::restore);
+    pub fn invalidate(&mut self) {
+        [&mut self.arena, &mut self.diagram, &mut self.scrubber].into_iter().for_each(Surface::invalidate);
     }
 
     /// Notices what the session did since the last time.
@@ -90,29 +90,31 @@ impl Canvases {
     pub fn tick(&mut self, whole: &Session, elapsed: f64) -> (u32, bool) {
         let (session, elapsed) = (whole.visible(), elapsed as f32);
         let events = self.motion.advance(session, whole.pace(), elapsed);
-        self.turning = self.turning.map(|lasted| lasted + elapsed).filter(|lasted| *lasted < turn::DURATION_MS);
+        self.rotation_elapsed_ms =
+            self.rotation_elapsed_ms.map(|lasted| lasted + elapsed).filter(|lasted| *lasted < turn::DURATION_MS);
         self.paint(session);
-        (events, session.playback.playing || self.motion.is_animating() || self.turning.is_some())
+        (events, session.playback.playing || self.motion.is_animating() || self.rotation_elapsed_ms.is_some())
     }
 
     /// The diagram turns when time runs in another direction than before in a picture of the same size.
-    fn note_turn(&mut self, vertical: bool, size: (f32, f32)) {
+    fn track_orientation(&mut self, vertical: bool, size: (f32, f32)) {
         let before = self.last_orientation.replace((vertical, size));
         if self.reduces_motion {
-            self.turning = None;
+            self.rotation_elapsed_ms = None;
         } else if before == Some((!vertical, size)) {
-            self.turning = Some(self.turning.map_or(0.0, |elapsed| turn::DURATION_MS - elapsed));
+            self.rotation_elapsed_ms =
+                Some(self.rotation_elapsed_ms.map_or(0.0, |elapsed| turn::DURATION_MS - elapsed));
         }
     }
 
     /// Paints everything as it is now.
     pub fn paint(&mut self, session: &Shown) {
         let ratio = browser::pixel_ratio();
-        let room_scale = session
+        let presented_scale = session
             .view
             .presenting
-            .map(|_| (self.diagram.size().0 / ROOM_WIDTH).clamp(PRESENTING_SCALE, 1.5 * PRESENTING_SCALE));
-        let (moment, scale) = (self.motion.moment(session), room_scale.unwrap_or(self.scale));
+            .map(|_| (self.diagram.size().0 / PRESENTED_BASE_WIDTH).clamp(PRESENTING_SCALE, 1.5 * PRESENTING_SCALE));
+        let (moment, scale) = (self.motion.moment(session), presented_scale.unwrap_or(self.scale));
         let input = session.scene_input(moment, self.hover, scale);
         let (width, height) = self.diagram.size();
         let is_visible = width > 0.0 && height > 0.0;
@@ -128,17 +130,17 @@ impl Canvases {
             let view = shown.view;
             let size = session.diagram_size(&input, view, (width, height));
             let geometry = DiagramGeometry::of(&input, view, size.0, size.1);
-            self.note_turn(view.vertical, (width, height));
+            self.track_orientation(view.vertical, (width, height));
             let mut list = session.diagram(&input, view, width, height);
-            if let Some(elapsed) = self.turning {
+            if let Some(elapsed) = self.rotation_elapsed_ms {
                 let before = session.oriented_extent(!view.vertical, &input, width, height).view;
                 let other = session.diagram(&input, before, width, height);
                 let size = session.diagram_size(&input, before, (width, height));
                 let from = DiagramGeometry::of(&input, before, size.0, size.1);
-                let part = elapsed / turn::DURATION_MS;
+                let progress = elapsed / turn::DURATION_MS;
                 list = match view.vertical {
-                    true => turn::turning((&other, &from), (&list, &geometry), part),
-                    false => turn::turning((&list, &geometry), (&other, &from), 1.0 - part),
+                    true => turn::turning((&other, &from), (&list, &geometry), progress),
+                    false => turn::turning((&list, &geometry), (&other, &from), 1.0 - progress),
                 };
             }
             self.geometry = Some(geometry);
@@ -153,14 +155,14 @@ impl Canvases {
             }
             self.arena.show(list, &self.colours, Tone::Canvas, ratio);
         }
-        let (width, height) = self.strip.size();
+        let (width, height) = self.scrubber.size();
         if width > 0.0 && height > 0.0 {
             let tracks = session.strip_tracks();
             let mut list = strip(&input, &tracks, width, height - HEIGHT);
             list.height = height;
             let span = span(tracks.iter().copied());
             minimap(&mut list, &input, session.visible_event_range(), span, margin_after(tracks.len(), width));
-            self.strip.show(list, &self.colours, Tone::Panel, ratio);
+            self.scrubber.show(list, &self.colours, Tone::Panel, ratio);
         }
     }
 
@@ -172,36 +174,36 @@ impl Canvases {
     }
 
     /// Mark at this point, with its sentence.
-    pub fn hit(&self, pane: CanvasId, x: f32, y: f32, touch: bool) -> Option<(HitTarget, String)> {
-        let target = if touch { MIN_TOUCH_HIT_SIZE } else { MIN_HIT_SIZE };
-        let hit = self.surface(pane).list.hit_at(pt(x, y), target)?;
+    pub fn hit_test(&self, pane: CanvasId, x: f32, y: f32, touch: bool) -> Option<(HitTarget, String)> {
+        let hit_size = if touch { MIN_TOUCH_HIT_SIZE } else { MIN_HIT_SIZE };
+        let hit = self.surface(pane).list.hit_at(pt(x, y), hit_size)?;
         Some((hit.id, hit.label.clone()))
     }
 
     /// Every mark that the pointer can be on, with its place in the window.
     pub fn marks(&self, session: &Session, pane: CanvasId) -> Vec<MarkRecord> {
         let surface = self.surface(pane);
-        let (left, top) = surface.corner();
+        let (left, top) = surface.top_left();
         let marks = outside::marks(session.visible(), &surface.list).into_iter();
         marks.map(|mark| MarkRecord { x: mark.x + left, y: mark.y + top, ..mark }).collect()
     }
 
     /// The processes on one side of a line through the arena.
-    pub fn side(&self, session: &Shown, line: [Point; 2]) -> Vec<ProcessId> {
+    pub fn processes_on_side(&self, session: &Shown, line: [Point; 2]) -> Vec<ProcessId> {
         let input = session.scene_input(session.playback.event as f32, None, self.scale);
         let (width, height) = self.arena.size();
         split::side(&input, line, width, height)
     }
 
     /// Offset of this point of the arena from the unmoved place of a process.
-    pub fn shift_to(&self, session: &Shown, process: ProcessId, x: f32, y: f32) -> Option<ArenaOffset> {
+    pub fn process_offset_to(&self, session: &Shown, process: ProcessId, x: f32, y: f32) -> Option<ArenaOffset> {
         let input = session.scene_input(session.playback.event as f32, None, self.scale);
         let (width, height) = self.arena.size();
         arena::shift_to(&input, process, pt(x, y), width, height)
     }
 
     /// Position of a point of the diagram along its time axis, in pixels and in places.
-    pub fn along(&self, point: Point) -> (f32, f32) {
+    pub fn axis_position(&self, point: Point) -> (f32, f32) {
         self.geometry.as_ref().map_or((0.0, 0.0), |geometry| {
             (if geometry.view.vertical { point.y } else { point.x }, geometry.step_at(point))
         })

@@ -9,7 +9,7 @@ use crate::scene::draw::theme::Theme;
 use crate::ui::browser::browser;
 
 /// Questions to the browser whose answers change the colours.
-pub const QUERIES: [&str; 2] = ["(forced-colors: active)", "(prefers-contrast: more)"];
+pub const MEDIA_QUERIES: [&str; 2] = ["(forced-colors: active)", "(prefers-contrast: more)"];
 
 /// The colours in force, and what they were made for.
 pub struct CanvasColours {
@@ -24,15 +24,15 @@ impl CanvasColours {
 
     /// Asks again. The colours stay the same value while nothing has changed, so that painters keep what they prepared.
     pub fn set_theme(&mut self, theme: Theme) {
-        let [forced, more] = QUERIES.map(browser::matches);
+        let [forced, more_contrast] = MEDIA_QUERIES.map(browser::matches_media);
         // The system's colours may be others each time they are forced.
-        if self.made_for == (theme, forced, more) && !forced {
+        if self.made_for == (theme, forced, more_contrast) && !forced {
             return;
         }
-        let colours = match (forced, more) {
+        let colours = match (forced, more_contrast) {
             (true, _) => {
-                let [ink, ground, accent] = ["CanvasText", "Canvas", "Highlight"].map(system);
-                Colours::system(&ink, &ground, &accent)
+                let [ink, background, accent] = ["CanvasText", "Canvas", "Highlight"].map(system_colour);
+                Colours::system(&ink, &background, &accent)
             }
             (_, true) => Colours::stronger(theme),
             _ => Colours::of(theme),
@@ -40,12 +40,12 @@ impl CanvasColours {
         if colours != *self.colours {
             self.colours = Rc::new(colours);
         }
-        self.made_for = (theme, forced, more);
+        self.made_for = (theme, forced, more_contrast);
     }
 }
 
 /// A colour of the system by its keyword, as the browser works it out for an element of this page.
-fn system(keyword: &str) -> String {
+fn system_colour(keyword: &str) -> String {
     let found = || {
         let window = web_sys::window()?;
         let document = window.document()?;

@@ -26,7 +26,7 @@ use crate::ui::widgets::fields;
 use crate::ui::widgets::icon::icon;
 
 /// Greatest length of a printed address, in characters: nobody could type a longer one.
-const LONGEST_ADDRESS: usize = 400;
+const MAX_PRINTED_ADDRESS: usize = 400;
 
 /// Kind of export.
 pub enum ExportCommand {
@@ -35,22 +35,22 @@ pub enum ExportCommand {
     Print,
     Film,
     /// Time for the next frame of the film.
-    Frame,
+    NextFrame,
     /// The film is finished, and here it is.
-    Filmed(Blob),
+    FilmFinished(Blob),
     /// The browser has given up.
-    Failed,
-    Cancel,
+    FilmFailed,
+    CancelFilm,
 }
 
-pub fn colours(figure: &ExportOptions) -> Colours {
+pub fn export_colours(figure: &ExportOptions) -> Colours {
     match figure.ink {
         ExportColours::Theme(theme) => Colours::of(theme),
         ExportColours::Greys => Colours::greys(),
     }
 }
 
-fn ground(figure: &ExportOptions) -> Option<Tone> {
+fn background_tone(figure: &ExportOptions) -> Option<Tone> {
     (!figure.clear).then_some(Tone::Canvas)
 }
 
@@ -62,23 +62,27 @@ pub fn svg(whole: &Session, figure: &ExportOptions) -> String {
         true => whole.calm_heading().1,
         false => sentence::event(session.recording(), session.playback.event),
     };
-    let options =
-        SvgOptions { title: &title, description: &description, background: ground(figure), ..SvgOptions::default() };
-    svg_in(&list, &colours(figure), &options)
+    let options = SvgOptions {
+        title: &title,
+        description: &description,
+        background: background_tone(figure),
+        ..SvgOptions::default()
+    };
+    svg_in(&list, &export_colours(figure), &options)
 }
 
 /// The calm view as an SVG document, whichever view the page shows.
 pub fn calm_svg(session: &mut Session, figure: &ExportOptions) -> String {
-    calmly(session, |session| svg(session, figure))
+    with_calm_view(session, |session| svg(session, figure))
 }
 
 /// A promise of the same as a PNG.
 pub fn calm_png(session: &mut Session, figure: &ExportOptions) -> Result<Promise, String> {
-    calmly(session, |session| png_of(&session.calm_figure(figure), figure))
+    with_calm_view(session, |session| png_of(&session.calm_figure(figure), figure))
 }
 
 /// Draws as if the calm view were shown and chosen, and leaves the session as it was.
-fn calmly<T>(session: &mut Session, draw: impl FnOnce(&Session) -> T) -> T {
+fn with_calm_view<T>(session: &mut Session, draw: impl FnOnce(&Session) -> T) -> T {
     let before = (session.view.density, session.view.exports_tools);
     (session.view.density, session.view.exports_tools) = (Density::Simple, false);
     let drawn = draw(session);
@@ -104,21 +108,23 @@ pub fn png(session: &Shown, figure: &ExportOptions) -> Result<Promise, String> {
 pub fn png_of(list: &DisplayList, figure: &ExportOptions) -> Result<Promise, String> {
     let refused = || "The browser gave no canvas of this size; choose a smaller one.".to_owned();
     let (canvas, mut painter) = offscreen_canvas(figure).ok_or_else(refused)?;
-    painter.paint(list, &Rc::new(colours(figure)), ground(figure)).map_err(|error| format!("Not painted: {error}."))?;
-    Ok(blob_of(&canvas))
+    painter
+        .paint(list, &Rc::new(export_colours(figure)), background_tone(figure))
+        .map_err(|error| format!("Not painted: {error}."))?;
+    Ok(png_blob(&canvas))
 }
 
 /// A promise of what is on a canvas, as a PNG.
-pub fn blob_of(canvas: &HtmlCanvasElement) -> Promise {
+pub fn png_blob(canvas: &HtmlCanvasElement) -> Promise {
     Promise::new(&mut |resolve, reject| {
         let done = Closure::once_into_js(move |blob: JsValue| {
-            let said = if blob.is_null() {
+            let settled = if blob.is_null() {
                 reject.call1(&JsValue::NULL, &js_sys::Error::new("the browser could not write the picture"))
             } else {
                 resolve.call1(&JsValue::NULL, &blob)
             };
             // To settle a promise cannot fail.
-            let _ = said;
+            let _ = settled;
         });
         // It fails only for a canvas that holds other people's pictures.
         let _ = canvas.to_blob(done.unchecked_ref());
@@ -126,27 +132,28 @@ pub fn blob_of(canvas: &HtmlCanvasElement) -> Promise {
 }
 
 /// A picture as an element for the page. The SVG that is parsed here is what our own painter wrote.
-pub fn node(list: &DisplayList, colours: &Colours, options: &SvgOptions<'_>) -> Option<web_sys::Node> {
+pub fn svg_node(list: &DisplayList, colours: &Colours, options: &SvgOptions<'_>) -> Option<web_sys::Node> {
     let text = element(list, colours, options);
     let parsed = web_sys::DomParser::new().ok()?.parse_from_string(&text, web_sys::SupportedType::ImageSvgXml).ok()?;
     browser::document()?.import_node_with_deep(parsed.document_element()?.unchecked_ref(), true).ok()
 }
 
 /// Puts the picture with its words on the sheet that only a printer sees. Text from outside is set as text.
-pub fn fill_paper(whole: &Session) -> Option<()> {
+pub fn fill_print_sheet(whole: &Session) -> Option<()> {
     let document = browser::document()?;
-    clear_paper();
+    remove_print_sheet();
     if whole.view.panel == Panel::Draw {
         // The session that is shown while a question is open has no drawing.
-        return draw::fill_paper(&whole.workspace.drawing);
+        return draw::fill_print_sheet(&whole.workspace.drawing);
     }
     let session = whole.visible();
     // The calm picture holds its own words.
-    let words = whole.exports_calm_view();
-    let figure = ExportOptions { width: 1120, height: 700, words, clear: true, ..session.view.picture.clone() };
+    let is_calm = whole.exports_calm_view();
+    let figure =
+        ExportOptions { width: 1120, height: 700, words: is_calm, clear: true, ..session.view.picture.clone() };
     let list = whole.chosen_figure(&figure);
-    let options = SvgOptions { background: ground(&session.view.picture), ..SvgOptions::default() };
-    let picture = node(&list, &colours(&figure), &options)?;
+    let options = SvgOptions { background: background_tone(&session.view.picture), ..SvgOptions::default() };
+    let picture = svg_node(&list, &export_colours(&figure), &options)?;
     let paper = document.create_element("div").ok()?;
     paper.set_class_name("paper");
     let line = |name: &str, text: &str| -> Option<()> {
@@ -154,7 +161,7 @@ pub fn fill_paper(whole: &Session) -> Option<()> {
         line.set_text_content(Some(text));
         paper.append_child(&line).ok().map(drop)
     };
-    if !words {
+    if !is_calm {
         line("h1", &format!("{}: {}", session.card().name, session.run.title))?;
         line(
             "p",
@@ -166,14 +173,15 @@ pub fn fill_paper(whole: &Session) -> Option<()> {
         )?;
     }
     paper.append_child(&picture).ok()?;
-    let address = if words { share::address(whole) } else { format!("{}{}", browser::address(), session.fragment()) };
-    let printed = if address.len() <= LONGEST_ADDRESS { address } else { browser::address() };
+    let address =
+        if is_calm { share::share_url(whole) } else { format!("{}{}", browser::address(), session.fragment()) };
+    let printed = if address.len() <= MAX_PRINTED_ADDRESS { address } else { browser::address() };
     line("p", &printed)?;
     document.body()?.append_child(&paper).ok().map(drop)
 }
 
 /// Takes the sheet away again.
-pub fn clear_paper() {
+pub fn remove_print_sheet() {
     let page = browser::document();
     if let Some(paper) = page.and_then(|page| page.query_selector(".paper").ok().flatten()) {
         paper.remove();
@@ -213,7 +221,9 @@ pub fn perform(
                     let blob = wasm_bindgen_futures::JsFuture::from(promise).await.ok();
                     let saved = blob.and_then(|blob| browser::download_blob(&name, blob.unchecked_ref()));
                     if saved.is_none() {
-                        link.send_message(AppMessage::Do(SessionMessage::Panel(PanelMessage::Say(refused.to_owned()))));
+                        link.send_message(AppMessage::Session(SessionMessage::Panel(PanelMessage::Say(
+                            refused.to_owned(),
+                        ))));
                     }
                 });
                 None
@@ -232,21 +242,21 @@ pub fn perform(
             }
             Err(why) => Some(why),
         },
-        ExportCommand::Frame => {
+        ExportCommand::NextFrame => {
             if let Some(film) = film {
-                film.frame(session, link);
+                film.record_frame(session, link);
             }
             None
         }
-        ExportCommand::Filmed(blob) => {
+        ExportCommand::FilmFinished(blob) => {
             let name = film.take()?.name.clone();
             browser::download_blob(&name, &blob).is_none().then(|| refused.to_owned())
         }
-        ExportCommand::Failed => {
+        ExportCommand::FilmFailed => {
             *film = None;
             Some("The browser could not make this film. Choose a smaller picture, or fewer steps.".to_owned())
         }
-        ExportCommand::Cancel => {
+        ExportCommand::CancelFilm => {
             *film = None;
             Some("The film was given up; nothing is saved.".to_owned())
         }
@@ -254,11 +264,11 @@ pub fn perform(
 }
 
 /// The panel in which pictures are chosen and saved.
-pub fn panel(session: &Shown, link: &Scope<App>, film: Option<f64>) -> Html {
-    let act = link.callback(AppMessage::Do);
+pub fn panel(session: &Shown, link: &Scope<App>, film_progress: Option<f64>) -> Html {
+    let act = link.callback(AppMessage::Session);
     let button = |command: fn() -> ExportCommand, name: &'static str, glyph: GlyphKind| {
         let onclick = link.callback(move |_: MouseEvent| AppMessage::Export(command()));
-        html! { <button type="button" class="boxed" disabled={film.is_some()} {onclick}>{ icon(glyph) }{ name }</button> }
+        html! { <button type="button" class="boxed" disabled={film_progress.is_some()} {onclick}>{ icon(glyph) }{ name }</button> }
     };
     html! {
         <div class="output">
@@ -272,11 +282,11 @@ pub fn panel(session: &Shown, link: &Scope<App>, film: Option<f64>) -> Html {
             <h3>{ "Film" }</h3>
             { fields::fields(&session.film_fields(), &act) }
             <p class="hint">{ format!("It will be {}.{} s long.", session.film_length() / 1000, session.film_length() % 1000 / 100) }</p>
-            if let Some(shown) = film {
+            if let Some(shown) = film_progress {
                 <label class="film"><span>{ "Recording; it is quickest while this page is in front" }</span>
                     <progress max="1" value={shown.to_string()}></progress>
                 </label>
-                <button type="button" class="boxed" onclick={link.callback(|_: MouseEvent| AppMessage::Export(ExportCommand::Cancel))}>{ icon(GlyphKind::IconClose) }{ "Cancel" }</button>
+                <button type="button" class="boxed" onclick={link.callback(|_: MouseEvent| AppMessage::Export(ExportCommand::CancelFilm))}>{ icon(GlyphKind::IconClose) }{ "Cancel" }</button>
             } else {
                 { button(|| ExportCommand::Film, "Record a film (WebM)", GlyphKind::IconPlay) }
             }

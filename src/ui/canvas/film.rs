@@ -12,14 +12,14 @@ use wasm_bindgen::prelude::*;
 use web_sys::{Blob, BlobEvent, BlobPropertyBag, HtmlCanvasElement, MediaRecorder, MediaRecorderOptions};
 use yew::html::Scope;
 
-use super::export::{ExportCommand, colours, offscreen_canvas};
+use super::export::{ExportCommand, export_colours, offscreen_canvas};
 use crate::paint::canvas::CanvasPainter;
 use crate::paint::colours::Colours;
 use crate::paint::webm::{Frame, webm};
 use crate::scene::draw::theme::Tone;
 use crate::session::{ExportOptions, Shown};
 use crate::ui::app::{App, AppMessage};
-use crate::ui::browser::browser::{self, call, list, listen, object};
+use crate::ui::browser::browser::{self, call_method, js_array, js_object, listen};
 use crate::ui::input::listeners::Listener;
 
 /// Milliseconds from one picture of a film to the next.
@@ -27,9 +27,9 @@ const FRAME_MS: u32 = 33;
 /// Number of frames from one keyframe to the next. A player seeks to keyframes.
 const KEYFRAME_EVERY: u32 = 60;
 /// Greatest number of frames that wait for the encoder.
-const MOST_QUEUED: f64 = 3.0;
-const BITS_A_SECOND: u32 = 8_000_000;
-const UNABLE: &str = "This browser cannot record films. Save single pictures, or try another browser.";
+const MAX_QUEUED_FRAMES: f64 = 3.0;
+const BITS_PER_SECOND: u32 = 8_000_000;
+const UNSUPPORTED_NOTICE: &str = "This browser cannot record films. Save single pictures, or try another browser.";
 
 /// A film under way.
 pub struct Film {
@@ -40,10 +40,10 @@ pub struct Film {
     figure: ExportOptions,
     /// Whether it shows the calm view.
     is_calm: bool,
-    from: f64,
-    to: f64,
+    first_event: f64,
+    last_event: f64,
     /// Length of the film, ms.
-    length: u32,
+    duration_ms: u32,
     pub name: String,
     /// Whether the film has ended, so that nothing more is painted.
     has_ended: bool,
@@ -55,7 +55,7 @@ enum Writer {
     Encoder {
         encoder: Object,
         frames: Rc<RefCell<Vec<Frame>>>,
-        given: u32,
+        frames_submitted: u32,
         _callbacks: [Closure<dyn FnMut(JsValue)>; 2],
     },
     /// A recording of the canvas since this moment.
@@ -66,9 +66,9 @@ impl Film {
     /// Begins to film the steps that are chosen.
     pub fn start(session: &Shown, link: &Scope<App>) -> Result<Film, String> {
         let figure = ExportOptions { clear: false, ..session.view.picture.clone() };
-        let (canvas, painter) = offscreen_canvas(&figure).ok_or(UNABLE)?;
-        let encoder = encoder(&canvas).ok();
-        let writer = encoder.map_or_else(|| recorder(&canvas, link).ok_or(UNABLE), Ok)?;
+        let (canvas, painter) = offscreen_canvas(&figure).ok_or(UNSUPPORTED_NOTICE)?;
+        let encoder = new_encoder(&canvas).ok();
+        let writer = encoder.map_or_else(|| new_recorder(&canvas, link).ok_or(UNSUPPORTED_NOTICE), Ok)?;
         let (from, to) = session.film_range();
         let frames = link.clone();
         // The encoder needs no time of the clock between two pictures.
@@ -77,18 +77,20 @@ impl Film {
             writer,
             canvas,
             painter,
-            colours: Rc::new(colours(&figure)),
+            colours: Rc::new(export_colours(&figure)),
             name: format!("{}.webm", session.film_name(&figure, (from, to))),
-            length: session.film_length(),
+            duration_ms: session.film_length(),
             figure,
-            from: f64::from(from),
-            to: f64::from(to),
+            first_event: f64::from(from),
+            last_event: f64::from(to),
             has_ended: false,
             is_calm: session.exports_calm_view(),
-            _frame_timer: Interval::new(pause, move || frames.send_message(AppMessage::Export(ExportCommand::Frame))),
+            _frame_timer: Interval::new(pause, move || {
+                frames.send_message(AppMessage::Export(ExportCommand::NextFrame))
+            }),
         };
         if let Writer::Recorder { recorder, .. } = &film.writer {
-            recorder.start().map_err(|_| UNABLE)?;
+            recorder.start().map_err(|_| UNSUPPORTED_NOTICE)?;
             film.paint(session, 0);
         }
         Ok(film)
@@ -96,40 +98,42 @@ impl Film {
 
     /// Paints the run as it is `at` milliseconds after the film's beginning.
     fn paint(&mut self, session: &Shown, at: u32) {
-        let moment = self.from + f64::from(at) / 1000.0 * f64::from(self.figure.pace) / 100.0;
+        let moment = self.first_event + f64::from(at) / 1000.0 * f64::from(self.figure.pace) / 100.0;
         let draw = if self.is_calm { Shown::calm_frame } else { Shown::figure };
-        let list = draw(session, &self.figure, moment.min(self.to) as f32);
+        let list = draw(session, &self.figure, moment.min(self.last_event) as f32);
         if let Err(error) = self.painter.paint(&list, &self.colours, Some(Tone::Canvas)) {
             web_sys::console::error_1(&error.to_string().into());
         }
     }
 
     /// Present time in the film, in milliseconds.
-    fn at(&self) -> u32 {
+    fn position_ms(&self) -> u32 {
         match &self.writer {
-            Writer::Encoder { given, .. } => given * FRAME_MS,
-            Writer::Recorder { began, .. } => (browser::now() - began) as u32,
+            Writer::Encoder { frames_submitted: given, .. } => given * FRAME_MS,
+            Writer::Recorder { began, .. } => (browser::now_ms() - began) as u32,
         }
     }
 
     /// Finished part of the film, from 0 to 1.
     pub fn progress(&self) -> f64 {
-        (f64::from(self.at()) / f64::from(self.length)).min(1.0)
+        (f64::from(self.position_ms()) / f64::from(self.duration_ms)).min(1.0)
     }
 
     /// Has the encoder enough to do?
     fn is_busy(&self) -> bool {
         let Writer::Encoder { encoder, .. } = &self.writer else { return false };
-        get(encoder, "encodeQueueSize").and_then(|size| size.as_f64()).is_some_and(|size| size > MOST_QUEUED)
+        get_property(encoder, "encodeQueueSize")
+            .and_then(|size| size.as_f64())
+            .is_some_and(|size| size > MAX_QUEUED_FRAMES)
     }
 
     /// Makes the next picture, or ends the film.
-    pub fn frame(&mut self, session: &Shown, link: &Scope<App>) {
+    pub fn record_frame(&mut self, session: &Shown, link: &Scope<App>) {
         if self.has_ended || self.is_busy() {
             return;
         }
-        let at = self.at();
-        self.has_ended = at > self.length;
+        let at = self.position_ms();
+        self.has_ended = at > self.duration_ms;
         if !self.has_ended {
             self.paint(session, at);
         }
@@ -138,28 +142,30 @@ impl Film {
             Writer::Recorder { recorder, .. } if self.has_ended => stop(recorder),
             Writer::Recorder { .. } => {}
             Writer::Encoder { encoder, frames, .. } if self.has_ended => {
-                let (link, frames, length) = (link.clone(), frames.clone(), self.length);
-                let flushed = call(encoder, "flush", &[]).map(|left| Promise::resolve(&left));
+                let (link, frames, length) = (link.clone(), frames.clone(), self.duration_ms);
+                let flushed = call_method(encoder, "flush", &[]).map(|promise| Promise::resolve(&promise));
                 wasm_bindgen_futures::spawn_local(async move {
                     let done = match flushed {
-                        Ok(left) => wasm_bindgen_futures::JsFuture::from(left).await.is_ok(),
+                        Ok(promise) => wasm_bindgen_futures::JsFuture::from(promise).await.is_ok(),
                         Err(_) => false,
                     };
                     let file = done.then(|| Uint8Array::from(webm(size, length, &frames.borrow()).as_slice()));
-                    let film = file.and_then(|file| blob(&list(&[&file])));
-                    link.send_message(AppMessage::Export(film.map_or(ExportCommand::Failed, ExportCommand::Filmed)));
+                    let film = file.and_then(|file| blob(&js_array(&[&file])));
+                    link.send_message(AppMessage::Export(
+                        film.map_or(ExportCommand::FilmFailed, ExportCommand::FilmFinished),
+                    ));
                 });
             }
-            Writer::Encoder { encoder, given, .. } => {
-                let picture = object(&[("timestamp", (f64::from(at) * 1000.0).into())]);
-                let options = object(&[("keyFrame", (*given % KEYFRAME_EVERY == 0).into())]);
+            Writer::Encoder { encoder, frames_submitted: given, .. } => {
+                let picture = js_object(&[("timestamp", (f64::from(at) * 1000.0).into())]);
+                let options = js_object(&[("keyFrame", (*given % KEYFRAME_EVERY == 0).into())]);
                 let encoded = construct("VideoFrame", &[&self.canvas, &picture]).and_then(|frame| {
-                    call(encoder, "encode", &[&frame, &options])?;
-                    call(&frame, "close", &[])
+                    call_method(encoder, "encode", &[&frame, &options])?;
+                    call_method(&frame, "close", &[])
                 });
                 *given += 1;
                 if encoded.is_err() {
-                    link.send_message(AppMessage::Export(ExportCommand::Failed));
+                    link.send_message(AppMessage::Export(ExportCommand::FilmFailed));
                 }
             }
         }
@@ -171,21 +177,21 @@ impl Drop for Film {
         match &self.writer {
             Writer::Recorder { recorder, .. } => stop(recorder),
             // One that has failed is closed already.
-            Writer::Encoder { encoder, .. } => _ = call(encoder, "close", &[]),
+            Writer::Encoder { encoder, .. } => _ = call_method(encoder, "close", &[]),
         }
         self.canvas.set_width(1);
     }
 }
 
-fn encoder(canvas: &HtmlCanvasElement) -> Result<Writer, JsValue> {
+fn new_encoder(canvas: &HtmlCanvasElement) -> Result<Writer, JsValue> {
     let frames = Rc::new(RefCell::new(Vec::new()));
     let on_data = {
         let frames = frames.clone();
         Closure::<dyn FnMut(JsValue)>::new(move |chunk: JsValue| {
-            let number = |name: &str| get(&chunk, name).and_then(|found| found.as_f64()).unwrap_or_default();
+            let number = |name: &str| get_property(&chunk, name).and_then(|found| found.as_f64()).unwrap_or_default();
             let data = Uint8Array::new_with_length(number("byteLength") as u32);
-            let key = get(&chunk, "type").is_some_and(|kind| kind == "key");
-            if call(&chunk, "copyTo", &[&data]).is_ok() {
+            let key = get_property(&chunk, "type").is_some_and(|kind| kind == "key");
+            if call_method(&chunk, "copyTo", &[&data]).is_ok() {
                 let at = (number("timestamp") / 1000.0 + 0.5) as u32;
                 frames.borrow_mut().push(Frame { at, key, data: data.to_vec() });
             }
@@ -193,28 +199,28 @@ fn encoder(canvas: &HtmlCanvasElement) -> Result<Writer, JsValue> {
     };
     // What goes wrong is told by the next call, too.
     let failed = Closure::<dyn FnMut(JsValue)>::new(|_| {});
-    let callbacks = object(&[("output", on_data.as_ref().clone()), ("error", failed.as_ref().clone())]);
+    let callbacks = js_object(&[("output", on_data.as_ref().clone()), ("error", failed.as_ref().clone())]);
     let encoder = construct("VideoEncoder", &[&callbacks])?;
-    let config = object(&[
+    let config = js_object(&[
         ("codec", "vp8".into()),
         ("width", canvas.width().into()),
         ("height", canvas.height().into()),
-        ("bitrate", BITS_A_SECOND.into()),
+        ("bitrate", BITS_PER_SECOND.into()),
         ("framerate", (1000 / FRAME_MS).into()),
     ]);
-    call(&encoder, "configure", &[&config])?;
-    Ok(Writer::Encoder { encoder, frames, given: 0, _callbacks: [on_data, failed] })
+    call_method(&encoder, "configure", &[&config])?;
+    Ok(Writer::Encoder { encoder, frames, frames_submitted: 0, _callbacks: [on_data, failed] })
 }
 
 /// The kinds of film that a browser may be able to record, the quickest first.
-const KINDS: [&str; 3] = ["video/webm;codecs=vp8", "video/webm;codecs=vp9", "video/webm"];
+const MIME_TYPES: [&str; 3] = ["video/webm;codecs=vp8", "video/webm;codecs=vp9", "video/webm"];
 
-fn recorder(canvas: &HtmlCanvasElement, link: &Scope<App>) -> Option<Writer> {
+fn new_recorder(canvas: &HtmlCanvasElement, link: &Scope<App>) -> Option<Writer> {
     let able = Reflect::has(&js_sys::global(), &"MediaRecorder".into()).unwrap_or(false);
-    let kind = KINDS.into_iter().filter(|_| able).find(|kind| MediaRecorder::is_type_supported(kind))?;
+    let kind = MIME_TYPES.into_iter().filter(|_| able).find(|kind| MediaRecorder::is_type_supported(kind))?;
     let options = MediaRecorderOptions::new();
     options.set_mime_type(kind);
-    options.set_video_bits_per_second(BITS_A_SECOND);
+    options.set_video_bits_per_second(BITS_PER_SECOND);
     let stream = canvas.capture_stream().ok()?;
     let recorder = MediaRecorder::new_with_media_stream_and_media_recorder_options(&stream, &options).ok()?;
     let parts = Array::new();
@@ -226,9 +232,11 @@ fn recorder(canvas: &HtmlCanvasElement, link: &Scope<App>) -> Option<Writer> {
     });
     let finished = link.clone();
     let ended = listen(&recorder, "stop", move |_| {
-        finished.send_message(AppMessage::Export(blob(&parts).map_or(ExportCommand::Failed, ExportCommand::Filmed)));
+        finished.send_message(AppMessage::Export(
+            blob(&parts).map_or(ExportCommand::FilmFailed, ExportCommand::FilmFinished),
+        ));
     });
-    Some(Writer::Recorder { recorder, began: browser::now(), _listeners: [on_data, ended] })
+    Some(Writer::Recorder { recorder, began: browser::now_ms(), _listeners: [on_data, ended] })
 }
 
 fn stop(recorder: &MediaRecorder) {
@@ -245,11 +253,11 @@ fn blob(parts: &Array) -> Option<Blob> {
 }
 
 /// The encoder has no types of its own in the bindings yet, so it is called by name.
-fn construct(class: &str, given: &[&JsValue]) -> Result<Object, JsValue> {
+fn construct(class: &str, arguments: &[&JsValue]) -> Result<Object, JsValue> {
     let class: Function = Reflect::get(&js_sys::global(), &class.into())?.dyn_into()?;
-    Ok(Reflect::construct(&class, &list(given))?.unchecked_into())
+    Ok(Reflect::construct(&class, &js_array(arguments))?.unchecked_into())
 }
 
-fn get(owner: &JsValue, name: &str) -> Option<JsValue> {
+fn get_property(owner: &JsValue, name: &str) -> Option<JsValue> {
     Reflect::get(owner, &name.into()).ok()
 }

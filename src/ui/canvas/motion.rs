@@ -61,7 +61,7 @@ impl Motion {
     }
 
     /// The event that a step under way leads to, and the part of its time that has passed.
-    pub fn step(&self) -> Option<(u32, f32)> {
+    pub fn step_progress(&self) -> Option<(u32, f32)> {
         self.step.map(|step| (step.to, (step.elapsed / step.duration).clamp(0.0, 1.0)))
     }
 
@@ -73,9 +73,9 @@ impl Motion {
     pub fn moment(&self, session: &Shown) -> f32 {
         match self.step {
             Some(step) => {
-                let part = (step.elapsed / step.duration).clamp(0.0, 1.0);
+                let progress = (step.elapsed / step.duration).clamp(0.0, 1.0);
                 // Ease in and out.
-                let eased = part * part * (3.0 - 2.0 * part);
+                let eased = progress * progress * (3.0 - 2.0 * progress);
                 (step.to as f32 - 1.0 + eased).min(step.to as f32 - 0.001)
             }
             None => session.playback.event as f32,
@@ -84,7 +84,7 @@ impl Motion {
 }
 
 /// Does the run play on by itself, to a question or to what decides it? Whoever wants no motion is there at once.
-pub fn comes_to_question(session: &Shown) -> bool {
+pub fn is_playing_to_question(session: &Shown) -> bool {
     let comes = |phase: Phase| matches!(phase, Phase::Coming | Phase::Running);
     session.playback.playing && session.question_view().is_some_and(|question| comes(question.phase))
 }

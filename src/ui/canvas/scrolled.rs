@@ -71,7 +71,7 @@ impl ScrolledCanvas {
     }
 
     /// Mark under the pointer. A finger reaches farther.
-    pub fn hit(&self, event: &PointerEvent) -> Option<HitTarget> {
+    pub fn hit_test(&self, event: &PointerEvent) -> Option<HitTarget> {
         let reach = if event.pointer_type() == "touch" { MIN_TOUCH_HIT_SIZE } else { MIN_HIT_SIZE };
         self.list.hit_at(self.point(event), reach).map(|hit| hit.id)
     }

@@ -30,7 +30,7 @@ impl Surface {
     }
 
     /// Place of the left upper corner in the window, px.
-    pub fn corner(&self) -> (f32, f32) {
+    pub fn top_left(&self) -> (f32, f32) {
         let area = self.canvas.get_bounding_client_rect();
         (area.left() as f32, area.top() as f32)
     }
@@ -41,13 +41,13 @@ impl Surface {
     }
 
     /// The browser has taken the memory of the canvas and given new: what was prepared in the old one is gone.
-    pub fn restore(&mut self) {
+    pub fn invalidate(&mut self) {
         self.painter.clear_caches();
         self.painted = None;
     }
 
     /// To paint costs many times what it costs to compare, so what is there already is left alone.
-    pub fn show(&mut self, list: DisplayList, colours: &Rc<Colours>, ground: Tone, ratio: f64) {
+    pub fn show(&mut self, list: DisplayList, colours: &Rc<Colours>, background: Tone, ratio: f64) {
         let alike =
             |(old_colours, old_ratio): &(Rc<Colours>, f64)| Rc::ptr_eq(old_colours, colours) && *old_ratio == ratio;
         let size = |list: &DisplayList| (list.width, list.height);
@@ -56,7 +56,7 @@ impl Surface {
             && self.list.items == list.items;
         if !is_unchanged {
             self.painter.resize(list.width, list.height, ratio);
-            let painted = self.painter.paint(&list, colours, Some(ground));
+            let painted = self.painter.paint(&list, colours, Some(background));
             self.painted = painted.is_ok().then(|| (colours.clone(), ratio));
             if let Err(error) = painted {
                 web_sys::console::error_1(&error.to_string().into());

@@ -13,20 +13,20 @@ use crate::ui::layout::header::emit;
 use crate::ui::watch;
 use crate::ui::widgets::icon::icon;
 
-pub fn foot(session: &Session, view: &ChallengeView, watch: &WatchView, act: &Callback<SessionMessage>) -> Html {
+pub fn footer(session: &Session, view: &ChallengeView, watch: &WatchView, act: &Callback<SessionMessage>) -> Html {
     let button = |key: &'static str, is_next: bool, message: ChallengeMessage| {
         let class = if is_next { "wide primary" } else { "wide boxed" };
         html! { <button {key} type="button" {class} onclick={emit(act, message)}>{ key }</button> }
     };
-    let is_told = view.phase == Phase::Told;
-    let next = match (is_told, view.is_known_impossible) {
+    let is_concluded = view.phase == Phase::Told;
+    let next = match (is_concluded, view.is_known_impossible) {
         (true, _) => html! {
             <>
                 if view.is_replayed {
                     { button("Try it yourself", false, ChallengeMessage::Restart) }
                 } else {
                     { button("A shortest solution", false, ChallengeMessage::Solve) }
-                    { share(session, act) }
+                    { share_button(session, act) }
                 }
                 { button("Next challenge", true, ChallengeMessage::Next) }
             </>
@@ -48,25 +48,25 @@ pub fn foot(session: &Session, view: &ChallengeView, watch: &WatchView, act: &Ca
                     onclick={emit(act, ChallengeMessage::Hint)}>{ "Hint" }</button>
                 <button key="give-up" type="button" class="wide" title="It can’t be done, or I don’t see how"
                     onclick={emit(act, ChallengeMessage::GiveUp)}>{ "Give up" }</button>
-                { acts(view, act) }
+                { action_menu(view, act) }
             </>
         },
     };
     html! {
         <footer class="foot watch-foot challenge-foot">
             <div class="foot-next">{ next }</div>
-            <div class="foot-time">{ watch::transport(session, act) }{ watch::story(watch, act) }</div>
+            <div class="foot-time">{ watch::transport(session, act) }{ watch::story_timeline(watch, act) }</div>
         </footer>
     }
 }
 
 /// All acts that are possible now, by name.
-fn acts(view: &ChallengeView, act: &Callback<SessionMessage>) -> Html {
+fn action_menu(view: &ChallengeView, act: &Callback<SessionMessage>) -> Html {
     let group = |group: &ActGroup| {
         let phrase = group.verb.phrase();
         let choices = group.acts.iter().map(|(what, action)| {
-            let done = emit(act, ActMessage::Action(action.clone()));
-            html! { <li><button type="button" aria-label={format!("{phrase}: {what}")} onclick={done}>{ what.clone() }</button></li> }
+            let on_choose = emit(act, ActMessage::Action(action.clone()));
+            html! { <li><button type="button" aria-label={format!("{phrase}: {what}")} onclick={on_choose}>{ what.clone() }</button></li> }
         });
         html! { <li key={phrase}><b>{ capital(phrase) }</b><ul>{ for choices }</ul></li> }
     };
@@ -83,19 +83,19 @@ fn acts(view: &ChallengeView, act: &Callback<SessionMessage>) -> Html {
 }
 
 /// Copies a link that holds what was done.
-fn share(session: &Session, act: &Callback<SessionMessage>) -> Html {
+fn share_button(session: &Session, act: &Callback<SessionMessage>) -> Html {
     let Some(link) = session.challenge_link().map(|fragment| format!("{}{fragment}", browser::address())) else {
         return html! {};
     };
     let act = act.clone();
     let copy = Callback::from(move |_: MouseEvent| {
         let act = act.clone();
-        browser::copy(&link, move |done| {
-            let said = match done {
+        browser::copy_to_clipboard(&link, move |done| {
+            let notice = match done {
                 true => "Copied: a link that shows what you did.",
                 false => "The browser did not allow copying. The address of this page is the link.",
             };
-            act.emit(PanelMessage::Say(said.to_owned()).into());
+            act.emit(PanelMessage::Say(notice.to_owned()).into());
         });
     });
     html! { <button key="share" type="button" class="wide boxed" onclick={copy}>{ icon(GlyphKind::IconShare) }{ "Share" }</button> }

@@ -23,18 +23,18 @@ pub fn heading(session: &Shown, view: &ChallengeView, watch: &WatchView, act: &C
                 </p>
                 <h1 key="sentence">{ view.explanation.clone().unwrap_or_else(|| view.goal.clone()) }</h1>
             </div>
-            { terms(view) }
+            { rules_box(view) }
         </div>
     }
 }
 
 /// Acts that count, how many of them are left, and a hint.
-fn terms(view: &ChallengeView) -> Html {
+fn rules_box(view: &ChallengeView) -> Html {
     let allowed: Vec<&str> = view.allowed.iter().map(|verb| verb.phrase()).collect();
     html! {
         <div class="challenge-terms" role="group" aria-label="What counts">
-            <p><b>{ format!("Challenge {} of {}", view.number, view.count) }</b>{ format!(" · {} of {}", view.acts_done, acts_word(view.max_acts)) }</p>
-            if view.explanation.is_none() { <p>{ format!("You may {}.", one_of(&allowed)) }</p> }
+            <p><b>{ format!("Challenge {} of {}", view.number, view.count) }</b>{ format!(" · {} of {}", view.acts_done, act_count_text(view.max_acts)) }</p>
+            if view.explanation.is_none() { <p>{ format!("You may {}.", join_with_or(&allowed)) }</p> }
             <div role="status">
                 if view.phase == Phase::Told && !view.is_replayed { <p class="challenge-remark"><b>{ "Solved." }</b></p> }
                 if let Some(remark) = &view.remark { <p class="challenge-remark">{ remark.clone() }</p> }
@@ -45,12 +45,12 @@ fn terms(view: &ChallengeView) -> Html {
 }
 
 /// “1 act”, “3 acts”.
-pub fn acts_word(most: u16) -> String {
-    if most == 1 { "1 act".to_owned() } else { format!("{most} acts") }
+pub fn act_count_text(count: u16) -> String {
+    if count == 1 { "1 act".to_owned() } else { format!("{count} acts") }
 }
 
 /// “pause a process, lose a message or cut a link”.
-fn one_of(phrases: &[&str]) -> String {
+fn join_with_or(phrases: &[&str]) -> String {
     match phrases {
         [] => String::new(),
         [one] => (*one).to_owned(),

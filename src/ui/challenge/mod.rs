@@ -3,12 +3,12 @@
 mod foot;
 mod heading;
 
-pub use heading::acts_word;
+pub use heading::act_count_text;
 
 use yew::prelude::*;
 
 use super::browser::sheets;
-use super::entrance::Watched;
+use super::entrance::WatchParts;
 use super::{room, watch, write};
 use crate::session::{ChallengeView, Phase, Session, SessionMessage};
 
@@ -16,27 +16,27 @@ use crate::session::{ChallengeView, Phase, Session, SessionMessage};
 pub const STYLES: &str = include_str!("../../../static/challenge.css");
 
 /// The parts of the page for a run that is watched: that of a challenge if one is open.
-pub fn watched(session: &Session, act: &Callback<SessionMessage>) -> Option<Watched> {
+pub fn watch_parts(session: &Session, act: &Callback<SessionMessage>) -> Option<WatchParts> {
     let Some(view) = session.challenge_view().filter(|_| session.view.presenting.is_none()) else {
-        return room::task(session).or_else(|| write::watched(session, act));
+        return room::exercise_parts(session).or_else(|| write::watch_parts(session, act));
     };
     let watch = session.watch_view()?;
-    sheets::adopt(STYLES);
-    Some(Watched {
+    sheets::adopt_styles(STYLES);
+    Some(WatchParts {
         heading: heading::heading(session, &view, &watch, act),
-        over: html! {
+        overlay: html! {
             <>
-                if session.view.looks.code { { watch::code(session, act) } }
-                if let Some(touched) = session.challenge_touch_view() { { watch::choices(&touched, act) } }
+                if session.view.looks.code { { watch::pseudocode_pane(session, act) } }
+                if let Some(touched) = session.challenge_touch_view() { { watch::touch_menu(&touched, act) } }
             </>
         },
-        foot: foot::foot(session, &view, &watch, act),
-        spoken: spoken(&view, &watch.sentence),
+        footer: foot::footer(session, &view, &watch, act),
+        announcement: announcement(&view, &watch.sentence),
     })
 }
 
 /// What a screen reader says: the goal before anything has happened, each step, and what came of it.
-fn spoken(view: &ChallengeView, step: &str) -> String {
+fn announcement(view: &ChallengeView, step: &str) -> String {
     match (&view.explanation, &view.situation, &view.remark) {
         (Some(told), ..) => told.clone(),
         (None, Some(situation), _) => format!("{situation} {}", view.goal),

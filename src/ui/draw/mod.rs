@@ -4,7 +4,7 @@ mod paper;
 mod picture;
 mod side;
 
-pub use paper::fill_paper;
+pub use paper::fill_print_sheet;
 
 use std::rc::Rc;
 
@@ -18,8 +18,8 @@ use crate::scene::drawing::Blanks;
 use crate::session::{DrawMessage, DrawingPanel, Panel, PanelMessage, Session, SessionMessage, WriteMessage};
 use crate::ui::app::SharedSession;
 use crate::ui::layout::header::{emit, text_button};
-use crate::ui::widgets::icon::{icon, sized};
-use picture::Picture;
+use crate::ui::widgets::icon::{icon, sized_icon};
+use picture::DrawingCanvas;
 
 /// The whole screen.
 pub fn page(
@@ -37,25 +37,25 @@ pub fn page(
     html! {
         <div class="veil is-whole">
             <div class="draw" role="dialog" aria-modal="true" aria-label="Draw">
-                { places(act, Panel::Draw) }
+                { navigation_bar(act, Panel::Draw) }
                 <div class="draw-head">
                     <p>{ hint }</p>
                     <h2 id="panel-first" tabindex="-1">{ title.to_owned() }</h2>
                 </div>
                 <div class="draw-main">
-                    <Picture session={shared.clone()} colours={colours.clone()} act={act.clone()} />
+                    <DrawingCanvas session={shared.clone()} colours={colours.clone()} act={act.clone()} />
                     <p class="unseen" role="status">{ panel.spoken() }</p>
-                    { verbs(panel, act) }
-                    { text(panel, act) }
+                    { edit_buttons(panel, act) }
+                    { text_editor(panel, act) }
                 </div>
-                { side::side(panel, shared, colours, act) }
+                { side::sidebar(panel, shared, colours, act) }
             </div>
         </div>
     }
 }
 
 /// The top line: where one is, and the ways to elsewhere.
-pub fn places(act: &Callback<SessionMessage>, here: Panel) -> Html {
+pub fn navigation_bar(act: &Callback<SessionMessage>, here: Panel) -> Html {
     let tab = |panel: Panel, name: &'static str| {
         let current = (panel == here).then_some("page");
         let message = if panel == Panel::Draw {
@@ -67,7 +67,7 @@ pub fn places(act: &Callback<SessionMessage>, here: Panel) -> Html {
     };
     html! {
         <header class="explore-top">
-            <span class="explore-name">{ sized(GlyphKind::IconOrrery, 20, "") }<b>{ "Orrery" }</b></span>
+            <span class="explore-name">{ sized_icon(GlyphKind::IconOrrery, 20, "") }<b>{ "Orrery" }</b></span>
             <nav aria-label="Places">
                 { tab(Panel::Explore, "Explore") }
                 { tab(Panel::Learn, "Learn") }
@@ -87,7 +87,7 @@ fn button(act: &Callback<SessionMessage>, message: DrawMessage, name: &'static s
 }
 
 /// Everything that a pointer does in the picture, without dragging.
-fn verbs(panel: &DrawingPanel, act: &Callback<SessionMessage>) -> Html {
+fn edit_buttons(panel: &DrawingPanel, act: &Callback<SessionMessage>) -> Html {
     if panel.blanks != Blanks::None {
         let back = button(act, DrawMessage::Blanks(Blanks::None), "Show the timestamps, and draw on", true);
         return html! { <div key="fill" class="verbs draw-verbs">{ back }</div> };
@@ -115,16 +115,16 @@ fn verbs(panel: &DrawingPanel, act: &Callback<SessionMessage>) -> Html {
 }
 
 /// The text, which redraws the picture while one writes, with its mistakes.
-fn text(panel: &DrawingPanel, act: &Callback<SessionMessage>) -> Html {
+fn text_editor(panel: &DrawingPanel, act: &Callback<SessionMessage>) -> Html {
     /// Greatest number of mistakes that are listed.
-    const MOST: usize = 4;
+    const MAX_REMARKS: usize = 4;
     let act = act.clone();
     let oninput = Callback::from(move |event: InputEvent| {
         if let Some(area) = event.target_dyn_into::<HtmlTextAreaElement>() {
             act.emit(DrawMessage::Type(area.value()).into());
         }
     });
-    let remarks = panel.run.remarks.iter().take(MOST);
+    let remarks = panel.run.remarks.iter().take(MAX_REMARKS);
     html! {
         <div class="draw-text">
             <label><span class="label">{ "The same as text: A: a1 a2 is a process with two events, a1 -> b1 a message" }</span>

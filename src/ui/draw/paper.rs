@@ -15,19 +15,19 @@ use crate::scene::drawing::Blanks;
 use crate::session::{DrawingForm, DrawingPanel, PanelMessage, SessionMessage};
 use crate::ui::app::SharedSession;
 use crate::ui::browser::browser;
-use crate::ui::canvas::export::{blob_of, node};
+use crate::ui::canvas::export::{png_blob, svg_node};
 use crate::ui::panels::share;
 
 /// Device pixels to one of the picture's in a PNG.
-const SHARPNESS: f64 = 2.0;
+const PNG_PIXEL_RATIO: f64 = 2.0;
 
-fn options(panel: &DrawingPanel) -> SvgOptions<'_> {
+fn svg_options(panel: &DrawingPanel) -> SvgOptions<'_> {
     let title = if panel.run.title.is_empty() { "Message diagram" } else { &panel.run.title };
     SvgOptions { title, background: Some(Tone::Canvas), ..SvgOptions::default() }
 }
 
 /// Saves the drawing in a form, in the colours of the page.
-pub fn save(shared: &SharedSession, colours: &Rc<Colours>, form: DrawingForm) -> Callback<MouseEvent> {
+pub fn save_callback(shared: &SharedSession, colours: &Rc<Colours>, form: DrawingForm) -> Callback<MouseEvent> {
     let (shared, colours) = (shared.clone(), colours.clone());
     Callback::from(move |_: MouseEvent| {
         let session = shared.borrow();
@@ -38,20 +38,20 @@ pub fn save(shared: &SharedSession, colours: &Rc<Colours>, form: DrawingForm) ->
             None if form == DrawingForm::Svg => browser::download(
                 "drawing.svg",
                 "image/svg+xml",
-                &svg_in(&panel.sheet(false).picture(&panel.run), &colours, &options(panel)),
+                &svg_in(&panel.sheet(false).picture(&panel.run), &colours, &svg_options(panel)),
             ),
-            None => png(&panel.sheet(false).picture(&panel.run), &colours),
+            None => download_png(&panel.sheet(false).picture(&panel.run), &colours),
         };
     })
 }
 
-fn png(list: &DisplayList, colours: &Rc<Colours>) -> Option<()> {
+fn download_png(list: &DisplayList, colours: &Rc<Colours>) -> Option<()> {
     let page = browser::document()?;
     let canvas: HtmlCanvasElement = page.create_element("canvas").ok()?.dyn_into().ok()?;
     let mut painter = CanvasPainter::new(canvas.clone(), true).ok()?;
-    painter.resize(list.width, list.height, SHARPNESS);
+    painter.resize(list.width, list.height, PNG_PIXEL_RATIO);
     painter.paint(list, colours, Some(Tone::Canvas)).ok()?;
-    let promise = blob_of(&canvas);
+    let promise = png_blob(&canvas);
     wasm_bindgen_futures::spawn_local(async move {
         if let Ok(blob) = wasm_bindgen_futures::JsFuture::from(promise).await {
             let _ = browser::download_blob("drawing.png", blob.unchecked_ref());
@@ -61,14 +61,14 @@ fn png(list: &DisplayList, colours: &Rc<Colours>) -> Option<()> {
 }
 
 /// Copies the link to the worksheet, and says so.
-pub fn copy_link(shared: &SharedSession, act: &Callback<SessionMessage>) -> Callback<MouseEvent> {
+pub fn copy_link_callback(shared: &SharedSession, act: &Callback<SessionMessage>) -> Callback<MouseEvent> {
     let (shared, act) = (shared.clone(), act.clone());
     Callback::from(move |_: MouseEvent| {
         let link = shared.borrow().workspace.drawing.worksheet_link();
         let act = act.clone();
         let tell = move |said: &str| act.emit(PanelMessage::Say(said.to_owned()).into());
         match link {
-            Some(link) => browser::copy(&format!("{}{link}", share::plain_address()), move |done| {
+            Some(link) => browser::copy_to_clipboard(&format!("{}{link}", share::base_url()), move |done| {
                 tell(if done {
                     "Copied."
                 } else {
@@ -89,22 +89,22 @@ pub fn print() {
 }
 
 /// Puts the drawing on the sheets that only a printer sees: a worksheet, and its solution behind it.
-pub fn fill_paper(panel: &DrawingPanel) -> Option<()> {
+pub fn fill_print_sheet(panel: &DrawingPanel) -> Option<()> {
     let page = browser::document()?;
     let paper = page.create_element("div").ok()?;
     paper.set_class_name("paper is-drawing");
     let sheets: &[bool] = if panel.blanks == Blanks::None { &[false] } else { &[true, false] };
     for is_worksheet in sheets {
-        let sheet = picture(&page, panel, *is_worksheet)?;
+        let sheet = printed_sheet(&page, panel, *is_worksheet)?;
         paper.append_child(&sheet).ok()?;
     }
     page.body()?.append_child(&paper).ok().map(drop)
 }
 
 /// One printed sheet.
-fn picture(page: &Document, panel: &DrawingPanel, is_worksheet: bool) -> Option<Element> {
+fn printed_sheet(page: &Document, panel: &DrawingPanel, is_worksheet: bool) -> Option<Element> {
     let list = panel.sheet(!is_worksheet).picture(&panel.run);
-    let picture = node(&list, &Colours::of(Theme::Light), &options(panel))?;
+    let picture = svg_node(&list, &Colours::of(Theme::Light), &svg_options(panel))?;
     let sheet = page.create_element("section").ok()?;
     sheet.append_child(&picture).ok()?;
     Some(sheet)

@@ -40,7 +40,7 @@ impl PartialEq for Props {
     }
 }
 
-pub struct Picture {
+pub struct DrawingCanvas {
     scrolled: ScrolledCanvas,
     layout: DrawingLayout,
     /// Event from which a message is dragged, and where the pointer is.
@@ -48,14 +48,14 @@ pub struct Picture {
     /// Whether the pointer draws a message: then a finger does not scroll.
     is_drawing_message: Rc<Cell<bool>>,
     /// Place that is pressed, and counts only if that becomes a click: a finger may want to scroll.
-    pressed: Option<Place>,
-    field: NodeRef,
+    pressed: Option<PointerTarget>,
+    answer_field: NodeRef,
     /// Event and answer with which the field was filled last.
     field_content: Option<(u32, String)>,
     touch_listener: Option<Listener>,
 }
 
-pub enum PictureMessage {
+pub enum CanvasMessage {
     Paint,
     Press(PointerEvent),
     Move(PointerEvent),
@@ -68,91 +68,93 @@ pub enum PictureMessage {
 }
 
 /// Meaning of a place in the picture.
-enum Place {
+enum PointerTarget {
     Event(u32),
     /// Place in a lane: the process, and how many of its events come before.
     Lane(ProcessId, u32),
 }
 
-impl Component for Picture {
-    type Message = PictureMessage;
+impl Component for DrawingCanvas {
+    type Message = CanvasMessage;
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
-        Picture {
-            scrolled: ScrolledCanvas::new(ctx.link().callback(|()| PictureMessage::Paint)),
+        DrawingCanvas {
+            scrolled: ScrolledCanvas::new(ctx.link().callback(|()| CanvasMessage::Paint)),
             layout: DrawingLayout::default(),
             drag: None,
             is_drawing_message: Rc::default(),
             pressed: None,
-            field: NodeRef::default(),
+            answer_field: NodeRef::default(),
             field_content: None,
             touch_listener: None,
         }
     }
 
-    fn update(&mut self, ctx: &Context<Self>, message: PictureMessage) -> bool {
+    fn update(&mut self, ctx: &Context<Self>, message: CanvasMessage) -> bool {
         let send = |message: DrawMessage| ctx.props().act.emit(message.into());
         match message {
-            PictureMessage::Paint => return true,
-            PictureMessage::Press(event) => {
+            CanvasMessage::Paint => return true,
+            CanvasMessage::Press(event) => {
                 let at = self.scrolled.point(&event);
                 let session = ctx.props().session.borrow();
-                let place = self.place(&session.workspace.drawing, &event);
+                let target = self.target_under(&session.workspace.drawing, &event);
                 let is_worksheet = session.workspace.drawing.blanks != Blanks::None;
                 drop(session);
                 self.is_drawing_message.set(false);
-                self.pressed = place;
-                if let Some(Place::Event(from)) =
-                    self.pressed.take_if(|place| !is_worksheet && matches!(place, Place::Event(_)))
+                self.pressed = target;
+                if let Some(PointerTarget::Event(from)) =
+                    self.pressed.take_if(|target| !is_worksheet && matches!(target, PointerTarget::Event(_)))
                 {
                     self.is_drawing_message.set(true);
-                    self.press(ctx, &Place::Event(from));
+                    self.click_target(ctx, &PointerTarget::Event(from));
                     self.drag = Some((from, at, at));
                     browser::capture_pointer(&self.scrolled.canvas, &event);
                 }
             }
-            PictureMessage::Click => self.pressed.take().into_iter().for_each(|place| self.press(ctx, &place)),
-            PictureMessage::Answer => {
-                if let (Some((event, _)), Some(field)) = (&self.field_content, self.field.cast::<HtmlInputElement>()) {
+            CanvasMessage::Click => self.pressed.take().into_iter().for_each(|target| self.click_target(ctx, &target)),
+            CanvasMessage::Answer => {
+                if let (Some((event, _)), Some(field)) =
+                    (&self.field_content, self.answer_field.cast::<HtmlInputElement>())
+                {
                     send(DrawMessage::Answer(*event, field.value()));
                 }
             }
-            PictureMessage::Move(event) => {
+            CanvasMessage::Move(event) => {
                 let at = self.scrolled.point(&event);
                 if let Some((_, _, here)) = &mut self.drag {
                     *here = at;
                     let _ = self.paint(ctx.props());
                 }
             }
-            PictureMessage::Release(event) => {
+            CanvasMessage::Release(event) => {
                 let Some((from, start, _)) = self.drag.take() else { return false };
                 let at = self.scrolled.point(&event);
                 let session = ctx.props().session.borrow();
                 let panel = &session.workspace.drawing;
                 let is_drawn = panel.blanks == Blanks::None && start.distance(at) > DRAG_THRESHOLD;
-                let place = self.place(panel, &event).filter(|_| is_drawn);
+                let target = self.target_under(panel, &event).filter(|_| is_drawn);
                 let sender = panel.run.event(from).map(|event| event.process);
                 drop(session);
-                match place {
-                    Some(Place::Event(to)) if to != from => send(DrawMessage::Do(Edit::Connect { from, to })),
-                    Some(Place::Lane(to, after)) if Some(to) != sender => {
+                match target {
+                    Some(PointerTarget::Event(to)) if to != from => send(DrawMessage::Do(Edit::Connect { from, to })),
+                    Some(PointerTarget::Lane(to, after)) if Some(to) != sender => {
                         send(DrawMessage::Do(Edit::Send { from, to, after }))
                     }
                     _ => _ = self.paint(ctx.props()),
                 }
             }
-            PictureMessage::Cancel => {
+            CanvasMessage::Cancel => {
                 (self.drag, self.pressed) = (None, None);
                 return true;
             }
-            PictureMessage::Key(event) if event.target_dyn_into::<HtmlInputElement>().is_some() => {}
-            PictureMessage::Key(event) => {
-                let held = event.ctrl_key() || event.meta_key();
+            CanvasMessage::Key(event) if event.target_dyn_into::<HtmlInputElement>().is_some() => {}
+            CanvasMessage::Key(event) => {
+                let has_command_key = event.ctrl_key() || event.meta_key();
                 let message = match event.key().as_str() {
-                    "z" | "Z" if held && event.shift_key() => DrawMessage::Redo,
-                    "z" | "Z" if held => DrawMessage::Undo,
-                    _ if held || event.alt_key() => return false,
+                    "z" | "Z" if has_command_key && event.shift_key() => DrawMessage::Redo,
+                    "z" | "Z" if has_command_key => DrawMessage::Undo,
+                    _ if has_command_key || event.alt_key() => return false,
                     "ArrowLeft" => DrawMessage::Move { along: -1, across: 0 },
                     "ArrowRight" => DrawMessage::Move { along: 1, across: 0 },
                     "ArrowUp" => DrawMessage::Move { along: 0, across: -1 },
@@ -184,19 +186,19 @@ impl Component for Picture {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let link = ctx.link();
-        let asked = super::side::asked(&ctx.props().session.borrow().workspace.drawing);
+        let answer_label = super::side::answer_label(&ctx.props().session.borrow().workspace.drawing);
         let label = "The drawing. Arrow keys choose a place, Enter adds an event, M begins a message and Enter ends it, Delete removes the \
             event. The text below says the same.";
         html! {
             <div class="draw-room" id="draw-room" ref={self.scrolled.viewport.clone()} tabindex="0" role="group" aria-label={label}
-                onkeydown={link.callback(PictureMessage::Key)}>
+                onkeydown={link.callback(CanvasMessage::Key)}>
                 <div class="draw-whole" ref={self.scrolled.content.clone()}>
                     <canvas class="draw-canvas" ref={self.scrolled.canvas.clone()} role="img" aria-label="Processes as lanes, with their events and messages"
-                        onpointerdown={link.callback(PictureMessage::Press)} onpointermove={link.callback(PictureMessage::Move)}
-                        onpointerup={link.callback(PictureMessage::Release)} onpointercancel={link.callback(|_| PictureMessage::Cancel)}
-                        onclick={link.callback(|_| PictureMessage::Click)} />
-                    <input id={ANSWER_ID} ref={self.field.clone()} class="draw-answer" type="text" autocomplete="off" enterkeyhint="enter"
-                        aria-label={asked} onchange={link.callback(|_| PictureMessage::Answer)} />
+                        onpointerdown={link.callback(CanvasMessage::Press)} onpointermove={link.callback(CanvasMessage::Move)}
+                        onpointerup={link.callback(CanvasMessage::Release)} onpointercancel={link.callback(|_| CanvasMessage::Cancel)}
+                        onclick={link.callback(|_| CanvasMessage::Click)} />
+                    <input id={ANSWER_ID} ref={self.answer_field.clone()} class="draw-answer" type="text" autocomplete="off" enterkeyhint="enter"
+                        aria-label={answer_label} onchange={link.callback(|_| CanvasMessage::Answer)} />
                 </div>
             </div>
         }
@@ -205,7 +207,7 @@ impl Component for Picture {
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
         // Without a canvas there is still the text.
         let _ = self.paint(ctx.props());
-        self.follow_blank(ctx.props());
+        self.sync_answer_field(ctx.props());
         if let (None, Some(canvas)) = (&self.touch_listener, self.scrolled.canvas.cast::<Element>()) {
             let is_drawing_message = self.is_drawing_message.clone();
             self.touch_listener = Some(browser::listen(&canvas, "touchmove", move |event| {
@@ -217,10 +219,10 @@ impl Component for Picture {
     }
 }
 
-impl Picture {
+impl DrawingCanvas {
     /// Keeps the field on the chosen box of a worksheet. It is the same field for all, so that it keeps the keyboard.
-    fn follow_blank(&mut self, props: &Props) {
-        let Some(field) = self.field.cast::<HtmlInputElement>() else { return };
+    fn sync_answer_field(&mut self, props: &Props) {
+        let Some(field) = self.answer_field.cast::<HtmlInputElement>() else { return };
         let session = props.session.borrow();
         let panel = &session.workspace.drawing;
         let blank = panel.chosen().filter(|event| panel.blanks.has(&panel.run, *event));
@@ -228,7 +230,7 @@ impl Picture {
         drop(session);
         let before = std::mem::replace(&mut self.field_content, now);
         let Some((event, text)) = &self.field_content else { return field.set_hidden(true) };
-        self.lay_on(&field, *event);
+        self.move_field_to(&field, *event);
         if before != self.field_content {
             field.set_value(text);
             if field.matches(":focus") == Ok(true) || browser::has_lost_focus() {
@@ -240,7 +242,7 @@ impl Picture {
     }
 
     /// Lays the field on the box of an event, or on the event where its box has found no room.
-    fn lay_on(&self, field: &HtmlInputElement, event: u32) {
+    fn move_field_to(&self, field: &HtmlInputElement, event: u32) {
         field.set_hidden(false);
         let hits = self.scrolled.list.hits.iter().filter(|hit| hit.id == HitTarget::Event(event));
         let Some(hit) = hits.max_by_key(|hit| matches!(hit.shape, HitShape::Rect(_))) else { return };
@@ -252,26 +254,26 @@ impl Picture {
         }
     }
 
-    fn place(&self, panel: &DrawingPanel, event: &PointerEvent) -> Option<Place> {
+    fn target_under(&self, panel: &DrawingPanel, event: &PointerEvent) -> Option<PointerTarget> {
         let at = self.scrolled.point(event);
-        match self.scrolled.hit(event) {
-            Some(HitTarget::Event(event)) => Some(Place::Event(event)),
+        match self.scrolled.hit_test(event) {
+            Some(HitTarget::Event(event)) => Some(PointerTarget::Event(event)),
             Some(HitTarget::Process(_)) => None,
             _ => {
                 let process = self.layout.process_at(at.y).filter(|_| at.x > self.layout.start)?;
-                Some(Place::Lane(process, self.layout.events_before(&panel.run, process, at.x)))
+                Some(PointerTarget::Lane(process, self.layout.events_before(&panel.run, process, at.x)))
             }
         }
     }
 
     /// A click: chooses an event, adds one to a lane, or ends a message.
-    fn press(&self, ctx: &Context<Self>, place: &Place) {
+    fn click_target(&self, ctx: &Context<Self>, target: &PointerTarget) {
         let send = |message: DrawMessage| ctx.props().act.emit(message.into());
         let session = ctx.props().session.borrow();
         let panel = &session.workspace.drawing;
         let (begun, is_worksheet) = (panel.begun, panel.blanks != Blanks::None);
-        match *place {
-            Place::Event(event) => {
+        match *target {
+            PointerTarget::Event(event) => {
                 let Some(process) = panel.run.event(event).map(|event| event.process) else { return };
                 let nth = panel.run.lane(process).partition_point(|other| *other < event) as u32;
                 let is_blank = panel.blanks.has(&panel.run, event);
@@ -281,13 +283,13 @@ impl Picture {
                     send(DrawMessage::Add);
                 } else if is_worksheet {
                     // At once: a phone shows its keyboard only in answer to a tap.
-                    if let Some(field) = self.field.cast::<HtmlInputElement>().filter(|_| is_blank) {
-                        self.lay_on(&field, event);
+                    if let Some(field) = self.answer_field.cast::<HtmlInputElement>().filter(|_| is_blank) {
+                        self.move_field_to(&field, event);
                         browser::focus(ANSWER_ID);
                     }
                 }
             }
-            Place::Lane(process, after) => {
+            PointerTarget::Lane(process, after) => {
                 drop(session);
                 match begun {
                     Some(from) => {

@@ -22,12 +22,12 @@ const CLOCKS: [(Option<LogicalClock>, &str); 5] = [
     (Some(LogicalClock::Hybrid), "hybrid"),
 ];
 
-const COUNTING: [&str; 4] =
+const COUNTING_LABELS: [&str; 4] =
     ["every event", "every event, messages too (Fidge 1988)", "all but receipts", "sendings only"];
 
-const BLANKS: [&str; 4] = ["filled in", "all blank", "all but the first of each process", "receipts blank"];
+const BLANKS_LABELS: [&str; 4] = ["filled in", "all blank", "all but the first of each process", "receipts blank"];
 
-pub fn side(
+pub fn sidebar(
     panel: &DrawingPanel,
     shared: &SharedSession,
     colours: &Rc<Colours>,
@@ -43,12 +43,12 @@ pub fn side(
     });
     html! {
         <aside class="draw-side" aria-label="About this drawing">
-            { chosen(panel, act) }
+            { chosen_event(panel, act) }
             <div class="fields">
-                { choice(act, "Timestamps", &CLOCKS.map(|(_, name)| name), clock, |place| DrawMessage::Stamps(CLOCKS[place].0)) }
+                { select_field(act, "Timestamps", &CLOCKS.map(|(_, name)| name), clock, |index| DrawMessage::Stamps(CLOCKS[index].0)) }
                 if panel.clock.is_some() {
-                    { choice(act, "Clocks count", &COUNTING, counting, |place| DrawMessage::Counting(CountingRule::ALL[place])) }
-                    { choice(act, "On a worksheet", &BLANKS, blanks, |place| DrawMessage::Blanks(Blanks::ALL[place])) }
+                    { select_field(act, "Clocks count", &COUNTING_LABELS, counting, |index| DrawMessage::Counting(CountingRule::ALL[index])) }
+                    { select_field(act, "On a worksheet", &BLANKS_LABELS, blanks, |index| DrawMessage::Blanks(Blanks::ALL[index])) }
                 }
             </div>
             if !panel.run.cuts.is_empty() {
@@ -58,7 +58,7 @@ pub fn side(
             <h3>{ "Save it as" }</h3>
             <div class="verbs">
                 for (form, name) in DrawingForm::ALL {
-                    <button type="button" class="boxed" onclick={paper::save(shared, colours, form)}>{ name }</button>
+                    <button type="button" class="boxed" onclick={paper::save_callback(shared, colours, form)}>{ name }</button>
                 }
                 <button type="button" class="boxed" onclick={Callback::from(|_: MouseEvent| paper::print())}>
                     { if panel.blanks == Blanks::None { "Print, or PDF" } else { "Print with solution, or PDF" } }
@@ -67,7 +67,7 @@ pub fn side(
             <h3>{ "Go on with it" }</h3>
             <div class="verbs">
                 if panel.blanks != Blanks::None {
-                    <button type="button" class="boxed" onclick={paper::copy_link(shared, act)}>{ "Copy the link to this worksheet" }</button>
+                    <button type="button" class="boxed" onclick={paper::copy_link_callback(shared, act)}>{ "Copy the link to this worksheet" }</button>
                 }
                 { text_button(act, DrawMessage::Step.into(), "boxed", html! { "Step through it" }) }
                 { text_button(act, DrawMessage::Ask.into(), "boxed", html! { "Ask others about it" }) }
@@ -76,23 +76,23 @@ pub fn side(
     }
 }
 
-fn choice(
+fn select_field(
     act: &Callback<SessionMessage>,
     name: &'static str,
     names: &[&'static str],
-    now: usize,
+    selected_index: usize,
     message: fn(usize) -> DrawMessage,
 ) -> Html {
     let (act, count) = (act.clone(), names.len());
     let onchange = Callback::from(move |event: Event| {
-        let place = browser::field_number(&event);
-        place.filter(|place| *place < count).into_iter().for_each(|place| act.emit(message(place).into()));
+        let index = browser::field_number(&event);
+        index.filter(|index| *index < count).into_iter().for_each(|index| act.emit(message(index).into()));
     });
     html! {
         <label><span>{ name }</span>
-            <select data-now={now.to_string()} {onchange}>
-                for (place, name) in names.iter().enumerate() {
-                    <option value={place.to_string()} selected={place == now}>{ *name }</option>
+            <select data-now={selected_index.to_string()} {onchange}>
+                for (index, name) in names.iter().enumerate() {
+                    <option value={index.to_string()} selected={index == selected_index}>{ *name }</option>
                 }
             </select>
         </label>
@@ -100,12 +100,12 @@ fn choice(
 }
 
 /// Name of the chosen box on a worksheet.
-pub fn asked(panel: &DrawingPanel) -> Option<String> {
+pub fn answer_label(panel: &DrawingPanel) -> Option<String> {
     Some(format!("Timestamp of {}, at {}", panel.run.label(panel.chosen()?), panel.run.name_of(panel.place.0)))
 }
 
 /// The chosen event: its words, or its timestamp on a worksheet.
-fn chosen(panel: &DrawingPanel, act: &Callback<SessionMessage>) -> Html {
+fn chosen_event(panel: &DrawingPanel, act: &Callback<SessionMessage>) -> Html {
     let Some(event) = panel.chosen() else {
         return html! { <p class="hint">{ panel.spoken() }</p> };
     };
@@ -115,7 +115,7 @@ fn chosen(panel: &DrawingPanel, act: &Callback<SessionMessage>) -> Html {
     if panel.blanks.has(&panel.run, event) {
         return html! {
             <div class="draw-chosen">
-                <p class="label">{ asked(panel) }</p>
+                <p class="label">{ answer_label(panel) }</p>
                 if let Some(verdict) = panel.verdict(event) { <p role="status">{ verdict }</p> }
             </div>
         };
@@ -141,10 +141,10 @@ fn relations(panel: &DrawingPanel, name: &str) -> Html {
         let events = if events.is_empty() { "none".to_owned() } else { events.join(", ") };
         html! { <details><summary>{ question }</summary><p>{ events }</p></details> }
     };
-    let [before, after, beside] = &relations;
+    let [before, after, concurrent] = &relations;
     html! {
         <>
-            { row(format!("Which events are concurrent with {name}?"), beside) }
+            { row(format!("Which events are concurrent with {name}?"), concurrent) }
             { row(format!("Which happened before {name}?"), before) }
             { row(format!("Which did {name} happen before?"), after) }
         </>

@@ -2,29 +2,29 @@
 
 use yew::prelude::*;
 
-use super::picture::{CUT_ID, TURN_ID, answer_id, handle_id};
+use super::picture::{CUT_BUTTON_ID, TURN_BUTTON_ID, answer_id, handle_id};
 use crate::model::ProcessId;
 use crate::question::GivenAnswer;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{AnswerView, DrawnCut, Phase, QuestionMessage, QuestionView, SessionMessage};
 use crate::ui::browser::browser;
 use crate::ui::layout::header::emit;
-use crate::ui::widgets::icon::{icon, sized};
+use crate::ui::widgets::icon::{icon, sized_icon};
 
 /// Lengths of an answer, in characters, beyond which its type gets smaller: each answer has the same room.
-const LONG: usize = 18;
-const VERY_LONG: usize = 36;
+const LONG_ANSWER_CHARS: usize = 18;
+const VERY_LONG_ANSWER_CHARS: usize = 36;
 
-/// `votes`: an answer is only held up, and tells nothing yet.
-pub fn answers(question: &QuestionView, votes: bool, act: &Callback<SessionMessage>) -> Html {
-    let list = question.answers.iter().enumerate().map(|(place, answer)| {
-        let id = answer_id(place);
-        let given = match votes {
-            true => QuestionMessage::Vote(Some(place as u16)),
-            false => QuestionMessage::Answer(GivenAnswer::Choice(place as u16)),
+/// `is_vote`: an answer is only held up, and tells nothing yet.
+pub fn answers(question: &QuestionView, is_vote: bool, act: &Callback<SessionMessage>) -> Html {
+    let list = question.answers.iter().enumerate().map(|(index, answer)| {
+        let id = answer_id(index);
+        let message = match is_vote {
+            true => QuestionMessage::Vote(Some(index as u16)),
+            false => QuestionMessage::Answer(GivenAnswer::Choice(index as u16)),
         };
         let inside = if question.phase == Phase::Open {
-            open_answer(&id, place, answer, emit(act, given))
+            open_answer(&id, index, answer, emit(act, message))
         } else {
             decided_answer(&id, answer)
         };
@@ -33,20 +33,20 @@ pub fn answers(question: &QuestionView, votes: bool, act: &Callback<SessionMessa
     html! {
         <>
             if let Some(label) = question.turn.as_ref().filter(|_| !question.turned) {
-                <button key={TURN_ID} type="button" id={TURN_ID} class={classes!("turn", "primary", size_class(label))}
+                <button key={TURN_BUTTON_ID} type="button" id={TURN_BUTTON_ID} class={classes!("turn", "primary", size_class(label))}
                     onclick={emit(act, QuestionMessage::Turn)}>
-                    { sized(GlyphKind::IconTurn, 18, "") }<span>{ label.clone() }</span>
-                    if label.chars().count() <= LONG { <small>{ "change it" }</small> }
+                    { sized_icon(GlyphKind::IconTurn, 18, "") }<span>{ label.clone() }</span>
+                    if label.chars().count() <= LONG_ANSWER_CHARS { <small>{ "change it" }</small> }
                 </button>
             }
-            if let Some(cut) = &question.cut { { own_cut(cut, question, act) } }
+            if let Some(cut) = &question.cut { { cut_answer(cut, question, act) } }
             <ol key="answers" class="answers" aria-label={question.ask.clone()}>{ for list }</ol>
         </>
     }
 }
 
-fn open_answer(id: &str, place: usize, answer: &AnswerView, onclick: Callback<MouseEvent>) -> Html {
-    let number = (place + 1).to_string();
+fn open_answer(id: &str, index: usize, answer: &AnswerView, onclick: Callback<MouseEvent>) -> Html {
+    let number = (index + 1).to_string();
     html! {
         <button type="button" id={id.to_owned()} class={classes!("answer", size_class(&answer.text))} aria-keyshortcuts={number.clone()} {onclick}>
             <span class="answer-key" aria-hidden="true">{ number }</span><span>{ answer.text.clone() }</span>
@@ -55,20 +55,20 @@ fn open_answer(id: &str, place: usize, answer: &AnswerView, onclick: Callback<Mo
 }
 
 /// The cut that is drawn: a handle on each lane for the keyboard, and the answer itself.
-fn own_cut(cut: &DrawnCut, question: &QuestionView, act: &Callback<SessionMessage>) -> Html {
+fn cut_answer(cut: &DrawnCut, question: &QuestionView, act: &Callback<SessionMessage>) -> Html {
     if question.phase != Phase::Open {
-        let (class, words) = match question.is_right {
+        let (class, label) = match question.is_right {
             Some(true) => ("came", "right"),
             _ => ("yours", "your answer"),
         };
         return html! {
-            <div key={CUT_ID} id={CUT_ID} class={classes!("answer", class)}>
-                <span class="answer-key" aria-hidden="true"></span><span>{ "Your cut" }</span><small>{ words }</small>
+            <div key={CUT_BUTTON_ID} id={CUT_BUTTON_ID} class={classes!("answer", class)}>
+                <span class="answer-key" aria-hidden="true"></span><span>{ "Your cut" }</span><small>{ label }</small>
             </div>
         };
     }
-    let handle = |place: usize| {
-        let process = ProcessId(place as u16);
+    let handle = |index: usize| {
+        let process = ProcessId(index as u16);
         let act = act.clone();
         let moved = Callback::from(move |event: InputEvent| {
             let events = browser::field_number(&event);
@@ -76,21 +76,21 @@ fn own_cut(cut: &DrawnCut, question: &QuestionView, act: &Callback<SessionMessag
                 act.emit(QuestionMessage::MoveCut(process, events).into());
             }
         });
-        let after = match cut.lanes[place] {
+        let after = match cut.lanes[index] {
             1 => "before its first event".to_owned(),
-            _ => format!("after step {}", cut.last.get(place).copied().unwrap_or_default()),
+            _ => format!("after step {}", cut.last.get(index).copied().unwrap_or_default()),
         };
         html! {
-            <input key={handle_id(place as u32)} id={handle_id(place as u32)} class="handle" type="range" min="1"
-                max={cut.most.get(place).copied().unwrap_or(1).to_string()} value={cut.lanes[place].to_string()}
+            <input key={handle_id(index as u32)} id={handle_id(index as u32)} class="handle" type="range" min="1"
+                max={cut.most.get(index).copied().unwrap_or(1).to_string()} value={cut.lanes[index].to_string()}
                 aria-label={format!("The cut at process {process}")} aria-valuetext={after} oninput={moved} />
         }
     };
-    let given = QuestionMessage::Answer(GivenAnswer::Cut(cut.lanes.clone()));
+    let message = QuestionMessage::Answer(GivenAnswer::Cut(cut.lanes.clone()));
     html! {
         <>
             { for (0..cut.lanes.len()).map(handle) }
-            <button key={CUT_ID} type="button" id={CUT_ID} class="answer" title="Press a lane to move the cut there" onclick={emit(act, given)}>
+            <button key={CUT_BUTTON_ID} type="button" id={CUT_BUTTON_ID} class="answer" title="Press a lane to move the cut there" onclick={emit(act, message)}>
                 <span class="answer-key" aria-hidden="true"></span><span>{ "Your cut" }</span>
             </button>
         </>
@@ -99,7 +99,7 @@ fn own_cut(cut: &DrawnCut, question: &QuestionView, act: &Callback<SessionMessag
 
 /// Answer after the run has decided. The line round it and the words tell the result; colour says nothing.
 fn decided_answer(id: &str, answer: &AnswerView) -> Html {
-    let (class, words) = match (answer.chosen, answer.happened) {
+    let (class, label) = match (answer.chosen, answer.happened) {
         (true, true) => ("came", "as you said"),
         (false, true) => ("came", "what happened"),
         (true, false) => ("yours", "your answer"),
@@ -109,15 +109,15 @@ fn decided_answer(id: &str, answer: &AnswerView) -> Html {
         <div id={id.to_owned()} class={classes!("answer", class, size_class(&answer.text))}>
             <span class="answer-key" aria-hidden="true">if answer.happened { { icon(GlyphKind::IconTick) } }</span>
             <span>{ answer.text.clone() }</span>
-            if !words.is_empty() { <small>{ words }</small> }
+            if !label.is_empty() { <small>{ label }</small> }
         </div>
     }
 }
 
 fn size_class(text: &str) -> Option<&'static str> {
     match text.chars().count() {
-        0..=LONG => None,
-        count if count <= VERY_LONG => Some("is-long"),
+        0..=LONG_ANSWER_CHARS => None,
+        count if count <= VERY_LONG_ANSWER_CHARS => Some("is-long"),
         _ => Some("is-very-long"),
     }
 }

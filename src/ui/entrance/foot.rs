@@ -8,19 +8,19 @@ use crate::session::{
     LensMessage, PanelMessage, Phase, PlaybackMessage, QuestionMessage, QuestionView, SessionMessage, Shown,
 };
 use crate::ui::layout::header::emit;
-use crate::ui::widgets::icon::{icon, sized};
+use crate::ui::widgets::icon::{icon, sized_icon};
 
 /// The element that leads on.
 pub const NEXT_ID: &str = "next-question";
 
-pub fn foot(session: &Shown, question: Option<&QuestionView>, act: &Callback<SessionMessage>) -> Html {
+pub fn footer(session: &Shown, question: Option<&QuestionView>, act: &Callback<SessionMessage>) -> Html {
     html! {
         <footer class="foot">
             // In the order of the Tab key this follows the answers.
             <div class="foot-next">
                 if let Some(question) = question {
                     { lens_button(session, question, act) }
-                    { why_not(question) }
+                    { wrong_answer_reason(question) }
                     if question.phase == Phase::Told && question.has_next {
                         <button key="next" type="button" id={NEXT_ID} class="wide boxed" onclick={emit(act, QuestionMessage::Next)}>{ "Next question" }</button>
                     } else if question.is_last {
@@ -46,23 +46,23 @@ pub fn playback_button(
     glyph: GlyphKind,
 ) -> Html {
     html! {
-        <button type="button" {class} {disabled} aria-label={label} title={label} onclick={emit(act, message)}>{ sized(glyph, 18, "") }</button>
+        <button type="button" {class} {disabled} aria-label={label} title={label} onclick={emit(act, message)}>{ sized_icon(glyph, 18, "") }</button>
     }
 }
 
 fn transport(session: &Shown, question: Option<&QuestionView>, act: &Callback<SessionMessage>) -> Html {
     let playing = session.playback.playing;
     // An open question is not passed by waiting.
-    let waits =
+    let is_blocked =
         question.is_some_and(|question| question.phase == Phase::Open && session.playback.event >= question.stop);
-    let go = |message, class, label, disabled, glyph| playback_button(act, message, class, label, disabled, glyph);
+    let button = |message, class, label, disabled, glyph| playback_button(act, message, class, label, disabled, glyph);
     let play = if playing { (GlyphKind::IconPause, "Pause") } else { (GlyphKind::IconPlay, "Play") };
     html! {
         <>
-            { go(PlaybackMessage::Start, "go only-wide", "To the start", session.playback.event == 0, GlyphKind::IconStart) }
-            { go(PlaybackMessage::Step(-1), "go", "Back one event", session.playback.event == 0, GlyphKind::IconPrev) }
-            { go(PlaybackMessage::TogglePlay, "go boxed", play.1, waits, play.0) }
-            { go(PlaybackMessage::Step(1), "go", "Forward one event", waits, GlyphKind::IconNext) }
+            { button(PlaybackMessage::Start, "go only-wide", "To the start", session.playback.event == 0, GlyphKind::IconStart) }
+            { button(PlaybackMessage::Step(-1), "go", "Back one event", session.playback.event == 0, GlyphKind::IconPrev) }
+            { button(PlaybackMessage::TogglePlay, "go boxed", play.1, is_blocked, play.0) }
+            { button(PlaybackMessage::Step(1), "go", "Forward one event", is_blocked, GlyphKind::IconNext) }
         </>
     }
 }
@@ -70,7 +70,7 @@ fn transport(session: &Shown, question: Option<&QuestionView>, act: &Callback<Se
 /// Hint on what the person can do now.
 fn hint(session: &Shown, question: Option<&QuestionView>) -> &'static str {
     match question {
-        Some(question) if picture::looks_back(session, question) => {
+        Some(question) if picture::is_before_question(session, question) => {
             "You look back. Forward leads to the question again."
         }
         Some(question) if question.phase == Phase::Open && question.cut.is_some() => {
@@ -83,16 +83,18 @@ fn hint(session: &Shown, question: Option<&QuestionView>) -> &'static str {
 
 /// Button that limits the picture to what the process in question knows.
 fn lens_button(session: &Shown, question: &QuestionView, act: &Callback<SessionMessage>) -> Html {
-    let seen = session.lens.process;
-    let Some(process) = seen.or(question.about.filter(|_| question.phase == Phase::Open)) else { return html! {} };
-    let (act, message) = (act.clone(), LensMessage::SeeAs(if seen.is_some() { None } else { Some(process) }));
-    let turn = Callback::from(move |_: MouseEvent| {
+    let lens_process = session.lens.process;
+    let Some(process) = lens_process.or(question.about.filter(|_| question.phase == Phase::Open)) else {
+        return html! {};
+    };
+    let (act, message) = (act.clone(), LensMessage::SeeAs(if lens_process.is_some() { None } else { Some(process) }));
+    let on_toggle = Callback::from(move |_: MouseEvent| {
         act.emit(SessionMessage::Lens(message.clone()));
         // The button says it already.
         act.emit(SessionMessage::Panel(PanelMessage::Dismiss));
     });
     html! {
-        <button key="eyes" type="button" class="wide" aria-pressed={seen.is_some().to_string()} onclick={turn}>
+        <button key="eyes" type="button" class="wide" aria-pressed={lens_process.is_some().to_string()} onclick={on_toggle}>
             { icon(GlyphKind::IconEye) }
             <span><span class="only-wide">{ "See only what " }</span><span class="only-narrow">{ "What " }</span>{ format!("{process} knows") }</span>
         </button>
@@ -101,19 +103,19 @@ fn lens_button(session: &Shown, question: &QuestionView, act: &Callback<SessionM
 
 /// The reason against an answer: the person's own if that was wrong, else the first that was. Another question has another
 /// element, so that its reason is closed.
-fn why_not(question: &QuestionView) -> Html {
+fn wrong_answer_reason(question: &QuestionView) -> Html {
     let wrong = || question.answers.iter().filter(|answer| !answer.happened && answer.why.is_some());
     let Some(answer) = wrong().find(|answer| answer.chosen).or_else(|| wrong().next()) else { return html! {} };
     html! {
         <details key={question.ask.clone()} class="reason">
-            <summary class="wide"><span>{ format!("Why not {}?", within_a_sentence(&answer.text)) }</span></summary>
+            <summary class="wide"><span>{ format!("Why not {}?", inline_answer(&answer.text)) }</span></summary>
             <p>{ answer.why.clone() }</p>
         </details>
     }
 }
 
 /// An answer as a part of a sentence: one word stands as it is, several are a quotation.
-fn within_a_sentence(answer: &str) -> String {
+fn inline_answer(answer: &str) -> String {
     match answer.chars().any(|letter| !letter.is_alphabetic()) || answer.chars().count() < 2 {
         true => format!("“{answer}”"),
         false => answer.to_lowercase(),

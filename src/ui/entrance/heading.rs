@@ -13,17 +13,17 @@ pub fn heading(session: &Shown, question: Option<&QuestionView>, act: &Callback<
     };
     let (line, sentence) = question.heading();
     let (line, sentence) =
-        step(session, question).map_or_else(|| (line, sentence.to_owned()), |step| ("step by step", step));
+        step_sentence(session, question).map_or_else(|| (line, sentence.to_owned()), |step| ("step by step", step));
     let topic = session.algorithm_heading() + ": ";
     html! {
         <div class="ask">
             <div class="ask-line"><span>{ topic }</span><p>{ line.to_owned() }</p></div>
-            if let Some(tools) = tools::loaded() { { (tools.sentence)(session, sentence, act) } } else { <h1>{ sentence }</h1> }
+            if let Some(tools) = tools::loaded() { { (tools.sentence_heading)(session, sentence, act) } } else { <h1>{ sentence }</h1> }
         </div>
     }
 }
 
 /// Sentence of the step, where that is neither the one of the question nor that of its answer.
-pub fn step(session: &Shown, question: &QuestionView) -> Option<String> {
-    tools::loaded().filter(|_| session.is_away_from(question)).map(|tools| (tools.step)(session))
+pub fn step_sentence(session: &Shown, question: &QuestionView) -> Option<String> {
+    tools::loaded().filter(|_| session.is_away_from(question)).map(|tools| (tools.step_sentence)(session))
 }

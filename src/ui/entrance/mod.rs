@@ -9,9 +9,9 @@ mod top;
 mod vote;
 
 pub use foot::playback_button;
-pub use picture::Places;
-pub use sheet::Sheet;
-pub use top::top;
+pub use picture::ElementRects;
+pub use sheet::CalmPicture;
+pub use top::top_bar;
 
 use yew::html::Scope;
 use yew::prelude::*;
@@ -34,13 +34,13 @@ pub fn first_question() -> QuestionMessage {
 }
 
 /// Parts of the page for a run that is watched.
-pub struct Watched {
+pub struct WatchParts {
     pub heading: Html,
     /// What stands in the picture.
-    pub over: Html,
-    pub foot: Html,
+    pub overlay: Html,
+    pub footer: Html,
     /// The sentence for screen readers.
-    pub spoken: String,
+    pub announcement: String,
 }
 
 /// The page. `session` is what may be shown: while a question is open it holds nothing that comes later.
@@ -49,7 +49,7 @@ pub fn page(
     (canvas, tooltip): (&NodeRef, &NodeRef),
     link: &Scope<App>,
     act: &Callback<SessionMessage>,
-    watched: Option<&Watched>,
+    watched: Option<&WatchParts>,
 ) -> Html {
     let question = session.question_view();
     let question = question.as_ref();
@@ -63,22 +63,22 @@ pub fn page(
                 { watched.map_or_else(|| heading::heading(session, question, act), |watched| watched.heading.clone()) }
                 <div class={classes!("sheet", waits.then_some("waits"))}>
                     <canvas ref={canvas.clone()} role="img" aria-label={label} aria-describedby={sheet::DESCRIPTION_ID}
-                        onpointerdown={link.callback(AppMessage::SheetPress)} onwheel={link.callback(AppMessage::SheetWheel)}
-                        onpointermove={link.callback(AppMessage::SheetMove)} onclick={link.callback(AppMessage::SheetClick)} onpointerleave={link.callback(|_| AppMessage::PointerLeave)} />
+                        onpointerdown={link.callback(AppMessage::CalmPress)} onwheel={link.callback(AppMessage::CalmWheel)}
+                        onpointermove={link.callback(AppMessage::CalmMove)} onclick={link.callback(AppMessage::CalmClick)} onpointerleave={link.callback(|_| AppMessage::PointerLeave)} />
                     <p id={sheet::DESCRIPTION_ID} class="unseen"></p>
-                    if let Some(question) = question { { answers::answers(question, session.view.is_voting, act) }{ vote::vote(question, act) } }
-                    if let Some(watched) = watched { { watched.over.clone() } }
+                    if let Some(question) = question { { answers::answers(question, session.view.is_voting, act) }{ vote::vote_card(question, act) } }
+                    if let Some(watched) = watched { { watched.overlay.clone() } }
                     <div class="tooltip" ref={tooltip.clone()} aria-hidden="true"></div>
                 </div>
             </main>
-            { watched.map_or_else(|| foot::foot(session, question, act), |watched| watched.foot.clone()) }
-            { top(session, act) }
+            { watched.map_or_else(|| foot::footer(session, question, act), |watched| watched.footer.clone()) }
+            { top_bar(session, act) }
         </>
     }
 }
 
 /// Message for a press on this mark of the picture.
-pub fn pressed(session: &Session, hit: HitTarget) -> Option<SessionMessage> {
+pub fn click_message(session: &Session, hit: HitTarget) -> Option<SessionMessage> {
     if session.is_watched() {
         return Some(match hit {
             HitTarget::Process(process) => SelectionMessage::Select(Selection::Process(ProcessId(process))).into(),
@@ -91,7 +91,7 @@ pub fn pressed(session: &Session, hit: HitTarget) -> Option<SessionMessage> {
         });
     }
     let question = session.question_view()?;
-    picture::answer_of(&question, hit).map(SessionMessage::from)
+    picture::answer_message(&question, hit).map(SessionMessage::from)
 }
 
 /// Is this a session that the simple view shows?
@@ -100,7 +100,7 @@ pub fn is_simple(session: &Shown) -> bool {
 }
 
 /// Whether the effect of this message shows only in the workbench.
-pub fn needs_tools(message: &SessionMessage) -> bool {
+pub fn needs_workbench(message: &SessionMessage) -> bool {
     match message {
         SessionMessage::View(message) => {
             !matches!(message, ViewMessage::SetTheme(_) | ViewMessage::NextTheme | ViewMessage::ToggleCode)
@@ -118,7 +118,7 @@ pub fn needs_tools(message: &SessionMessage) -> bool {
 pub fn key_message(session: &Session, key: &str, shift: bool) -> Option<SessionMessage> {
     let question = session.visible().question_view().filter(|question| question.phase == Phase::Open);
     if key == "ArrowRight"
-        && question.as_ref().is_some_and(|question| !picture::looks_back(session.visible(), question))
+        && question.as_ref().is_some_and(|question| !picture::is_before_question(session.visible(), question))
     {
         // Who has come back to the question is led to its answers.
         browser::focus(&picture::answer_id(0));
@@ -130,20 +130,20 @@ pub fn key_message(session: &Session, key: &str, shift: bool) -> Option<SessionM
         browser::focus("program");
         return None;
     }
-    let known = match &message {
+    let is_allowed = match &message {
         SessionMessage::Act(ActMessage::Choose(_)) => question.is_some(),
         SessionMessage::Branch(message) => matches!(message, BranchMessage::Undo | BranchMessage::Redo),
         SessionMessage::Act(_) | SessionMessage::Select(_) | SessionMessage::View(ViewMessage::ToggleCode) => {
             session.is_watched()
         }
         SessionMessage::Field(..) => false,
-        message => !needs_tools(message),
+        message => !needs_workbench(message),
     };
-    known.then_some(message)
+    is_allowed.then_some(message)
 }
 
 /// Text for screen readers: the consequence once the run has decided, and each step that a person takes.
-pub fn spoken(whole: &Session) -> String {
+pub fn announcement(whole: &Session) -> String {
     let session = whole.visible();
     match session.question_view() {
         Some(question)
@@ -154,7 +154,7 @@ pub fn spoken(whole: &Session) -> String {
         // Nobody could follow a sentence for each event that goes by.
         _ if session.playback.playing => String::new(),
         question => question
-            .and_then(|question| heading::step(session, &question))
+            .and_then(|question| heading::step_sentence(session, &question))
             .unwrap_or_else(|| whole.feedback.spoken.clone()),
     }
 }
@@ -174,7 +174,7 @@ impl QuestionFocus {
         let is_first = std::mem::replace(&mut self.0, now).is_none();
         match question.map(|question| question.phase) {
             _ if is_first || !browser::has_lost_focus() => {}
-            Some(Phase::Told) => _ = browser::focus(picture::TURN_ID) || browser::focus(foot::NEXT_ID),
+            Some(Phase::Told) => _ = browser::focus(picture::TURN_BUTTON_ID) || browser::focus(foot::NEXT_ID),
             Some(Phase::Open) => _ = browser::focus(&picture::answer_id(0)),
             _ => {}
         }

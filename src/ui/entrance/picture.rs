@@ -7,10 +7,10 @@ use crate::scene::simple::{Layout, Line, Way};
 use crate::session::{Phase, QuestionMessage, QuestionView, Shown};
 
 /// The name of the act's element; those of the answers are in [`answer_id`].
-pub const TURN_ID: &str = "turn";
+pub const TURN_BUTTON_ID: &str = "turn";
 
 /// The element of the answer that is drawn.
-pub const CUT_ID: &str = "own-cut";
+pub const CUT_BUTTON_ID: &str = "own-cut";
 
 /// The handle of the cut at a process, as an element for the keyboard.
 pub fn handle_id(process: u32) -> String {
@@ -18,80 +18,85 @@ pub fn handle_id(process: u32) -> String {
 }
 
 /// The element of an answer, by its place from 0.
-pub fn answer_id(place: usize) -> String {
-    format!("answer-{}", place + 1)
+pub fn answer_id(index: usize) -> String {
+    format!("answer-{}", index + 1)
 }
 
 /// By how much the answers of a phone move up once they are no longer open, in pixels.
-const RAISED: f32 = 54.0;
+const ANSWERS_LIFT_PX: f32 = 54.0;
 
 /// The boxes of elements, by their ids.
-pub type Places = Vec<(String, Rect)>;
+pub type ElementRects = Vec<(String, Rect)>;
 
 /// Does somebody look at what was before the open question?
-pub fn looks_back(session: &Shown, question: &QuestionView) -> bool {
+pub fn is_before_question(session: &Shown, question: &QuestionView) -> bool {
     question.phase == Phase::Open && session.playback.event < question.stop
 }
 
 /// The answer that this mark stands for, while it can be given.
-pub fn answer_of(question: &QuestionView, hit: HitTarget) -> Option<QuestionMessage> {
+pub fn answer_message(question: &QuestionView, hit: HitTarget) -> Option<QuestionMessage> {
     let is_open = question.phase == Phase::Open;
     let (_, number) = question.choices().into_iter().find(|(choice, _)| is_open && *choice == hit)?;
     Some(QuestionMessage::Answer(GivenAnswer::Choice(number - 1)))
 }
 
-/// Finds the places of the buttons, and adds the lines that lead to them to `ways`.
-pub fn button_places(layout: &Layout, ways: &mut Vec<Way>, question: &QuestionView, looks_back: bool) -> Places {
+/// Finds the places of the buttons, and adds the lines that lead to them to `connectors`.
+pub fn button_rects(
+    layout: &Layout,
+    connectors: &mut Vec<Way>,
+    question: &QuestionView,
+    is_before: bool,
+) -> ElementRects {
     let lanes = layout.lanes();
     // Without a process in question the answers stand in the middle.
     let Some(lane) = question.about.or(lanes.get(lanes.len() / 2).map(|lane| lane.0)) else { return Vec::new() };
     // A cut that is drawn has a button of its own.
-    let own_cut = usize::from(question.cut.is_some());
-    let mut buttons = layout.buttons(lane, question.answers.len() + own_cut);
+    let cut_buttons = usize::from(question.cut.is_some());
+    let mut buttons = layout.buttons(lane, question.answers.len() + cut_buttons);
     if layout.is_vertical() && question.phase == Phase::Told {
         // Under them there must be room for the act.
-        buttons.iter_mut().for_each(|button| button.y -= RAISED);
+        buttons.iter_mut().for_each(|button| button.y -= ANSWERS_LIFT_PX);
     }
     let has_turn = question.turn.is_some() && !question.turned;
-    let mut beside = layout.button_beside(question.turns.unwrap_or(lane), &buttons);
-    if has_turn && buttons.iter().any(|button| button.intersects(&beside)) {
+    let mut turn_rect = layout.button_beside(question.turns.unwrap_or(lane), &buttons);
+    if has_turn && buttons.iter().any(|button| button.intersects(&turn_rect)) {
         // No place is free for the act: the answers move together.
         buttons = layout.buttons(lane, buttons.len() + 1);
-        beside = buttons.pop().unwrap_or(beside);
+        turn_rect = buttons.pop().unwrap_or(turn_rect);
     }
     for (answer, button) in question.answers.iter().zip(&buttons) {
         let line = match question.phase {
-            Phase::Open if !looks_back => Line::Open,
+            Phase::Open if !is_before => Line::Open,
             Phase::Running if answer.chosen => Line::Chosen,
             Phase::Told if answer.happened => Line::Happened,
             Phase::Told if answer.chosen => Line::Chosen,
             _ => continue,
         };
-        let own = match answer.thing {
+        let answer_process = match answer.thing {
             Some(AnswerTarget::Process(process)) => Some(process),
             _ => None,
         };
-        if let Some(from) = own.or(question.about) {
-            ways.push(Way { from, to: layout.way_to(button), line });
+        if let Some(from) = answer_process.or(question.about) {
+            connectors.push(Way { from, to: layout.way_to(button), line });
         }
     }
-    let mut places: Places = Vec::new();
+    let mut rects: ElementRects = Vec::new();
     if has_turn {
         let lane = question.turns.unwrap_or(lane);
-        let mut button = beside;
+        let mut button = turn_rect;
         if layout.is_vertical() {
             // What became of the answers is written between.
             button.y += 12.0;
             button.h = 48.0;
         }
-        ways.push(Way { from: lane, to: layout.way_to(&button), line: Line::Act });
-        places.push((TURN_ID.to_owned(), button));
+        connectors.push(Way { from: lane, to: layout.way_to(&button), line: Line::Act });
+        rects.push((TURN_BUTTON_ID.to_owned(), button));
     }
-    if own_cut > 0
+    if cut_buttons > 0
         && let Some(button) = buttons.pop()
     {
-        places.push((CUT_ID.to_owned(), button));
+        rects.push((CUT_BUTTON_ID.to_owned(), button));
     }
-    places.extend(buttons.into_iter().enumerate().map(|(place, button)| (answer_id(place), button)));
-    places
+    rects.extend(buttons.into_iter().enumerate().map(|(index, button)| (answer_id(index), button)));
+    rects
 }

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use web_sys::HtmlCanvasElement;
 
-use super::picture::{self, Places};
+use super::picture::{self, ElementRects};
 use crate::paint::colours::Colours;
 use crate::scene::draw::hit::{Hit, HitShape, HitTarget, MIN_HIT_SIZE, MIN_TOUCH_HIT_SIZE};
 use crate::scene::draw::path::{Point, Rect, pt};
@@ -18,19 +18,19 @@ use crate::ui::canvas::surface::Surface;
 use crate::ui::tools;
 
 /// Media query for windows in which time runs down. `static/entrance.css` has the same.
-const NARROW: &str = "(max-width: 720px)";
+const NARROW_WINDOW_QUERY: &str = "(max-width: 720px)";
 
 /// Media query for windows in which the answers stand above the picture. `static/entrance.css` has the same.
-const LOW: &str = "(max-width: 720px) and (max-height: 460px)";
+const LOW_WINDOW_QUERY: &str = "(max-width: 720px) and (max-height: 460px)";
 
 /// The size of a handle's element, in pixels.
-const HANDLE: f32 = 32.0;
+const HANDLE_SIZE: f32 = 32.0;
 
 /// The element that says the picture in words.
 pub const DESCRIPTION_ID: &str = "run-so-far";
 
 /// Canvas of the simple view, with its colours and its animation.
-pub struct Sheet {
+pub struct CalmPicture {
     surface: Surface,
     motion: Motion,
     colours: Rc<Colours>,
@@ -38,24 +38,24 @@ pub struct Sheet {
     /// Text of the picture for screen readers, as it was last written.
     description: String,
     /// Position of the playhead along time, as it was painted last, px.
-    playhead: f32,
+    playhead_px: f32,
     /// Event and canvas size for which the buttons were placed; `None` after a change of the session.
     placed_for: Option<(u32, (f32, f32))>,
     /// Lines from the lanes to those buttons.
-    ways: Vec<Way>,
+    connectors: Vec<Way>,
 }
 
-impl Sheet {
-    pub fn new(canvas: HtmlCanvasElement) -> Option<Sheet> {
-        Some(Sheet {
+impl CalmPicture {
+    pub fn new(canvas: HtmlCanvasElement) -> Option<CalmPicture> {
+        Some(CalmPicture {
             surface: Surface::new(canvas)?,
             motion: Motion::default(),
             colours: Rc::new(Colours::of(Theme::Light)),
             reduces_motion: false,
             description: String::new(),
-            playhead: 0.0,
+            playhead_px: 0.0,
             placed_for: None,
-            ways: Vec::new(),
+            connectors: Vec::new(),
         })
     }
 
@@ -64,8 +64,8 @@ impl Sheet {
         (self.colours, self.reduces_motion) = (colours, reduces_motion);
     }
 
-    pub fn restore(&mut self) {
-        self.surface.restore();
+    pub fn invalidate(&mut self) {
+        self.surface.invalidate();
     }
 
     /// Notices what the session did since the last time.
@@ -89,12 +89,12 @@ impl Sheet {
         }
         let screen = match whole.view.presenting {
             Some(_) => Screen::Room,
-            None if browser::matches(NARROW) => Screen::Phone,
+            None if browser::matches_media(NARROW_WINDOW_QUERY) => Screen::Phone,
             None => Screen::Laptop,
         };
         let session = whole.calm_run();
         let watched = tools::loaded().filter(|_| whole.is_watched());
-        let (moment, lag) = match self.motion.step() {
+        let (moment, lag) = match self.motion.step_progress() {
             Some((to, progress)) => Shown::calm_timing(to as f32 - 1.0, progress),
             None => (session.playback.event as f32, 0.0),
         };
@@ -105,7 +105,7 @@ impl Sheet {
         }
         let mut options = Options { scroll_lag: lag, ..whole.calm_options(screen) };
         if let Some(tools) = watched {
-            (tools.watched_picture)(session, &mut options);
+            (tools.set_watch_options)(session, &mut options);
         }
         // The buttons rest while a step is animated, so most frames need no layout for them.
         let now = (input.event, (width, height));
@@ -113,30 +113,30 @@ impl Sheet {
             self.place_buttons(whole, &Layout::of(&input, &options, width, height), (width, height));
         }
         // A QR code stands in the place of the answers; in a low window they are above the picture.
-        let has_code = whole.view.presenting.is_some_and(|presenting| presenting.code);
-        if !(has_code || (screen == Screen::Phone && browser::matches(LOW))) {
-            options.ways.clone_from(&self.ways);
+        let has_qr_code = whole.view.presenting.is_some_and(|presenting| presenting.code);
+        if !(has_qr_code || (screen == Screen::Phone && browser::matches_media(LOW_WINDOW_QUERY))) {
+            options.ways.clone_from(&self.connectors);
         }
         self.surface.show(simple(&input, &options, width, height), &self.colours, Tone::Panel, browser::pixel_ratio());
-        move_elements(&self.handles());
+        move_elements(&self.handle_rects());
         self.move_touch_menu(session, (width, height));
-        self.describe();
+        self.update_description();
     }
 
     /// Moves the buttons to their places in this layout, and notes the lines that lead to them.
     fn place_buttons(&mut self, whole: &Session, layout: &Layout, size: (f32, f32)) {
         let session = whole.calm_run();
-        self.playhead = layout.playhead();
-        self.ways.clear();
+        self.playhead_px = layout.playhead();
+        self.connectors.clear();
         if let Some(tools) = tools::loaded().filter(|_| whole.is_watched()) {
-            move_elements(&(tools.watched_places)(session, layout, size));
+            move_elements(&(tools.watch_button_rects)(session, layout, size));
         }
         if let Some(question) = session.question_view() {
-            move_elements(&picture::button_places(
+            move_elements(&picture::button_rects(
                 layout,
-                &mut self.ways,
+                &mut self.connectors,
                 &question,
-                picture::looks_back(session, &question),
+                picture::is_before_question(session, &question),
             ));
         }
     }
@@ -151,21 +151,21 @@ impl Sheet {
             HitShape::Segment(from, to) => from.lerp(to, 0.5),
             _ => pt(0.5 * width, 0.5 * height),
         });
-        let gap = self.gaps().into_iter().find(|(_, _, ends)| HitTarget::Link(ends.0, ends.1) == target);
+        let gap = self.link_segments().into_iter().find(|(_, _, ends)| HitTarget::Link(ends.0, ends.1) == target);
         let Some(at) = at.or(gap.map(|(from, to, _)| from.lerp(to, 0.5))) else { return };
         let left = (at.x + 40.0).min(width - 320.0).max(8.0);
         // As far down the picture as what was touched, so that it has all the height that there is.
-        let part = (100.0 * at.y / height).clamp(4.0, 96.0);
-        browser::set_style("touched", &[("top", format!("{part}%")), ("translate", format!("0 -{part}%"))]);
+        let percent = (100.0 * at.y / height).clamp(4.0, 96.0);
+        browser::set_style("touched", &[("top", format!("{percent}%")), ("translate", format!("0 -{percent}%"))]);
         browser::set_style("touched", &[("left", format!("{left}px"))]);
     }
 
     /// Places of the handles of a cut.
-    fn handles(&self) -> Places {
+    fn handle_rects(&self) -> ElementRects {
         let top = self.surface.top();
         let handle = |hit: &Hit| match (hit.id, &hit.shape) {
             (HitTarget::Handle(process), HitShape::Circle(at, _)) => {
-                Some((picture::handle_id(process), Rect::centred(*at + pt(0.0, top), HANDLE, HANDLE)))
+                Some((picture::handle_id(process), Rect::centred(*at + pt(0.0, top), HANDLE_SIZE, HANDLE_SIZE)))
             }
             _ => None,
         };
@@ -173,25 +173,25 @@ impl Sheet {
     }
 
     /// Position of a point along time, px.
-    pub fn along(&self, x: f32, y: f32) -> f32 {
-        if browser::matches(NARROW) { y } else { x }
+    pub fn axis_position(&self, x: f32, y: f32) -> f32 {
+        if browser::matches_media(NARROW_WINDOW_QUERY) { y } else { x }
     }
 
-    pub fn playhead(&self) -> f32 {
-        self.playhead
+    pub fn playhead_px(&self) -> f32 {
+        self.playhead_px
     }
 
     /// Parts of the line of now between the discs of two neighbours, with their ends.
-    fn gaps(&self) -> Vec<(Point, Point, (u16, u16))> {
-        let on_now = |hit: &Hit| match (hit.id, &hit.shape) {
+    fn link_segments(&self) -> Vec<(Point, Point, (u16, u16))> {
+        let on_playhead = |hit: &Hit| match (hit.id, &hit.shape) {
             (HitTarget::Process(process), HitShape::Circle(at, _))
-                if (self.along(at.x, at.y) - self.playhead).abs() < 1.0 =>
+                if (self.axis_position(at.x, at.y) - self.playhead_px).abs() < 1.0 =>
             {
                 Some((process, *at))
             }
             _ => None,
         };
-        let mut discs: Vec<(u16, Point)> = self.surface.list.hits.iter().filter_map(on_now).collect();
+        let mut discs: Vec<(u16, Point)> = self.surface.list.hits.iter().filter_map(on_playhead).collect();
         discs.sort_by(|a, b| (a.1.x + a.1.y).total_cmp(&(b.1.x + b.1.y)));
         discs.dedup_by_key(|disc| disc.0);
         discs.windows(2).map(|pair| (pair[0].1, pair[1].1, (pair[0].0, pair[1].0))).collect()
@@ -201,31 +201,37 @@ impl Sheet {
     pub fn link_at(&self, x: f32, y: f32) -> Option<HitTarget> {
         let point = pt(x, y);
         let near = |(from, to, _): &(Point, Point, (u16, u16))| {
-            let is_within = |part: f32, start: f32, end: f32| part > start.min(end) && part < start.max(end);
-            let (across, start, end) =
-                if browser::matches(NARROW) { (point.x, from.x, to.x) } else { (point.y, from.y, to.y) };
-            (self.along(x, y) - self.playhead).abs() < MIN_HIT_SIZE && is_within(across, start, end)
+            let is_within = |value: f32, start: f32, end: f32| value > start.min(end) && value < start.max(end);
+            let (across, start, end) = if browser::matches_media(NARROW_WINDOW_QUERY) {
+                (point.x, from.x, to.x)
+            } else {
+                (point.y, from.y, to.y)
+            };
+            (self.axis_position(x, y) - self.playhead_px).abs() < MIN_HIT_SIZE && is_within(across, start, end)
         };
-        self.gaps().into_iter().find(near).map(|(_, _, (from, to))| HitTarget::Link(from, to))
+        self.link_segments().into_iter().find(near).map(|(_, _, (from, to))| HitTarget::Link(from, to))
     }
 
     /// The lane at this point, and the last event on it that stands before the point.
-    pub fn event_before(&self, x: f32, y: f32, is_of: impl Fn(u32, u16) -> bool) -> Option<(u16, u32)> {
-        let (hits, point, down) = (&self.surface.list.hits, pt(x, y), browser::matches(NARROW));
+    pub fn event_before(&self, x: f32, y: f32, is_on_lane: impl Fn(u32, u16) -> bool) -> Option<(u16, u32)> {
+        let (hits, point, is_vertical) =
+            (&self.surface.list.hits, pt(x, y), browser::matches_media(NARROW_WINDOW_QUERY));
         let lane = hits.iter().find_map(|hit| match (hit.id, &hit.shape) {
             (HitTarget::Lane(process), HitShape::Rect(lane)) if lane.distance(point) == 0.0 => Some(process),
             _ => None,
         })?;
-        let stands = |at: Point| if down { at.y <= y } else { at.x <= x };
+        let is_earlier = |at: Point| if is_vertical { at.y <= y } else { at.x <= x };
         let before = hits.iter().filter_map(|hit| match (hit.id, &hit.shape) {
-            (HitTarget::Event(event), HitShape::Circle(at, _)) if is_of(event, lane) && stands(*at) => Some(event),
+            (HitTarget::Event(event), HitShape::Circle(at, _)) if is_on_lane(event, lane) && is_earlier(*at) => {
+                Some(event)
+            }
             _ => None,
         });
         Some((lane, before.max().unwrap_or(0)))
     }
 
     /// Says in words what has happened, for those who do not see the picture.
-    fn describe(&mut self) {
+    fn update_description(&mut self) {
         let events = self.surface.list.hits.iter().filter(|hit| matches!(hit.id, HitTarget::Event(_)));
         let description = events.map(|hit| hit.label.as_str()).collect::<Vec<_>>().join(" ");
         if description != self.description {
@@ -235,15 +241,15 @@ impl Sheet {
     }
 
     /// Mark at this point, with its sentence.
-    pub fn hit(&self, x: f32, y: f32, touch: bool) -> Option<(HitTarget, String)> {
-        let target = if touch { MIN_TOUCH_HIT_SIZE } else { MIN_HIT_SIZE };
-        let hit = self.surface.list.hit_at(pt(x, y), target)?;
+    pub fn hit_test(&self, x: f32, y: f32, touch: bool) -> Option<(HitTarget, String)> {
+        let hit_size = if touch { MIN_TOUCH_HIT_SIZE } else { MIN_HIT_SIZE };
+        let hit = self.surface.list.hit_at(pt(x, y), hit_size)?;
         Some((hit.id, hit.label.clone()))
     }
 }
 
-fn move_elements(places: &Places) {
-    for (id, rect) in places {
+fn move_elements(rects: &ElementRects) {
+    for (id, rect) in rects {
         let sides = [("left", rect.x), ("top", rect.y), ("width", rect.w), ("height", rect.h)];
         browser::set_style(id, &sides.map(|(name, length)| (name, format!("{length}px"))));
     }

@@ -7,30 +7,30 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{
     DrawMessage, Panel, PanelMessage, PresentMessage, QuestionMessage, SessionMessage, Shown, WriteMessage,
 };
-use crate::ui::layout::header::{emit, theme};
-use crate::ui::widgets::icon::{icon, sized};
+use crate::ui::layout::header::{emit, theme_button};
+use crate::ui::widgets::icon::{icon, sized_icon};
 use crate::ui::widgets::menu;
 
-pub fn top(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+pub fn top_bar(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     let search = emit(act, PanelMessage::Show(Panel::Search));
     html! {
         <header class="top">
-            <button type="button" class="brand" title="To the first question" onclick={emit(act, first_question())}>{ sized(GlyphKind::IconOrrery, 20, "") }{ "Orrery" }</button>
-            <nav class="places" aria-label="Places">{ places(session, act) }</nav>
+            <button type="button" class="brand" title="To the first question" onclick={emit(act, first_question())}>{ sized_icon(GlyphKind::IconOrrery, 20, "") }{ "Orrery" }</button>
+            <nav class="places" aria-label="Places">{ navigation_buttons(session, act) }</nav>
             <button type="button" class="top-search" aria-label="Search" onclick={search}>
                 { icon(GlyphKind::IconSearch) }<span>{ "Search" }</span><kbd class="kbd">{ session.view.keymap.key_label("/") }</kbd>
             </button>
-            <div class="top-end">{ share_and_present(act) }{ theme(session, act) }{ tools(act) }</div>
+            <div class="top-end">{ share_and_present(act) }{ theme_button(session, act) }{ all_tools_button(act) }</div>
             // On a phone the rest is behind one button.
             <details class="top-menu">
-                <summary aria-label="Menu">{ sized(GlyphKind::IconMenu, 18, "") }</summary>
-                <div class="menu-list" onclick={|event: MouseEvent| menu::close_around(&event)}>{ places(session, act) }{ share_and_present(act) }{ theme(session, act) }{ tools(act) }</div>
+                <summary aria-label="Menu">{ sized_icon(GlyphKind::IconMenu, 18, "") }</summary>
+                <div class="menu-list" onclick={|event: MouseEvent| menu::close_enclosing(&event)}>{ navigation_buttons(session, act) }{ share_and_present(act) }{ theme_button(session, act) }{ all_tools_button(act) }</div>
             </details>
         </header>
     }
 }
 
-fn places(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+fn navigation_buttons(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     let writes = session.recording().plan().program.is_some();
     html! {
         <>
@@ -53,6 +53,6 @@ fn share_and_present(act: &Callback<SessionMessage>) -> Html {
     }
 }
 
-fn tools(act: &Callback<SessionMessage>) -> Html {
+fn all_tools_button(act: &Callback<SessionMessage>) -> Html {
     html! { <button type="button" class="boxed" onclick={emit(act, QuestionMessage::ToggleDensity)}>{ "All tools" }</button> }
 }

@@ -7,20 +7,20 @@ use crate::session::{QuestionMessage, QuestionView, SessionMessage};
 use crate::ui::layout::header::emit;
 
 /// Number of patterns; each goes with a colour of its own.
-const PATTERNS: u16 = 4;
+const PATTERN_COUNT: u16 = 4;
 
 /// The vote that was cast; none while somebody still thinks. What happens in the run stays hidden until it was shown.
-pub fn vote(question: &QuestionView, act: &Callback<SessionMessage>) -> Option<Html> {
-    let place = question.vote?;
-    let answer = question.answers.get(usize::from(place))?;
-    let class = format!("vote is-{}", place % PATTERNS + 1);
+pub fn vote_card(question: &QuestionView, act: &Callback<SessionMessage>) -> Option<Html> {
+    let index = question.vote?;
+    let answer = question.answers.get(usize::from(index))?;
+    let class = format!("vote is-{}", index % PATTERN_COUNT + 1);
     Some(html! {
         <section key="vote" {class} aria-label="Your vote">
-            <b>{ place + 1 }</b>
+            <b>{ index + 1 }</b>
             <p role="status">{ answer.text.clone() }</p>
             <div>
                 <button type="button" class="boxed" onclick={emit(act, QuestionMessage::Vote(None))}>{ "Another answer" }</button>
-                <button type="button" class="primary" onclick={emit(act, QuestionMessage::Answer(GivenAnswer::Choice(place)))}>{ "It was shown" }</button>
+                <button type="button" class="primary" onclick={emit(act, QuestionMessage::Answer(GivenAnswer::Choice(index)))}>{ "It was shown" }</button>
             </div>
         </section>
     })

@@ -6,9 +6,9 @@ use web_sys::{Element, HtmlElement, HtmlInputElement, KeyboardEvent};
 use crate::ui::browser::browser;
 
 /// The search, by its class.
-const FIELD: &str = ".explore .find input";
+const SEARCH_SELECTOR: &str = ".explore .find input";
 /// Selector of the elements that the arrow keys reach.
-const STOPS: &str = ".shelves .stop";
+const ITEM_SELECTOR: &str = ".shelves .stop";
 
 /// Does something within this element have the focus, or the search?
 pub fn has_focus(viewport: &HtmlElement) -> bool {
@@ -18,18 +18,18 @@ pub fn has_focus(viewport: &HtmlElement) -> bool {
     })
 }
 
-fn field() -> Option<HtmlInputElement> {
-    browser::document()?.query_selector(FIELD).ok()??.dyn_into().ok()
+fn search_field() -> Option<HtmlInputElement> {
+    browser::document()?.query_selector(SEARCH_SELECTOR).ok()??.dyn_into().ok()
 }
 
 /// Puts the focus into the search, behind what is written there. Returns whether there is one.
-pub fn to_search() -> bool {
-    field().is_some_and(|field| field.focus().is_ok())
+pub fn focus_search() -> bool {
+    search_field().is_some_and(|field| field.focus().is_ok())
 }
 
 /// Puts the focus into the search.
-pub fn to_field() {
-    if let Some(field) = field() {
+pub fn select_search_text() {
+    if let Some(field) = search_field() {
         // Fails only for what cannot have the focus.
         let _ = field.focus();
         field.select();
@@ -37,32 +37,32 @@ pub fn to_field() {
 }
 
 /// Elements that the arrow keys reach, each with its place on the page.
-fn stops() -> Vec<(HtmlElement, web_sys::DomRect)> {
-    let Some(found) = browser::document().and_then(|page| page.query_selector_all(STOPS).ok()) else {
+fn focusable_items() -> Vec<(HtmlElement, web_sys::DomRect)> {
+    let Some(found) = browser::document().and_then(|page| page.query_selector_all(ITEM_SELECTOR).ok()) else {
         return Vec::new();
     };
-    let stop = |place| found.item(place)?.dyn_into::<HtmlElement>().ok();
-    (0..found.length()).filter_map(stop).map(|stop| (stop.clone(), stop.get_bounding_client_rect())).collect()
+    let item = |index| found.item(index)?.dyn_into::<HtmlElement>().ok();
+    (0..found.length()).filter_map(item).map(|item| (item.clone(), item.get_bounding_client_rect())).collect()
 }
 
 /// Puts the focus on the first card.
-pub fn to_first_stop() {
-    if let Some((stop, _)) = stops().first() {
+pub fn focus_first_item() {
+    if let Some((item, _)) = focusable_items().first() {
         // Fails only for what cannot have the focus.
-        let _ = stop.focus();
+        let _ = item.focus();
     }
 }
 
 /// Puts the focus on the card of the run that is shown, or on the first one.
-pub fn to_shown_run() {
-    match stops().iter().find(|(stop, _)| stop.has_attribute("aria-current")) {
-        Some((stop, _)) => _ = stop.focus(),
-        None => to_first_stop(),
+pub fn focus_shown_run() {
+    match focusable_items().iter().find(|(item, _)| item.has_attribute("aria-current")) {
+        Some((item, _)) => _ = item.focus(),
+        None => focus_first_item(),
     }
 }
 
 /// A key anywhere in Explore but in its search.
-pub fn walk(event: &KeyboardEvent) {
+pub fn handle_key(event: &KeyboardEvent) {
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     let Some(target) = target.filter(|target| target.tag_name() != "INPUT") else { return };
     if event.ctrl_key() || event.meta_key() || event.alt_key() {
@@ -71,36 +71,36 @@ pub fn walk(event: &KeyboardEvent) {
     let key = event.key();
     if key == "/" {
         event.prevent_default();
-        return to_field();
+        return select_search_text();
     }
-    let stops = stops();
-    let Some(here) = stops.iter().position(|(stop, _)| stop.is_same_node(Some(&target))) else { return };
-    let at = &stops[here].1;
+    let items = focusable_items();
+    let Some(here) = items.iter().position(|(item, _)| item.is_same_node(Some(&target))) else { return };
+    let at = &items[here].1;
     // In the next row, what stands nearest.
-    let apart = |place: &usize| (stops[*place].1.left() - at.left()).abs() as i32;
+    let distance = |index: &usize| (items[*index].1.left() - at.left()).abs() as i32;
     let next = match key.as_str() {
-        "ArrowRight" => Some(here + 1).filter(|next| *next < stops.len()),
+        "ArrowRight" => Some(here + 1).filter(|next| *next < items.len()),
         "ArrowLeft" => here.checked_sub(1),
         "ArrowDown" => {
-            let below = (here..stops.len()).find(|place| stops[*place].1.top() >= at.bottom());
+            let below = (here..items.len()).find(|index| items[*index].1.top() >= at.bottom());
             below.and_then(|first| {
-                let row = stops[first].1.top();
-                (first..stops.len()).take_while(|place| stops[*place].1.top() == row).min_by_key(apart)
+                let row = items[first].1.top();
+                (first..items.len()).take_while(|index| items[*index].1.top() == row).min_by_key(distance)
             })
         }
         "ArrowUp" => {
-            let above = (0..here).rev().find(|place| stops[*place].1.bottom() <= at.top());
+            let above = (0..here).rev().find(|index| items[*index].1.bottom() <= at.top());
             above.and_then(|last| {
-                let row = stops[last].1.top();
-                (0..=last).rev().take_while(|place| stops[*place].1.top() == row).min_by_key(apart)
+                let row = items[last].1.top();
+                (0..=last).rev().take_while(|index| items[*index].1.top() == row).min_by_key(distance)
             })
         }
         _ => return,
     };
     event.prevent_default();
     match next {
-        Some(next) => _ = stops[next].0.focus(),
-        None if key == "ArrowUp" => to_field(),
+        Some(next) => _ = items[next].0.focus(),
+        None if key == "ArrowUp" => select_search_text(),
         None => {}
     }
 }

@@ -7,8 +7,8 @@ mod terms;
 mod texts;
 mod thumbnail;
 
-pub use keys::to_search;
-pub use terms::explained;
+pub use keys::focus_search;
+pub use terms::text_with_terms;
 pub use texts::fetch as fetch_glossary;
 
 use web_sys::HtmlElement;
@@ -62,10 +62,10 @@ impl Component for Explore {
         if first && session.view.panel == Panel::Explore {
             match page {
                 // On a phone the keyboard would cover the cards.
-                ExplorePage::Course if session.view.looks.touched => keys::to_first_stop(),
-                ExplorePage::Course => keys::to_field(),
+                ExplorePage::Course if session.view.looks.touched => keys::focus_first_item(),
+                ExplorePage::Course => keys::select_search_text(),
                 // Whoever comes back goes on from there.
-                _ => keys::to_shown_run(),
+                _ => keys::focus_shown_run(),
             }
         }
         if std::mem::replace(&mut self.page, page) != page
@@ -85,9 +85,9 @@ impl Component for Explore {
         let is_searching = !session.workspace.explore.query.trim().is_empty();
         html! {
             <div class="veil is-whole">
-                <div class="explore" role="dialog" aria-modal="true" aria-label="Explore" onkeydown={Callback::from(|event| keys::walk(&event))}>
-                    { draw::places(act, Panel::Explore) }
-                    { contents(&session, act) }
+                <div class="explore" role="dialog" aria-modal="true" aria-label="Explore" onkeydown={Callback::from(|event| keys::handle_key(&event))}>
+                    { draw::navigation_bar(act, Panel::Explore) }
+                    { table_of_contents(&session, act) }
                     { search::field(&session, shared, act) }
                     <div class="shelves" ref={self.viewport.clone()} tabindex="-1" inert={is_searching} aria-label="Runs" role="region">
                         <Shelves session={shared.clone()} act={act.clone()} page={session.workspace.explore.page}
@@ -100,7 +100,7 @@ impl Component for Explore {
 }
 
 /// The chapters, and the three lists.
-fn contents(session: &Session, act: &Callback<SessionMessage>) -> Html {
+fn table_of_contents(session: &Session, act: &Callback<SessionMessage>) -> Html {
     let page = session.workspace.explore.page;
     let row = |number: String, title: &'static str, to: ExplorePage, is_here: bool| {
         html! {
@@ -109,8 +109,8 @@ fn contents(session: &Session, act: &Callback<SessionMessage>) -> Html {
             </button></li>
         }
     };
-    let is_in = |place: usize, algorithms: &[&str]| match page {
-        ExplorePage::Chapter(shown) => shown == place,
+    let is_in = |index: usize, algorithms: &[&str]| match page {
+        ExplorePage::Chapter(shown) => shown == index,
         ExplorePage::Algorithm(id) => algorithms.contains(&id),
         _ => false,
     };
@@ -118,8 +118,8 @@ fn contents(session: &Session, act: &Callback<SessionMessage>) -> Html {
         <nav class="chapters" aria-label="Chapters">
             <ul>
                 { row(String::new(), "All chapters", ExplorePage::Course, page == ExplorePage::Course) }
-                for (place, chapter) in chapters().enumerate() {
-                    { row((place + 1).to_string(), chapter.title, ExplorePage::Chapter(place), is_in(place, chapter.algorithms)) }
+                for (index, chapter) in chapters().enumerate() {
+                    { row((index + 1).to_string(), chapter.title, ExplorePage::Chapter(index), is_in(index, chapter.algorithms)) }
                 }
                 { row(String::new(), "Laboratories", ExplorePage::Labs, page == ExplorePage::Labs) }
                 { row(String::new(), "Concepts", ExplorePage::Concepts, matches!(page, ExplorePage::Concepts | ExplorePage::Concept(_))) }

@@ -9,28 +9,28 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{ExploreMessage, FoundView, Panel, Session, SessionMessage};
 use crate::ui::app::SharedSession;
 use crate::ui::browser::browser;
-use crate::ui::widgets::icon::{icon, sized};
+use crate::ui::widgets::icon::{icon, sized_icon};
 
 /// The id of the chosen answer's element.
-const CHOSEN: &str = "chosen-found";
+const CHOSEN_RESULT_ID: &str = "chosen-found";
 
 pub fn field(session: &Session, shared: &SharedSession, act: &Callback<SessionMessage>) -> Html {
     let query = session.workspace.explore.query.clone();
     let is_searching = !query.trim().is_empty();
     let groups = if is_searching { session.found_groups() } else { Vec::new() };
-    let typed = act.reform(|event: InputEvent| ExploreMessage::Search(browser::field_text(&event)).into());
-    let (keyed, state) = (act.clone(), shared.clone());
+    let input = act.reform(|event: InputEvent| ExploreMessage::Search(browser::field_text(&event)).into());
+    let (on_key, state) = (act.clone(), shared.clone());
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
-        let typed = browser::field_text(&event);
-        let is_searching = !typed.trim().is_empty();
+        let input = browser::field_text(&event);
+        let is_searching = !input.trim().is_empty();
         match event.key().as_str() {
-            "ArrowDown" if is_searching => keyed.emit(ExploreMessage::Choose(1).into()),
-            "ArrowUp" if is_searching => keyed.emit(ExploreMessage::Choose(-1).into()),
-            "ArrowDown" => keys::to_first_stop(),
+            "ArrowDown" if is_searching => on_key.emit(ExploreMessage::Choose(1).into()),
+            "ArrowUp" if is_searching => on_key.emit(ExploreMessage::Choose(-1).into()),
+            "ArrowDown" => keys::focus_first_item(),
             "Enter" => {
-                let chosen = state.borrow().chosen_result(&typed);
+                let chosen = state.borrow().chosen_result(&input);
                 if let Some(thing) = chosen {
-                    open(&state, &keyed, thing);
+                    open_result(&state, &on_key, thing);
                 }
             }
             _ => return,
@@ -44,11 +44,11 @@ pub fn field(session: &Session, shared: &SharedSession, act: &Callback<SessionMe
     html! {
         <div class="find">
             <label>
-                { sized(GlyphKind::IconSearch, 20, "") }
+                { sized_icon(GlyphKind::IconSearch, 20, "") }
                 <input {id} type="text" role="combobox" aria-label="Search" placeholder="Search: two leaders, split brain, exactly once"
                     aria-expanded={is_searching.to_string()} aria-controls="found" aria-autocomplete="list"
-                    aria-activedescendant={(count > 0).then_some(CHOSEN)}
-                    value={query.clone()} oninput={typed} {onkeydown} autocomplete="off" autocapitalize="off" spellcheck="false" enterkeyhint="go" />
+                    aria-activedescendant={(count > 0).then_some(CHOSEN_RESULT_ID)}
+                    value={query.clone()} oninput={input} {onkeydown} autocomplete="off" autocapitalize="off" spellcheck="false" enterkeyhint="go" />
                 <kbd class="kbd" aria-hidden="true">{ "/" }</kbd>
             </label>
             <p class="unseen" role="status">{ if is_searching && count > 0 { format!("{count} found") } else { String::new() } }</p>
@@ -79,10 +79,10 @@ fn row(answer: FoundView, shared: &SharedSession, act: &Callback<SessionMessage>
         SearchTarget::Command(_) => GlyphKind::IconTurn,
     };
     let (shared, act, thing) = (shared.clone(), act.clone(), answer.thing);
-    let onclick = Callback::from(move |_: MouseEvent| open(&shared, &act, thing));
+    let onclick = Callback::from(move |_: MouseEvent| open_result(&shared, &act, thing));
     let is_command = matches!(thing, SearchTarget::Command(_));
     html! {
-        <div role="option" id={answer.chosen.then_some(CHOSEN)} aria-selected={answer.chosen.to_string()} {onclick}>
+        <div role="option" id={answer.chosen.then_some(CHOSEN_RESULT_ID)} aria-selected={answer.chosen.to_string()} {onclick}>
             { icon(kind) }<b>{ answer.title }</b>
             if is_command && !answer.about.is_empty() { <kbd class="kbd">{ answer.about }</kbd> } else { <span>{ answer.about }</span> }
         </div>
@@ -90,18 +90,18 @@ fn row(answer: FoundView, shared: &SharedSession, act: &Callback<SessionMessage>
 }
 
 /// Does what opens a thing, one act after the other.
-pub fn open(shared: &SharedSession, act: &Callback<SessionMessage>, thing: SearchTarget) {
-    let acts = shared.borrow().messages_to_open(thing);
-    for message in acts {
+pub fn open_result(shared: &SharedSession, act: &Callback<SessionMessage>, thing: SearchTarget) {
+    let messages = shared.borrow().messages_to_open(thing);
+    for message in messages {
         act.emit(message);
     }
 }
 
 /// Scrolls the list so that the chosen answer is in sight.
 pub fn reveal_chosen() {
-    if let Some(chosen) = browser::element(CHOSEN) {
-        let nearest = browser::object(&[("block", "nearest".into())]);
+    if let Some(chosen) = browser::element(CHOSEN_RESULT_ID) {
+        let nearest = browser::js_object(&[("block", "nearest".into())]);
         // Without it the list can still be scrolled.
-        let _ = browser::call(chosen.unchecked_ref(), "scrollIntoView", &[&nearest]);
+        let _ = browser::call_method(chosen.unchecked_ref(), "scrollIntoView", &[&nearest]);
     }
 }

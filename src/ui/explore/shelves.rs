@@ -56,11 +56,11 @@ fn page(session: &Session, shared: &SharedSession, act: &Callback<SessionMessage
         ExplorePage::Concepts => concepts(session, act),
         ExplorePage::Labs => lab::cards(act),
         ExplorePage::Commands => all_commands(session, shared, act),
-        _ => html! { for shelf in session.shelves() { { draw(shelf, shared, act) } } },
+        _ => html! { for shelf in session.shelves() { { draw_shelf(shelf, shared, act) } } },
     }
 }
 
-fn draw(shelf: ShelfView, shared: &SharedSession, act: &Callback<SessionMessage>) -> Html {
+fn draw_shelf(shelf: ShelfView, shared: &SharedSession, act: &Callback<SessionMessage>) -> Html {
     let to = |page| emit(act, ExploreMessage::Show(page));
     html! {
         <section key={shelf.title} aria-label={shelf.title}>
@@ -83,7 +83,7 @@ fn draw_card(card: CardView, shared: &SharedSession, act: &Callback<SessionMessa
     let onclick = match card.scenario {
         Some(scenario) => {
             let (shared, act, thing) = (shared.clone(), act.clone(), SearchTarget::Scenario(card.algorithm, scenario));
-            Callback::from(move |_: MouseEvent| search::open(&shared, &act, thing))
+            Callback::from(move |_: MouseEvent| search::open_result(&shared, &act, thing))
         }
         None => emit(act, RunMessage::Load { algorithm: card.algorithm.to_owned(), scenario: None }),
     };
@@ -120,10 +120,11 @@ fn concepts(session: &Session, act: &Callback<SessionMessage>) -> Html {
 fn all_commands(session: &Shown, shared: &SharedSession, act: &Callback<SessionMessage>) -> Html {
     let row = |(number, command): (u16, crate::session::Command)| {
         let (shared, act) = (shared.clone(), act.clone());
-        let onclick = Callback::from(move |_: MouseEvent| search::open(&shared, &act, SearchTarget::Command(number)));
+        let onclick =
+            Callback::from(move |_: MouseEvent| search::open_result(&shared, &act, SearchTarget::Command(number)));
         html! {
             <li key={command.name}><button type="button" class="stop" {onclick}>
-                <span>{ command.name }</span>{ keys::cap(session, &command) }
+                <span>{ command.name }</span>{ keys::key_cap(session, &command) }
             </button></li>
         }
     };

@@ -7,8 +7,8 @@ use crate::explore::Glossary;
 use crate::session::{SessionMessage, Shown};
 
 /// The text as a block of its own.
-pub fn explained(session: &Shown, act: &Callback<SessionMessage>, text: &str) -> Html {
-    html! { <Explained text={text.to_owned()} glossary={session.view.glossary} act={act.clone()} /> }
+pub fn text_with_terms(session: &Shown, act: &Callback<SessionMessage>, text: &str) -> Html {
+    html! { <TextWithTerms text={text.to_owned()} glossary={session.view.glossary} act={act.clone()} /> }
 }
 
 #[derive(PartialEq, Properties)]
@@ -18,9 +18,9 @@ struct Props {
     act: Callback<SessionMessage>,
 }
 
-struct Explained;
+struct TextWithTerms;
 
-impl Component for Explained {
+impl Component for TextWithTerms {
     type Message = ();
     type Properties = Props;
 
@@ -28,7 +28,7 @@ impl Component for Explained {
         if ctx.props().glossary.concepts().next().is_none() {
             texts::fetch(ctx.props().act.clone());
         }
-        Explained
+        TextWithTerms
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {

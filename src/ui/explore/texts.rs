@@ -19,8 +19,8 @@ pub fn fetch(act: Callback<SessionMessage>) {
         return;
     }
     wasm_bindgen_futures::spawn_local(async move {
-        let concepts = texts::text("explore/concepts.txt").await;
-        let former_titles = texts::text("explore/former-titles.txt").await;
+        let concepts = texts::load_text("explore/concepts.txt").await;
+        let former_titles = texts::load_text("explore/former-titles.txt").await;
         FETCHING.set(false);
         if let Some(concepts) = concepts {
             // They are kept as long as the page.

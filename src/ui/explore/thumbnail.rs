@@ -7,18 +7,18 @@ use web_sys::{Element, IntersectionObserver, IntersectionObserverEntry};
 use yew::prelude::*;
 
 use crate::ui::app::SharedSession;
-use crate::ui::widgets::icon::picture;
+use crate::ui::widgets::icon::inline_svg;
 
 /// Pixels of the drawing; a card stretches it to its own width.
 const SIZE: (f32, f32) = (350.0, 84.0);
 
 /// Callback for cards that come into sight or leave it.
-type SightCallback = Closure<dyn FnMut(js_sys::Array)>;
+type VisibilityCallback = Closure<dyn FnMut(js_sys::Array)>;
 
 pub struct Thumbnail {
-    place: NodeRef,
+    container: NodeRef,
     /// Tells when the card comes into sight and when it leaves; and the function that is told.
-    observer: Option<(IntersectionObserver, SightCallback)>,
+    observer: Option<(IntersectionObserver, VisibilityCallback)>,
     /// Timer that draws the picture. It is dropped when the card leaves the view before.
     draw_timer: Option<Timeout>,
     drawn: Option<Html>,
@@ -41,7 +41,7 @@ impl PartialEq for Props {
 }
 
 pub enum Message {
-    Sight(bool),
+    VisibilityChanged(bool),
     Draw,
 }
 
@@ -50,7 +50,7 @@ impl Component for Thumbnail {
     type Properties = Props;
 
     fn create(_: &Context<Self>) -> Self {
-        Thumbnail { place: NodeRef::default(), observer: None, draw_timer: None, drawn: None }
+        Thumbnail { container: NodeRef::default(), observer: None, draw_timer: None, drawn: None }
     }
 
     fn changed(&mut self, ctx: &Context<Self>, _: &Props) -> bool {
@@ -62,30 +62,30 @@ impl Component for Thumbnail {
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
-        let Some(place) = self.place.cast::<Element>().filter(|_| first) else { return };
+        let Some(container) = self.container.cast::<Element>().filter(|_| first) else { return };
         let link = ctx.link().clone();
-        let seen = Closure::<dyn FnMut(js_sys::Array)>::new(move |entries: js_sys::Array| {
+        let callback = Closure::<dyn FnMut(js_sys::Array)>::new(move |entries: js_sys::Array| {
             // The last one tells how it is now.
             let entry = entries.pop().unchecked_into::<IntersectionObserverEntry>();
-            link.send_message(Message::Sight(entry.is_intersecting()));
+            link.send_message(Message::VisibilityChanged(entry.is_intersecting()));
         });
-        match IntersectionObserver::new(seen.as_ref().unchecked_ref()) {
+        match IntersectionObserver::new(callback.as_ref().unchecked_ref()) {
             Ok(observer) => {
-                observer.observe(&place);
-                self.observer = Some((observer, seen));
+                observer.observe(&container);
+                self.observer = Some((observer, callback));
             }
-            Err(_) => ctx.link().send_message(Message::Sight(true)),
+            Err(_) => ctx.link().send_message(Message::VisibilityChanged(true)),
         }
     }
 
     fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {
         match message {
-            Message::Sight(true) => {
+            Message::VisibilityChanged(true) => {
                 let link = ctx.link().clone();
                 self.draw_timer = Some(Timeout::new(0, move || link.send_message(Message::Draw)));
                 false
             }
-            Message::Sight(false) => {
+            Message::VisibilityChanged(false) => {
                 self.draw_timer = None;
                 false
             }
@@ -106,7 +106,7 @@ impl Component for Thumbnail {
     }
 
     fn view(&self, _: &Context<Self>) -> Html {
-        html! { <span class="thumbnail" ref={self.place.clone()}>{ self.drawn.clone().unwrap_or_default() }</span> }
+        html! { <span class="thumbnail" ref={self.container.clone()}>{ self.drawn.clone().unwrap_or_default() }</span> }
     }
 }
 
@@ -114,6 +114,6 @@ impl Thumbnail {
     fn draw(&mut self, ctx: &Context<Self>) {
         let Props { session, algorithm, scenario, .. } = ctx.props();
         let list = session.borrow().thumbnail(algorithm, scenario, SIZE.0, SIZE.1);
-        self.drawn = list.map(|list| picture(&list));
+        self.drawn = list.map(|list| inline_svg(&list));
     }
 }

@@ -7,12 +7,12 @@ use crate::ui::canvas::canvases::CanvasId;
 
 /// Drag under way: the dragged thing, and the last message that it caused.
 pub struct HandleDrag {
-    target: Dragged,
-    last: Option<SessionMessage>,
+    target: DragTarget,
+    last_message: Option<SessionMessage>,
 }
 
 #[derive(Clone, Copy)]
-enum Dragged {
+enum DragTarget {
     Handle(ProcessId),
     Event(u32),
     Lane(ProcessId),
@@ -20,34 +20,34 @@ enum Dragged {
 
 impl HandleDrag {
     /// Starts a drag of the mark under the pointer: a handle, the name of a lane, or with the key Alt an event.
-    pub fn of(pane: CanvasId, hit: Option<HitTarget>, alt: bool) -> Option<HandleDrag> {
+    pub fn start(pane: CanvasId, hit: Option<HitTarget>, alt: bool) -> Option<HandleDrag> {
         let target = match hit.filter(|_| pane == CanvasId::Diagram)? {
-            HitTarget::Handle(process) => Dragged::Handle(ProcessId(process as u16)),
-            HitTarget::Event(event) if alt => Dragged::Event(event),
-            HitTarget::Process(process) => Dragged::Lane(ProcessId(process)),
+            HitTarget::Handle(process) => DragTarget::Handle(ProcessId(process as u16)),
+            HitTarget::Event(event) if alt => DragTarget::Event(event),
+            HitTarget::Process(process) => DragTarget::Lane(ProcessId(process)),
             _ => return None,
         };
-        Some(HandleDrag { target, last: None })
+        Some(HandleDrag { target, last_message: None })
     }
 
     /// Message for a drag to this place of the time axis, and to the lane at this place among the lanes; `None` if
     /// nothing changes.
-    pub fn dragged(&mut self, session: &Shown, (place, lane): (f32, u16)) -> Option<SessionMessage> {
+    pub fn drag_to(&mut self, session: &Shown, (position, lane): (f32, u16)) -> Option<SessionMessage> {
         let message = match self.target {
-            Dragged::Handle(process) => {
-                let events = session.events_before(&session.time_scale(), process, place).max(1);
+            DragTarget::Handle(process) => {
+                let events = session.events_before(&session.time_scale(), process, position).max(1);
                 SessionMessage::Causality(CausalityMessage::Cut(process, events))
             }
-            Dragged::Event(event) => {
-                SessionMessage::Causality(CausalityMessage::SlideTo(event, place.round().max(0.0) as u32))
+            DragTarget::Event(event) => {
+                SessionMessage::Causality(CausalityMessage::SlideTo(event, position.round().max(0.0) as u32))
             }
-            Dragged::Lane(process) => {
+            DragTarget::Lane(process) => {
                 let lanes = session.view.looks.lanes.lanes(session.recording().plan().processes);
                 let from = lanes.iter().position(|other| *other == process)? as i32;
                 let by = i32::from(lane) - from;
                 return (by != 0).then_some(SessionMessage::View(ViewMessage::Lane(LaneMessage::Drag(process, by))));
             }
         };
-        (self.last.as_ref() != Some(&message)).then(|| self.last.insert(message).clone())
+        (self.last_message.as_ref() != Some(&message)).then(|| self.last_message.insert(message).clone())
     }
 }

@@ -16,35 +16,35 @@ pub struct ProcessDrag {
     process: ProcessId,
     from: (f64, f64),
     /// Does it move along with the pointer already?
-    moves: bool,
+    is_moving: bool,
 }
 
 impl ProcessDrag {
-    pub fn of(pane: CanvasId, hit: Option<HitTarget>, event: &PointerEvent) -> Option<ProcessDrag> {
+    pub fn start(pane: CanvasId, hit: Option<HitTarget>, event: &PointerEvent) -> Option<ProcessDrag> {
         let (CanvasId::Arena, Some(HitTarget::Process(process)), false) = (pane, hit, event.shift_key()) else {
             return None;
         };
-        Some(ProcessDrag { process: ProcessId(process), from: at(event), moves: false })
+        Some(ProcessDrag { process: ProcessId(process), from: pointer_position(event), is_moving: false })
     }
 
     /// Follows the pointer: where the process goes, once that is more than a click.
-    pub fn moved(
+    pub fn follow_pointer(
         &mut self,
         event: &PointerEvent,
         canvases: Option<&Canvases>,
         session: &Shown,
     ) -> Option<SessionMessage> {
-        let (x, y) = at(event);
-        self.moves |= (x - self.from.0).abs().max((y - self.from.1).abs()) > DRAG_THRESHOLD;
-        if event.buttons() == 0 || !self.moves {
+        let (x, y) = pointer_position(event);
+        self.is_moving |= (x - self.from.0).abs().max((y - self.from.1).abs()) > DRAG_THRESHOLD;
+        if event.buttons() == 0 || !self.is_moving {
             return None;
         }
-        place(canvases, session, self.process, event)
+        move_message(canvases, session, self.process, event)
     }
 }
 
 /// While a process is being moved, a click on what is no mark puts it there.
-pub fn click(
+pub fn click_message(
     hit: Option<HitTarget>,
     event: &PointerEvent,
     canvases: Option<&Canvases>,
@@ -53,20 +53,20 @@ pub fn click(
     let (true, Selection::Process(process)) = (session.view.looks.moving, session.selection.selection) else {
         return None;
     };
-    matches!(hit, None | Some(HitTarget::Link(..))).then(|| place(canvases, session, process, event)).flatten()
+    matches!(hit, None | Some(HitTarget::Link(..))).then(|| move_message(canvases, session, process, event)).flatten()
 }
 
-fn at(event: &PointerEvent) -> (f64, f64) {
+fn pointer_position(event: &PointerEvent) -> (f64, f64) {
     (f64::from(event.offset_x()), f64::from(event.offset_y()))
 }
 
-fn place(
+fn move_message(
     canvases: Option<&Canvases>,
     session: &Shown,
     process: ProcessId,
     event: &PointerEvent,
 ) -> Option<SessionMessage> {
-    let (x, y) = at(event);
-    let shift = canvases?.shift_to(session, process, x as f32, y as f32)?;
+    let (x, y) = pointer_position(event);
+    let shift = canvases?.process_offset_to(session, process, x as f32, y as f32)?;
     Some(SessionMessage::Arena(ArenaMessage::MoveTo(process, shift)))
 }

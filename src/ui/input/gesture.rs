@@ -8,57 +8,67 @@ use crate::session::{DiagramMessage, SessionMessage};
 /// Distance from which a press is a drag, px.
 const DRAG_THRESHOLD: f32 = 4.0;
 /// One notch of a wheel, or what a pad sends at a time, zooms no more than this many halvings or doublings.
-const NOTCH: f32 = 0.5;
+const MAX_DOUBLINGS: f32 = 0.5;
 /// Pixels that a wheel turns for a doubling.
-const DOUBLING: f32 = 120.0;
+const WHEEL_PX_PER_DOUBLING: f32 = 120.0;
 /// Pixels of a line, where a browser counts the wheel in lines.
-const LINE: f32 = 18.0;
+const WHEEL_PX_PER_LINE: f32 = 18.0;
 
 /// Fingers, or the mouse, that are pressed on the diagram.
 #[derive(Default)]
 pub struct Gesture {
     fingers: Vec<(i32, Point)>,
     /// Start of the first finger, while it has not moved from there.
-    began: Option<Point>,
+    press_point: Option<Point>,
     /// Did it begin on the ground, where dragging means shifting?
-    on_ground: bool,
+    on_background: bool,
 }
 
 impl Gesture {
     /// Returns whether this finger is one of two, so that the press means nothing by itself.
-    pub fn press(&mut self, finger: i32, at: Point, on_ground: bool) -> bool {
+    pub fn press(&mut self, finger: i32, at: Point, on_background: bool) -> bool {
         self.fingers.retain(|(id, _)| *id != finger);
         if self.fingers.is_empty() {
-            (self.began, self.on_ground) = (Some(at), on_ground);
+            (self.press_point, self.on_background) = (Some(at), on_background);
         }
         self.fingers.push((finger, at));
         self.fingers.len() > 1
     }
 
     /// Is something held that shifts or zooms when it moves?
-    pub fn holds(&self) -> bool {
-        self.fingers.len() > 1 || (self.on_ground && !self.fingers.is_empty())
+    pub fn is_active(&self) -> bool {
+        self.fingers.len() > 1 || (self.on_background && !self.fingers.is_empty())
     }
 
-    /// `along`: how far a point is along the time axis, and the place that is there.
-    pub fn moved(&mut self, finger: i32, at: Point, along: impl Fn(Point) -> (f32, f32)) -> Vec<SessionMessage> {
+    /// `axis_position`: how far a point is along the time axis, and the place that is there.
+    pub fn move_finger(
+        &mut self,
+        finger: i32,
+        at: Point,
+        axis_position: impl Fn(Point) -> (f32, f32),
+    ) -> Vec<SessionMessage> {
         let Some(index) = self.fingers.iter().position(|(id, _)| *id == finger) else { return Vec::new() };
-        if self.fingers.len() == 1 && self.began.is_some_and(|began| began.distance(at) < DRAG_THRESHOLD) {
+        if self.fingers.len() == 1 && self.press_point.is_some_and(|began| began.distance(at) < DRAG_THRESHOLD) {
             return Vec::new();
         }
-        self.began = None;
+        self.press_point = None;
         let before = self.fingers[index].1;
         self.fingers[index].1 = at;
         match self.fingers[..] {
-            [_] if self.on_ground => vec![SessionMessage::Diagram(DiagramMessage::Pan(along(before).0 - along(at).0))],
+            [_] if self.on_background => {
+                vec![SessionMessage::Diagram(DiagramMessage::Pan(axis_position(before).0 - axis_position(at).0))]
+            }
             [(_, a), (_, b)] => {
                 let other = if index == 0 { b } else { a };
-                let (was, is) = (before.distance(other).max(8.0), at.distance(other).max(8.0));
+                let (old_distance, new_distance) = (before.distance(other).max(8.0), at.distance(other).max(8.0));
                 // What is between the fingers stays there: it has gone half as far as the one that moved.
                 let middle = before.lerp(other, 0.5);
-                let shift = (along(before).0 - along(at).0) / 2.0;
+                let shift = (axis_position(before).0 - axis_position(at).0) / 2.0;
                 vec![
-                    SessionMessage::Diagram(DiagramMessage::ZoomAt { times: is / was, at: along(middle).1 }),
+                    SessionMessage::Diagram(DiagramMessage::ZoomAt {
+                        times: new_distance / old_distance,
+                        at: axis_position(middle).1,
+                    }),
                     SessionMessage::Diagram(DiagramMessage::Pan(shift)),
                 ]
             }
@@ -70,27 +80,31 @@ impl Gesture {
     pub fn release(&mut self, finger: i32) -> bool {
         let known = self.fingers.iter().any(|(id, _)| *id == finger);
         self.fingers.retain(|(id, _)| *id != finger);
-        let click = known && self.fingers.is_empty() && self.on_ground && self.began.is_some();
+        let click = known && self.fingers.is_empty() && self.on_background && self.press_point.is_some();
         if self.fingers.is_empty() {
-            self.on_ground = false;
+            self.on_background = false;
         }
         click
     }
 }
 
-/// Message for a turn of the wheel over `canvas`. `place` gives the place on the time axis at a point of the canvas.
-pub fn wheel(event: &WheelEvent, canvas: Option<&Element>, place: impl Fn(Point) -> Option<f32>) -> SessionMessage {
-    let unit = if event.delta_mode() == WheelEvent::DOM_DELTA_LINE { LINE } else { 1.0 };
+/// Message for a turn of the wheel over `canvas`. `axis_position` gives the place on the time axis at a point of the canvas.
+pub fn wheel_message(
+    event: &WheelEvent,
+    canvas: Option<&Element>,
+    axis_position: impl Fn(Point) -> Option<f32>,
+) -> SessionMessage {
+    let unit = if event.delta_mode() == WheelEvent::DOM_DELTA_LINE { WHEEL_PX_PER_LINE } else { 1.0 };
     let (across, down) = (event.delta_x() as f32 * unit, event.delta_y() as f32 * unit);
     if !(event.ctrl_key() || event.meta_key()) {
         return SessionMessage::Diagram(DiagramMessage::Pan(across + down));
     }
-    let doublings = (-down / DOUBLING).clamp(-NOTCH, NOTCH);
+    let doublings = (-down / WHEEL_PX_PER_DOUBLING).clamp(-MAX_DOUBLINGS, MAX_DOUBLINGS);
     let at = canvas.and_then(|canvas| {
         let area = canvas.get_bounding_client_rect();
         let (x, y) = (f64::from(event.client_x()) - area.left(), f64::from(event.client_y()) - area.top());
         let inside = (0.0..=area.width()).contains(&x) && (0.0..=area.height()).contains(&y);
-        inside.then(|| place(pt(x as f32, y as f32))).flatten()
+        inside.then(|| axis_position(pt(x as f32, y as f32))).flatten()
     });
     match at {
         Some(at) => SessionMessage::Diagram(DiagramMessage::ZoomAt { times: libm::exp2f(doublings), at }),

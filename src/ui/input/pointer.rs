@@ -21,11 +21,11 @@ use crate::ui::layout::presentation;
 use crate::ui::widgets::tooltip;
 
 /// Least length of a line that splits the network, px; anything shorter is a click.
-const SHORTEST_SPLIT_LINE: f32 = 24.0;
+const MIN_SPLIT_LINE_PX: f32 = 24.0;
 
 impl App {
-    pub(in crate::ui) fn hit(&self, pane: CanvasId, x: f64, y: f64, touch: bool) -> Option<(HitTarget, String)> {
-        self.canvases.borrow().as_ref()?.hit(pane, x as f32, y as f32, touch)
+    pub(in crate::ui) fn hit_test(&self, pane: CanvasId, x: f64, y: f64, touch: bool) -> Option<(HitTarget, String)> {
+        self.canvases.borrow().as_ref()?.hit_test(pane, x as f32, y as f32, touch)
     }
 
     /// The event nearest to this point of the diagram.
@@ -39,19 +39,19 @@ impl App {
         let (x, y) = (f64::from(event.offset_x()), f64::from(event.offset_y()));
         if let Some(handle_drag) = &mut self.handle_drag {
             let at = pt(x as f32, y as f32);
-            let place = self
+            let position = self
                 .canvases
                 .borrow()
                 .as_ref()
-                .map_or((0.0, 0), |canvases| (canvases.along(at).1, canvases.lane_at(at)));
-            let dragged = handle_drag.dragged(&self.session.borrow(), place);
-            return dragged.into_iter().for_each(|message| ctx.link().send_message(AppMessage::Do(message)));
+                .map_or((0.0, 0), |canvases| (canvases.axis_position(at).1, canvases.lane_at(at)));
+            let dragged = handle_drag.drag_to(&self.session.borrow(), position);
+            return dragged.into_iter().for_each(|message| ctx.link().send_message(AppMessage::Session(message)));
         }
         if self.is_scrubbing && pane == CanvasId::Diagram {
             let step = self.step_at(x, y);
             if let Some(step) = step.filter(|step| *step != self.session.borrow().visible().playback.event) {
                 let message = self.session.borrow().to_whole_run(SessionMessage::Playback(PlaybackMessage::Seek(step)));
-                ctx.link().send_message(AppMessage::Do(message));
+                ctx.link().send_message(AppMessage::Session(message));
             }
             return;
         }
@@ -59,44 +59,45 @@ impl App {
             let to = pt(x as f32, y as f32);
             if event.buttons() == 0 {
                 self.split_start = None;
-            } else if from.distance(to) > SHORTEST_SPLIT_LINE {
+            } else if from.distance(to) > MIN_SPLIT_LINE_PX {
                 let (session, canvases) = (self.session.borrow(), self.canvases.borrow());
-                let side =
-                    canvases.as_ref().map_or(Vec::new(), |canvases| canvases.side(session.visible(), [from, to]));
+                let side = canvases
+                    .as_ref()
+                    .map_or(Vec::new(), |canvases| canvases.processes_on_side(session.visible(), [from, to]));
                 let message = SessionMessage::Split(SplitMessage::Line([from, to], side));
-                return ctx.link().send_message(AppMessage::Do(message));
+                return ctx.link().send_message(AppMessage::Session(message));
             }
         }
         if let (Some(process_drag), CanvasId::Arena) = (&mut self.process_drag, pane) {
-            let message = process_drag.moved(event, self.canvases.borrow().as_ref(), &self.session.borrow());
+            let message = process_drag.follow_pointer(event, self.canvases.borrow().as_ref(), &self.session.borrow());
             if let Some(message) = message {
-                return ctx.link().send_message(AppMessage::Do(message));
+                return ctx.link().send_message(AppMessage::Session(message));
             }
         }
-        if self.gesture.holds() && pane == CanvasId::Diagram {
-            let along = |at| self.canvases.borrow().as_ref().map_or((0.0, 0.0), |canvases| canvases.along(at));
-            let messages = self.gesture.moved(event.pointer_id(), pt(x as f32, y as f32), along);
-            return messages.into_iter().for_each(|message| ctx.link().send_message(AppMessage::Do(message)));
+        if self.gesture.is_active() && pane == CanvasId::Diagram {
+            let along = |at| self.canvases.borrow().as_ref().map_or((0.0, 0.0), |canvases| canvases.axis_position(at));
+            let messages = self.gesture.move_finger(event.pointer_id(), pt(x as f32, y as f32), along);
+            return messages.into_iter().for_each(|message| ctx.link().send_message(AppMessage::Session(message)));
         }
-        let hit = self.hit(pane, x, y, event.pointer_type() == "touch");
-        self.hover(hit, Some(event));
+        let hit = self.hit_test(pane, x, y, event.pointer_type() == "touch");
+        self.set_hover(hit, Some(event));
     }
 
     /// The pointer is on the picture of the simple view: its marks say what they are.
-    pub(in crate::ui) fn hover_sheet(&self, event: &PointerEvent) {
+    pub(in crate::ui) fn hover_calm_picture(&self, event: &PointerEvent) {
         presentation::follow_pointer(&self.pointer_marks, event);
-        self.explain(self.mark_at(event), event);
+        self.show_mark_tooltip(self.mark_at(event), event);
     }
 
     /// Mark of the simple view under the pointer, with its sentence. A finger reaches farther.
     fn mark_at(&self, event: &MouseEvent) -> Option<(HitTarget, String)> {
         let is_finger =
             wasm_bindgen::JsCast::dyn_ref::<PointerEvent>(event).is_some_and(|event| event.pointer_type() == "touch");
-        self.sheet.borrow().as_ref()?.hit(event.offset_x() as f32, event.offset_y() as f32, is_finger)
+        self.calm_picture.borrow().as_ref()?.hit_test(event.offset_x() as f32, event.offset_y() as f32, is_finger)
     }
 
     /// Says beside the pointer what an event or a message is, and what its sign means.
-    fn explain(&self, mark: Option<(HitTarget, String)>, event: &MouseEvent) {
+    fn show_mark_tooltip(&self, mark: Option<(HitTarget, String)>, event: &MouseEvent) {
         let Some(tooltip) = self.tooltip.cast::<HtmlElement>() else { return };
         let mark = mark.filter(|(id, _)| matches!(id, HitTarget::Event(_) | HitTarget::Message(_)));
         let text = mark.map(|(id, label)| match sign_meaning(self.session.borrow().calm_run().recording(), id) {
@@ -107,44 +108,44 @@ impl App {
     }
 
     /// Press on the picture of the simple view: the pressed mark may be an answer.
-    pub(in crate::ui) fn click_sheet(&mut self, ctx: &Context<Self>, event: &MouseEvent) {
-        if self.pull.take().is_some_and(|pull| pull.has_moved) {
+    pub(in crate::ui) fn click_calm_picture(&mut self, ctx: &Context<Self>, event: &MouseEvent) {
+        if self.time_drag.take().is_some_and(|drag| drag.has_moved) {
             return;
         }
         let (x, y) = (event.offset_x() as f32, event.offset_y() as f32);
         let mark = self.mark_at(event);
-        let between = || self.sheet.borrow().as_ref().and_then(|sheet| sheet.link_at(x, y));
+        let link_hit = || self.calm_picture.borrow().as_ref().and_then(|sheet| sheet.link_at(x, y));
         let hit = mark.as_ref().map(|(id, _)| *id);
-        let hit = hit.filter(|id| !id.is_ground()).or_else(between).or(hit);
-        let answer = hit.and_then(|id| entrance::pressed(&self.session.borrow(), id));
-        let answer = answer.or_else(|| self.moved_cut(x, y));
+        let hit = hit.filter(|id| !id.is_ground()).or_else(link_hit).or(hit);
+        let answer = hit.and_then(|id| entrance::click_message(&self.session.borrow(), id));
+        let answer = answer.or_else(|| self.move_cut_message(x, y));
         let has_choices = matches!(hit, Some(HitTarget::Message(_))) && self.session.borrow().is_watched();
         if let Some(before) =
             hit.filter(|_| has_choices).and_then(|hit| self.session.borrow().last_event_in_flight(hit))
         {
             self.perform(ctx, PlaybackMessage::Seek(before).into());
         }
-        let answers = matches!(answer, Some(SessionMessage::Question(_)));
+        let is_answer = matches!(answer, Some(SessionMessage::Question(_)));
         if let Some(answer) = answer {
             self.perform(ctx, answer);
         }
         // A finger cannot hover. A message has its choices instead.
-        self.explain(mark.filter(|_| !answers && !has_choices), event);
+        self.show_mark_tooltip(mark.filter(|_| !is_answer && !has_choices), event);
     }
 
     /// The cut that answers a question passes a lane where that is pressed.
-    fn moved_cut(&self, x: f32, y: f32) -> Option<SessionMessage> {
+    fn move_cut_message(&self, x: f32, y: f32) -> Option<SessionMessage> {
         let session = self.session.borrow();
         session.question_view()?.cut?;
         let recording = session.recording();
-        let is_of = |event, lane| recording.row(event).and_then(|row| row.at_process()) == Some(ProcessId(lane));
-        let (lane, last) = self.sheet.borrow().as_ref()?.event_before(x, y, is_of)?;
+        let is_on_lane = |event, lane| recording.row(event).and_then(|row| row.at_process()) == Some(ProcessId(lane));
+        let (lane, last) = self.calm_picture.borrow().as_ref()?.event_before(x, y, is_on_lane)?;
         let events = recording.causal_order().events_of(ProcessId(lane)).partition_point(|event| *event <= last) as u32;
         Some(QuestionMessage::MoveCut(ProcessId(lane), events).into())
     }
 
     /// Raises the mark under the pointer and shows its sentence beside the pointer.
-    pub(in crate::ui) fn hover(&mut self, hit: Option<(HitTarget, String)>, event: Option<&PointerEvent>) {
+    pub(in crate::ui) fn set_hover(&mut self, hit: Option<(HitTarget, String)>, event: Option<&PointerEvent>) {
         let id = hit.as_ref().map(|(id, _)| *id).filter(|id| !id.is_ground());
         let changed = self.canvases.borrow().as_ref().is_some_and(|canvases| canvases.hover != id);
         if changed {
@@ -162,26 +163,27 @@ impl App {
         tooltip::show(&tooltip, &text, event.map(AsRef::as_ref));
     }
 
-    pub(in crate::ui) fn press(&mut self, ctx: &Context<Self>, pane: CanvasId, event: &PointerEvent) {
+    pub(in crate::ui) fn press_pointer(&mut self, ctx: &Context<Self>, pane: CanvasId, event: &PointerEvent) {
         let (x, y) = (f64::from(event.offset_x()), f64::from(event.offset_y()));
-        let hit = self.hit(pane, x, y, event.pointer_type() == "touch").map(|(id, _)| id);
-        let put = drag_process::click(hit, event, self.canvases.borrow().as_ref(), &self.session.borrow());
-        if let (Some(message), CanvasId::Arena) = (put, pane) {
+        let hit = self.hit_test(pane, x, y, event.pointer_type() == "touch").map(|(id, _)| id);
+        let move_process =
+            drag_process::click_message(hit, event, self.canvases.borrow().as_ref(), &self.session.borrow());
+        if let (Some(message), CanvasId::Arena) = (move_process, pane) {
             return self.perform(ctx, message);
         }
-        self.process_drag = ProcessDrag::of(pane, hit, event);
+        self.process_drag = ProcessDrag::start(pane, hit, event);
         // Between the processes a line begins that splits the network.
-        let between = pane == CanvasId::Arena && matches!(hit, None | Some(HitTarget::Link(..)));
-        self.split_start = between.then(|| pt(x as f32, y as f32));
+        let starts_split = pane == CanvasId::Arena && matches!(hit, None | Some(HitTarget::Link(..)));
+        self.split_start = starts_split.then(|| pt(x as f32, y as f32));
         if pane == CanvasId::Diagram {
-            let on_ground = hit.is_none_or(|id| matches!(id, HitTarget::Lane(_)));
-            let second = self.gesture.press(event.pointer_id(), pt(x as f32, y as f32), on_ground);
-            if on_ground || second {
+            let on_background = hit.is_none_or(|id| matches!(id, HitTarget::Lane(_)));
+            let is_second_finger = self.gesture.press(event.pointer_id(), pt(x as f32, y as f32), on_background);
+            if on_background || is_second_finger {
                 browser::capture_pointer(&self.diagram, event);
                 return;
             }
         }
-        self.handle_drag = HandleDrag::of(pane, hit, event.alt_key());
+        self.handle_drag = HandleDrag::start(pane, hit, event.alt_key());
         if self.handle_drag.is_some() {
             browser::capture_pointer(&self.diagram, event);
         }

@@ -8,19 +8,19 @@ use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::browser;
 
 /// Distance of the pointer that is one step, px.
-const STEP: f32 = 56.0;
+const DRAG_PX_PER_STEP: f32 = 56.0;
 /// Breadth on both sides of the line of now in which it is taken hold of, px.
-const HANDLE: f32 = 28.0;
+const PLAYHEAD_GRAB_PX: f32 = 28.0;
 /// Distance of a wheel or a touchpad that is one step, px: one notch.
-const NOTCH: f64 = 80.0;
+const WHEEL_PX_PER_STEP: f64 = 80.0;
 
 /// Pull that is under way.
 #[derive(Clone, Copy)]
-pub struct Pull {
+pub struct TimeDrag {
     /// Place of the pointer along time when it began, px.
-    from: f32,
+    start_px: f32,
     /// The event that was shown then.
-    event: u32,
+    start_event: u32,
     /// Whether the line of now is pulled, and not the paper.
     holds_playhead: bool,
     /// Whether it has gone a step: then it is no press.
@@ -28,26 +28,34 @@ pub struct Pull {
 }
 
 impl App {
-    pub(in crate::ui) fn start_pull(&mut self, event: &PointerEvent) {
-        self.pull = None;
+    pub(in crate::ui) fn start_time_drag(&mut self, event: &PointerEvent) {
+        self.time_drag = None;
         let session = self.session.borrow();
-        let sheet = self.sheet.borrow();
+        let sheet = self.calm_picture.borrow();
         let Some(sheet) = sheet.as_ref().filter(|_| event.button() == 0) else { return };
-        let from = sheet.along(event.offset_x() as f32, event.offset_y() as f32);
-        let holds_playhead = (from - sheet.playhead()).abs() < HANDLE;
-        self.pull = Some(Pull { from, event: session.visible().playback.event, holds_playhead, has_moved: false });
+        let from = sheet.axis_position(event.offset_x() as f32, event.offset_y() as f32);
+        let holds_playhead = (from - sheet.playhead_px()).abs() < PLAYHEAD_GRAB_PX;
+        self.time_drag = Some(TimeDrag {
+            start_px: from,
+            start_event: session.visible().playback.event,
+            holds_playhead,
+            has_moved: false,
+        });
     }
 
     /// The pointer moves: is it pulling?
-    pub(in crate::ui) fn continue_pull(&mut self, ctx: &Context<Self>, event: &PointerEvent) -> bool {
-        let Some(mut pull) = self.pull.filter(|_| event.buttons() & 1 != 0) else { return false };
-        let along =
-            self.sheet.borrow().as_ref().map(|sheet| sheet.along(event.offset_x() as f32, event.offset_y() as f32));
-        let steps = along.map_or(0.0, |along| (along - pull.from) / STEP).round() as i64;
-        pull.has_moved |= steps != 0;
-        self.pull = Some(pull);
+    pub(in crate::ui) fn continue_time_drag(&mut self, ctx: &Context<Self>, event: &PointerEvent) -> bool {
+        let Some(mut drag) = self.time_drag.filter(|_| event.buttons() & 1 != 0) else { return false };
+        let along = self
+            .calm_picture
+            .borrow()
+            .as_ref()
+            .map(|sheet| sheet.axis_position(event.offset_x() as f32, event.offset_y() as f32));
+        let steps = along.map_or(0.0, |along| (along - drag.start_px) / DRAG_PX_PER_STEP).round() as i64;
+        drag.has_moved |= steps != 0;
+        self.time_drag = Some(drag);
         // The paper goes back in time when it is pulled on.
-        let wanted = i64::from(pull.event) + if pull.holds_playhead { steps } else { -steps };
+        let wanted = i64::from(drag.start_event) + if drag.holds_playhead { steps } else { -steps };
         let wanted = u32::try_from(wanted.max(0)).unwrap_or(u32::MAX);
         let seek = {
             let session = self.session.borrow();
@@ -56,27 +64,27 @@ impl App {
             let seek = session.to_whole_run(SessionMessage::Playback(PlaybackMessage::Seek(wanted)));
             (wanted != shown.playback.event).then_some(seek)
         };
-        seek.into_iter().for_each(|seek| ctx.link().send_message(AppMessage::Do(seek)));
-        pull.has_moved
+        seek.into_iter().for_each(|seek| ctx.link().send_message(AppMessage::Session(seek)));
+        drag.has_moved
     }
 
     /// One notch of the wheel is one step, where the page itself cannot scroll.
-    pub(in crate::ui) fn wheel_over_time(&mut self, ctx: &Context<Self>, event: &WheelEvent) {
+    pub(in crate::ui) fn step_by_wheel(&mut self, ctx: &Context<Self>, event: &WheelEvent) {
         if browser::can_scroll() || self.embed.is_some() || event.ctrl_key() {
             return;
         }
         self.wheel_remainder += event.delta_y() + event.delta_x();
-        let steps = (self.wheel_remainder / NOTCH).trunc();
+        let steps = (self.wheel_remainder / WHEEL_PX_PER_STEP).trunc();
         if steps != 0.0 {
-            self.wheel_remainder -= steps * NOTCH;
+            self.wheel_remainder -= steps * WHEEL_PX_PER_STEP;
             let session = self.session.borrow();
             let event = session.visible().playback.event;
             // At both ends of the run it does nothing.
-            let is_over = steps < 0.0 && event == 0 || steps > 0.0 && event >= session.visible().recording().last();
+            let is_at_end = steps < 0.0 && event == 0 || steps > 0.0 && event >= session.visible().recording().last();
             drop(session);
-            if !is_over {
+            if !is_at_end {
                 let step = PlaybackMessage::Step(steps.signum() as i32);
-                ctx.link().send_message(AppMessage::Do(step.into()));
+                ctx.link().send_message(AppMessage::Session(step.into()));
             }
         }
     }

@@ -22,7 +22,7 @@ thread_local! {
 }
 
 /// Windows in which figures are drawn for a phone, as in `lab.css`.
-const NARROW: &str = "(max-width: 600px)";
+const NARROW_WINDOW_QUERY: &str = "(max-width: 600px)";
 
 /// Cards of all laboratories.
 pub fn cards(act: &Callback<SessionMessage>) -> Html {
@@ -37,7 +37,7 @@ pub fn page(session: &SharedSession, act: &Callback<SessionMessage>) -> Html {
 struct Laboratories {
     has_failed: bool,
     drag: Rc<figure::Drag>,
-    _narrow: Option<gloo_events::EventListener>,
+    _width_listener: Option<gloo_events::EventListener>,
 }
 
 #[derive(Properties)]
@@ -54,10 +54,10 @@ impl PartialEq for Props {
     }
 }
 
-async fn fetch() -> Option<()> {
-    let (words, styles) = (texts::text("labs/words.txt").await?, texts::text("labs/lab.css").await?);
+async fn load_texts_and_styles() -> Option<()> {
+    let (words, styles) = (texts::load_text("labs/words.txt").await?, texts::load_text("labs/lab.css").await?);
     // Both are kept as long as the page.
-    sheets::adopt(styles.leak());
+    sheets::adopt_styles(styles.leak());
     WORDS.set(Some(Box::leak(Box::new(LabTexts::new(words.leak())))));
     Some(())
 }
@@ -70,12 +70,14 @@ impl Component for Laboratories {
     fn create(ctx: &Context<Self>) -> Self {
         if WORDS.get().is_none() {
             let link = ctx.link().clone();
-            wasm_bindgen_futures::spawn_local(async move { link.send_message(fetch().await.is_none()) });
+            wasm_bindgen_futures::spawn_local(
+                async move { link.send_message(load_texts_and_styles().await.is_none()) },
+            );
         }
         let link = ctx.link().clone();
-        let _narrow =
-            browser::media(NARROW).map(|media| browser::listen(&media, "change", move |_| link.send_message(false)));
-        Laboratories { has_failed: false, drag: Rc::default(), _narrow }
+        let _width_listener = browser::media_query(NARROW_WINDOW_QUERY)
+            .map(|media| browser::listen(&media, "change", move |_| link.send_message(false)));
+        Laboratories { has_failed: false, drag: Rc::default(), _width_listener }
     }
 
     fn update(&mut self, _: &Context<Self>, has_failed: bool) -> bool {
@@ -89,9 +91,9 @@ impl Component for Laboratories {
             browser::focus("panel-first");
         }
         let Some(session) = &ctx.props().session else { return };
-        let (kept, earned) = (browser::lab_marks(), session.borrow().workspace.labs.badges);
-        if earned & !kept != 0 {
-            browser::keep_lab_marks(kept | earned);
+        let (stored, earned) = (browser::stored_lab_badges(), session.borrow().workspace.labs.badges);
+        if earned & !stored != 0 {
+            browser::store_lab_badges(stored | earned);
         }
     }
 
@@ -99,7 +101,7 @@ impl Component for Laboratories {
         let Props { session, act } = ctx.props();
         match (WORDS.get(), session) {
             (Some(words), Some(session)) => page::page(&session.borrow(), words, &self.drag, act),
-            (Some(words), None) => list(words, act),
+            (Some(words), None) => card_list(words, act),
             (None, _) if self.has_failed => html! {
                 <p role="status">
                     { "The laboratories could not be loaded. Try again when you are connected. " }
@@ -111,38 +113,38 @@ impl Component for Laboratories {
     }
 }
 
-fn understood(words: &LabTexts, is_understood: bool) -> Html {
+fn understood_badge(words: &LabTexts, is_understood: bool) -> Html {
     html! { if is_understood { <span class="l-yes">{ words.get("understood") }</span> } }
 }
 
 /// Cards that stop at the first question.
-fn list(words: &LabTexts, act: &Callback<SessionMessage>) -> Html {
-    let marks = browser::lab_marks();
+fn card_list(words: &LabTexts, act: &Callback<SessionMessage>) -> Html {
+    let badges = browser::stored_lab_badges();
     let card = |id: &str, picture: Html, open: LabMessage, is_understood: bool| {
-        let text = |place| words.nth(id, place);
+        let text = |index| words.nth(id, index);
         html! {
             <li><button type="button" id={(id == LabKind::Read.id()).then_some("panel-first")} class="boxed stop" onclick={emit(act, open)}>
                 { picture }
                 <b>{ text(0) }</b><span>{ text(1) }</span><small>{ text(2) }</small>
-                { understood(words, is_understood) }
+                { understood_badge(words, is_understood) }
             </button></li>
         }
     };
     let pages = LabKind::ALL.map(|kind| {
         let picture = figure::thumbnail(&Lab::new(kind).screen(words, 0, false).figure, act);
-        card(kind.id(), picture, LabMessage::Show(kind), kind.is_completed(marks))
+        card(kind.id(), picture, LabMessage::Show(kind), kind.is_completed(badges))
     });
     let rising_curve = html! {
         <svg class="lab-figure" viewBox="0 0 220 100" aria-hidden="true">
             <path class="l-due" d="M10 50H210" /><path class="l-flow" d="M10 85H60C110 85 100 15 150 15H210" />
         </svg>
     };
-    let late =
-        card("late", rising_curve, LabMessage::TooLate(TooLateMessage::OpenExample), marks & TOO_LATE_BADGE != 0);
+    let too_late_card =
+        card("late", rising_curve, LabMessage::TooLate(TooLateMessage::OpenExample), badges & TOO_LATE_BADGE != 0);
     html! {
         <section class="lab-cards" aria-label="Laboratories">
             <div class="shelf-head"><h2>{ "Laboratories" }</h2><p>{ words.get("about") }</p></div>
-            <ul>{ for pages }{ late }</ul>
+            <ul>{ for pages }{ too_late_card }</ul>
         </section>
     }
 }

@@ -6,18 +6,18 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::figure::{Drag, figure};
-use super::{NARROW, understood};
+use super::{NARROW_WINDOW_QUERY, understood_badge};
 use crate::lab::{Button, ButtonAction, ButtonGroup, LabTexts, Screen, Slider};
 use crate::session::{HistoryMessage, LabMessage, Panel, PanelMessage, Session, SessionMessage};
 use crate::ui::browser::{address, browser};
 use crate::ui::draw;
-use crate::ui::layout::header::{emit, theme};
+use crate::ui::layout::header::{emit, theme_button};
 
 /// The open laboratory.
 pub fn page(session: &Session, words: &LabTexts, drag: &Rc<Drag>, act: &Callback<SessionMessage>) -> Html {
     let Some(lab) = &session.workspace.labs.open else { return html! {} };
-    let marks = browser::lab_marks() | session.workspace.labs.badges;
-    let screen = Rc::new(lab.screen(words, marks, browser::matches(NARROW)));
+    let badges = browser::stored_lab_badges() | session.workspace.labs.badges;
+    let screen = Rc::new(lab.screen(words, badges, browser::matches_media(NARROW_WINDOW_QUERY)));
     let (title, is_room) = (words.nth(lab.kind.id(), 0), session.view.presenting.is_some());
     let onkeydown = {
         let (screen, act) = (screen.clone(), act.clone());
@@ -28,18 +28,19 @@ pub fn page(session: &Session, words: &LabTexts, drag: &Rc<Drag>, act: &Callback
             }
         })
     };
-    let groups =
-        |groups: &[ButtonGroup]| groups.iter().enumerate().map(|(place, one)| group(place, one, act)).collect::<Html>();
+    let groups = |groups: &[ButtonGroup]| {
+        groups.iter().enumerate().map(|(index, one)| button_group(index, one, act)).collect::<Html>()
+    };
     html! {
         <div id="panel-first" class={classes!("lab", is_room.then_some("is-room"))} role="dialog" aria-modal="true" aria-label={title} tabindex="-1" {onkeydown}>
-            { draw::places(act, Panel::Lab) }
+            { draw::navigation_bar(act, Panel::Lab) }
             <div class="lab-head">
-                <p><b>{ title }</b>{ understood(words, lab.kind.is_completed(marks)) }{ " " }{ screen.context_line.clone() }</p>
+                <p><b>{ title }</b>{ understood_badge(words, lab.kind.is_completed(badges)) }{ " " }{ screen.context_line.clone() }</p>
                 <h1>{ screen.sentence.clone() }</h1>
                 <div>
-                    <button type="button" onclick={copy(lab.link(), words, act)}>{ words.get("copy") }</button>
+                    <button type="button" onclick={copy_link_callback(lab.link(), words, act)}>{ words.get("copy") }</button>
                     <button type="button" aria-pressed={is_room.to_string()} onclick={emit(act, LabMessage::Present)}>{ words.get("present") }</button>
-                    { theme(session, act) }
+                    { theme_button(session, act) }
                 </div>
             </div>
             <div class="lab-paper">
@@ -56,21 +57,21 @@ pub fn page(session: &Session, words: &LabTexts, drag: &Rc<Drag>, act: &Callback
     }
 }
 
-fn copy(link: String, words: &LabTexts, act: &Callback<SessionMessage>) -> Callback<MouseEvent> {
+fn copy_link_callback(link: String, words: &LabTexts, act: &Callback<SessionMessage>) -> Callback<MouseEvent> {
     let (act, copied, refused) = (act.clone(), words.nth("copy", 1), words.nth("copy", 2));
     Callback::from(move |_| {
         let act = act.clone();
         let tell = move |is_done| act.emit(PanelMessage::Say(if is_done { copied } else { refused }.to_owned()).into());
-        browser::copy(&(browser::address() + &link), tell);
+        browser::copy_to_clipboard(&(browser::address() + &link), tell);
     })
 }
 
-fn message(press: ButtonAction) -> Option<SessionMessage> {
+fn press_message(press: ButtonAction) -> Option<SessionMessage> {
     Some(match press {
         ButtonAction::Disabled => return None,
-        ButtonAction::Move(made) => LabMessage::Play(made).into(),
+        ButtonAction::Move(lab_move) => LabMessage::Play(lab_move).into(),
         ButtonAction::Undo => LabMessage::Undo.into(),
-        ButtonAction::Link(link) => address::opened(link),
+        ButtonAction::Link(link) => address::open_message(link),
         ButtonAction::OpenHistories => HistoryMessage::Show.into(),
     })
 }
@@ -81,28 +82,28 @@ fn key_message(screen: &Screen, event: &KeyboardEvent, is_room: bool) -> Option<
     let name = match key.as_str() {
         _ if event.alt_key() => return None,
         _ if event.ctrl_key() || event.meta_key() => format!("Control+{key}"),
-        _ if key.len() == 1 && !browser::single_keys() => return None,
+        _ if key.len() == 1 && !browser::uses_single_keys() => return None,
         "/" => {
             let moves =
-                screen.searchable_actions().into_iter().filter_map(|(name, press)| Some((name, message(press)?)));
+                screen.searchable_actions().into_iter().filter_map(|(name, press)| Some((name, press_message(press)?)));
             return Some(LabMessage::Search(moves.collect()).into());
         }
         _ if key.len() == 1 => key.to_ascii_lowercase(),
-        "PageUp" if is_room => return message(ButtonAction::Undo),
+        "PageUp" if is_room => return press_message(ButtonAction::Undo),
         "PageDown" if is_room => {
-            return message(screen.action_for_key("Enter").or_else(|| screen.action_for_key("ArrowRight"))?);
+            return press_message(screen.action_for_key("Enter").or_else(|| screen.action_for_key("ArrowRight"))?);
         }
         "Enter" if tag != "DIV" => return None,
         _ if tag == "INPUT" => return None,
         _ if event.shift_key() => format!("Shift+{key}"),
         _ => key,
     };
-    message(screen.action_for_key(&name)?)
+    press_message(screen.action_for_key(&name)?)
 }
 
-fn group(place: usize, group: &ButtonGroup, act: &Callback<SessionMessage>) -> Html {
+fn button_group(index: usize, group: &ButtonGroup, act: &Callback<SessionMessage>) -> Html {
     html! {
-        <div key={place} class={format!("lab-group lab-{}", group.class)}>
+        <div key={index} class={format!("lab-group lab-{}", group.class)}>
             if !group.title.is_empty() { <p>{ group.title.clone() }</p> }
             { buttons(&group.buttons, act) }
         </div>
@@ -112,7 +113,7 @@ fn group(place: usize, group: &ButtonGroup, act: &Callback<SessionMessage>) -> H
 /// Buttons, keyed by their text: the focus never stays on one that has become another.
 fn buttons(buttons: &[Button], act: &Callback<SessionMessage>) -> Html {
     let button = |button: &Button| {
-        let onclick = message(button.action.clone()).map(|message| emit(act, message));
+        let onclick = press_message(button.action.clone()).map(|message| emit(act, message));
         html! {
             <button key={button.text.clone()} type="button" class={classes!("l-button", button.class)} title={button.key} aria-keyshortcuts={button.key}
                 aria-pressed={button.pressed.map(|is| is.to_string())} aria-disabled={(button.action == ButtonAction::Disabled).then_some("true")} {onclick}>

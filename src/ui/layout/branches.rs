@@ -13,45 +13,45 @@ use crate::session::{
 };
 use crate::trace::Recording;
 use crate::ui::browser::browser;
-use crate::ui::widgets::icon::{hued, icon};
+use crate::ui::widgets::icon::{coloured_icon, icon};
 
 /// The size of the picture of a whole run in the list.
-const THUMB: (f32, f32) = (250.0, 18.0);
+const THUMBNAIL_SIZE: (f32, f32) = (250.0, 18.0);
 
 /// Classes of the strip, which tell its number of rows.
-pub fn rows(session: &Shown) -> Classes {
+pub fn strip_classes(session: &Shown) -> Classes {
     let rows = session.fork_tracks().len();
     classes!("strip", (rows > 1).then(|| format!("rows-{rows}")))
 }
 
 /// Lies over the tracks of the strip: a click on one goes to its fork, and so does its name.
-pub fn names(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+pub fn track_labels(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     let forks = session.forks();
     if forks.len() < 2 {
         return html! {};
     }
     let span = span(session.strip_tracks()) as f32;
     let percent = |event: u32| format!("{}%", (event as f32 / span * 10_000.0).round() / 100.0);
-    let places = session.fork_tracks();
-    let way = |(row, place): (usize, &BranchTrackView)| {
+    let tracks = session.fork_tracks();
+    let track_line = |(row, track): (usize, &BranchTrackView)| {
         let y = (TOP + PITCH * row as f32).to_string();
-        let (from, to) = (percent(place.leaves.map_or(0, |(_, from)| from)), percent(forks[place.branch].events));
-        let go = emit(act, BranchMessage::Switch(place.branch));
+        let (from, to) = (percent(track.leaves.map_or(0, |(_, from)| from)), percent(forks[track.branch].events));
+        let go = emit(act, BranchMessage::Switch(track.branch));
         html! { <line class="track-way" x1={from} x2={to} y1={y.clone()} y2={y} onclick={go} /> }
     };
-    let name = |(row, place): (usize, &BranchTrackView)| {
-        let fork = &forks[place.branch];
+    let name = |(row, track): (usize, &BranchTrackView)| {
+        let fork = &forks[track.branch];
         // The scrubber lies over the whole first row.
         let gap = if row == 0 { "100%".to_owned() } else { percent(fork.events) };
         html! {
             <li>
                 // A gap as wide as the track is long: no style may say so.
                 <svg width={gap} height="1" aria-hidden="true"></svg>
-                <button type="button" class="fork-name" aria-pressed={fork.current.to_string()} title={description(fork)} data-fork={place.branch.to_string()}
-                    onpointerdown={Callback::from(hold)} onpointerup={dropped(act, place.branch)}
-                    onclick={emit(act, BranchMessage::Switch(place.branch))}>
-                    if fork.starred { { hued(GlyphKind::Star, Hue::Green) } }
-                    if fork.violated { { hued(GlyphKind::Violation, Hue::Red) } }
+                <button type="button" class="fork-name" aria-pressed={fork.current.to_string()} title={description(fork)} data-fork={track.branch.to_string()}
+                    onpointerdown={Callback::from(capture_pointer)} onpointerup={compare_on_drop(act, track.branch)}
+                    onclick={emit(act, BranchMessage::Switch(track.branch))}>
+                    if fork.starred { { coloured_icon(GlyphKind::Star, Hue::Green) } }
+                    if fork.violated { { coloured_icon(GlyphKind::Violation, Hue::Red) } }
                     <span>{ fork.name.clone() }</span>
                 </button>
             </li>
@@ -59,14 +59,14 @@ pub fn names(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     };
     html! {
         <nav class="fork-names" aria-label="Forks">
-            <svg class="track-ways" aria-hidden="true">{ for places.iter().enumerate().skip(1).map(way) }</svg>
-            <ul>{ for places.iter().enumerate().map(name) }</ul>
+            <svg class="track-ways" aria-hidden="true">{ for tracks.iter().enumerate().skip(1).map(track_line) }</svg>
+            <ul>{ for tracks.iter().enumerate().map(name) }</ul>
         </nav>
     }
 }
 
 /// A name that was pressed keeps the pointer until it is let go, wherever that is.
-fn hold(event: PointerEvent) {
+fn capture_pointer(event: PointerEvent) {
     let pressed = event.target_dyn_into::<web_sys::Element>();
     if let Some(name) = pressed.and_then(|pressed| pressed.closest("[data-fork]").ok().flatten()) {
         // Without it the pointer is let go on the other name, which is not this one's business.
@@ -75,7 +75,7 @@ fn hold(event: PointerEvent) {
 }
 
 /// A name that is let go over another is compared with that.
-fn dropped(act: &Callback<SessionMessage>, fork: usize) -> Callback<PointerEvent> {
+fn compare_on_drop(act: &Callback<SessionMessage>, fork: usize) -> Callback<PointerEvent> {
     let act = act.clone();
     Callback::from(move |event: PointerEvent| {
         let page = browser::document();
@@ -125,7 +125,7 @@ pub fn panel(session: &Session, act: &Callback<SessionMessage>) -> Html {
         });
         let go = if fork.current { "Here" } else { "Go" };
         let star = if fork.starred { "Take the star away" } else { "Give it a star" };
-        let left = match (fork.parent, fork.from) {
+        let origin = match (fork.parent, fork.from) {
             (Some(parent), Some(from)) => format!("leaves {} after step {from}", forks[parent].name),
             _ => "the first run".to_owned(),
         };
@@ -135,7 +135,7 @@ pub fn panel(session: &Session, act: &Callback<SessionMessage>) -> Html {
                     aria-label={format!("{go}: {}", fork.name)}>{ go }</button>
                 <input class="field" value={fork.name.clone()} {onchange} aria-label="Name" maxlength="80" />
                 { thumbnail(&session.run.branches.get(index).recording, fork.from.unwrap_or(0), longest) }
-                <small>{ format!("{left}; {} events", fork.events) }if fork.violated { <>{ " " }{ hued(GlyphKind::Violation, Hue::Red) }{ " a rule is broken" }</> }</small>
+                <small>{ format!("{origin}; {} events", fork.events) }if fork.violated { <>{ " " }{ coloured_icon(GlyphKind::Violation, Hue::Red) }{ " a rule is broken" }</> }</small>
                 <span class="fork-acts">
                     <button type="button" aria-pressed={fork.starred.to_string()} aria-label={format!("{star}: {}", fork.name)} title={star}
                         onclick={emit(act, to_session(BranchMessage::Star(index)))}>{ icon(GlyphKind::Star) }</button>
@@ -165,17 +165,17 @@ pub fn panel(session: &Session, act: &Callback<SessionMessage>) -> Html {
 
 /// A whole run as a line with its landmarks; what it shares with another is thin.
 fn thumbnail(recording: &Recording, from: u32, longest: u32) -> Html {
-    let x = |event: f32| 8.0 + event / longest as f32 * (THUMB.0 - 16.0);
-    let middle = (THUMB.1 / 2.0).to_string();
-    let marks = landmarks_of(recording, from, |event| pt(x(event), THUMB.1 / 2.0));
+    let x = |event: f32| 8.0 + event / longest as f32 * (THUMBNAIL_SIZE.0 - 16.0);
+    let middle = (THUMBNAIL_SIZE.1 / 2.0).to_string();
+    let marks = landmarks_of(recording, from, |event| pt(x(event), THUMBNAIL_SIZE.1 / 2.0));
     let (start, end) = (x(from as f32).to_string(), x(recording.last() as f32).to_string());
     html! {
-        <svg class="thumb" width={THUMB.0.to_string()} height={THUMB.1.to_string()} aria-hidden="true">
+        <svg class="thumb" width={THUMBNAIL_SIZE.0.to_string()} height={THUMBNAIL_SIZE.1.to_string()} aria-hidden="true">
             <line class="thumb-shared" x1={x(0.0).to_string()} x2={start.clone()} y1={middle.clone()} y2={middle.clone()} />
             <line class="thumb-own" x1={start} x2={end} y1={middle.clone()} y2={middle} />
             for (_, glyph) in marks.iter() {
                 <g transform={format!("translate({} 1)", glyph.centre.x - 8.0)}>
-                    { if let Tone::Hue(hue) = glyph.tone { hued(glyph.kind, hue) } else { icon(glyph.kind) } }
+                    { if let Tone::Hue(hue) = glyph.tone { coloured_icon(glyph.kind, hue) } else { icon(glyph.kind) } }
                 </g>
             }
         </svg>

@@ -4,15 +4,15 @@ use yew::prelude::*;
 
 use crate::session::Shown;
 
-pub fn charts(session: &Shown) -> Html {
+pub fn values_table(session: &Shown) -> Html {
     if !session.view.looks.charts {
         return html! {};
     }
     let (drawn, all) = session.charts_drawn();
-    let only = if drawn < all { format!("; {drawn} of {all} drawn") } else { String::new() };
+    let drawn_note = if drawn < all { format!("; {drawn} of {all} drawn") } else { String::new() };
     html! {
         <details class="chart-words">
-            <summary>{ format!("Charts in words, at step {}{only}", session.playback.event) }</summary>
+            <summary>{ format!("Charts in words, at step {}{drawn_note}", session.playback.event) }</summary>
             <table>
                 for row in session.chart_rows() {
                     <tr>

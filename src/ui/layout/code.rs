@@ -10,19 +10,20 @@ use crate::session::{CodeLineView, SessionMessage, Shown, ViewMessage};
 use crate::ui::widgets::icon::icon;
 
 /// The labels that the event that is looked at went through; all of it on demand.
-pub fn fold(session: &Shown) -> Html {
+pub fn collapsible(session: &Shown) -> Html {
     let layers = session.pseudocode();
     // A recorded run has none.
     if layers.iter().all(|(_, lines)| lines.is_empty()) {
         return html! {};
     }
     let lines = layers.iter().flat_map(|(_, lines)| lines);
-    let mut lit: Vec<&str> = lines.filter(|line| line.lit && !line.label.is_empty()).map(|line| line.label).collect();
-    lit.dedup();
+    let mut executed_labels: Vec<&str> =
+        lines.filter(|line| line.lit && !line.label.is_empty()).map(|line| line.label).collect();
+    executed_labels.dedup();
     html! {
         <details class="code-fold">
-            <summary>{ "Pseudocode" }if !lit.is_empty() { { ": " }<b>{ lit.join(", ") }</b> }</summary>
-            { listed(layers) }
+            <summary>{ "Pseudocode" }if !executed_labels.is_empty() { { ": " }<b>{ executed_labels.join(", ") }</b> }</summary>
+            { layer_listings(layers) }
         </details>
     }
 }
@@ -55,7 +56,7 @@ pub fn pane(session: &Shown, act: &Callback<SessionMessage>) -> Html {
             </div>
             // Whoever has no pointer scrolls it with the arrow keys.
             <div class="code-room" id="code-room" tabindex="0" role="group" aria-label="Lines">
-                if source { <SourceFile files={session.source()} /> } else { { listed(session.pseudocode()) } }
+                if source { <SourceFile files={session.source()} /> } else { { layer_listings(session.pseudocode()) } }
             </div>
         </section>
     }
@@ -63,10 +64,10 @@ pub fn pane(session: &Shown, act: &Callback<SessionMessage>) -> Html {
 
 /// The pseudocode of every layer that is shown, with the executed lines lit.
 pub fn listing(session: &Shown) -> Html {
-    listed(session.pseudocode())
+    layer_listings(session.pseudocode())
 }
 
-fn listed(layers: Vec<(&str, Vec<CodeLineView<'_>>)>) -> Html {
+fn layer_listings(layers: Vec<(&str, Vec<CodeLineView<'_>>)>) -> Html {
     let named = layers.len() > 1;
     html! {
         for (name, lines) in layers {

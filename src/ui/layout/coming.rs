@@ -7,7 +7,7 @@ use crate::session::{LoadingView, QuestionMessage, SessionMessage, Shown};
 use crate::ui::entrance;
 
 /// The title, as the run will have it, over white paper.
-pub fn coming(session: &Shown, view: &LoadingView, has_places: bool, act: &Callback<SessionMessage>) -> Html {
+pub fn loading_page(session: &Shown, view: &LoadingView, has_top_bar: bool, act: &Callback<SessionMessage>) -> Html {
     let LoadingView { category: line, title, has_failed, has_run } = view;
     html! {
         <>
@@ -25,7 +25,7 @@ pub fn coming(session: &Shown, view: &LoadingView, has_places: bool, act: &Callb
                     }
                 </div>
             </main>
-            if has_places { { entrance::top(session, act) } }
+            if has_top_bar { { entrance::top_bar(session, act) } }
         </>
     }
 }

@@ -10,7 +10,7 @@ use crate::session::{
     DiagramMessage, Panel, PanelMessage, PlaybackMessage, SPEEDS, SessionMessage, Shown, ViewMessage, Zoom,
 };
 use crate::ui::browser::browser;
-use crate::ui::widgets::icon::{icon, sized};
+use crate::ui::widgets::icon::{icon, sized_icon};
 
 /// The playhead as an ordinary slider over the strip's line.
 pub fn scrubber(session: &Shown, act: &Callback<SessionMessage>) -> Html {
@@ -73,7 +73,7 @@ pub fn transport(session: &Shown, act: &Callback<SessionMessage>) -> Html {
             { button(act, SessionMessage::Playback(PlaybackMessage::Start), "go edge", "Jump to the start (Home)", icon(GlyphKind::IconStart)) }
             { button(act, SessionMessage::Playback(PlaybackMessage::PreviousInteresting), "go", "Previous interesting event (Shift+Left)", icon(GlyphKind::IconPrevBig)) }
             { button(act, SessionMessage::Playback(PlaybackMessage::Step(-1)), "go", "Back one event (Left)", icon(GlyphKind::IconPrev)) }
-            { button(act, SessionMessage::Playback(PlaybackMessage::TogglePlay), "go boxed", play.1, sized(play.0, 18, "")) }
+            { button(act, SessionMessage::Playback(PlaybackMessage::TogglePlay), "go boxed", play.1, sized_icon(play.0, 18, "")) }
             { button(act, SessionMessage::Playback(PlaybackMessage::Step(1)), "go", "Forward one event (Right)", icon(GlyphKind::IconNext)) }
             { button(act, SessionMessage::Playback(PlaybackMessage::NextInteresting), "go", "Next interesting event (Shift+Right)", icon(GlyphKind::IconNextBig)) }
             { button(act, SessionMessage::Playback(PlaybackMessage::Newest), "go edge", "Jump to the newest event (End)", icon(GlyphKind::IconEnd)) }

@@ -7,7 +7,7 @@ use super::header::button;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{PanelMessage, PlaybackMessage, PresentMessage, SessionMessage, Shown, ViewMessage};
 use crate::ui::browser::browser;
-use crate::ui::widgets::icon::{icon, sized};
+use crate::ui::widgets::icon::{icon, sized_icon};
 
 /// Options of an embedded page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -15,19 +15,19 @@ pub struct Embed {
     /// The class that hides the picture which was not asked for.
     class: &'static str,
     /// Whether the run is watched there, with its sentence and its question.
-    pub watches: bool,
+    pub is_calm: bool,
     /// Refusal of an unknown view in the address.
-    pub refused: Option<&'static str>,
+    pub view_error: Option<&'static str>,
 }
 
 impl Embed {
     /// Reads the address; `None` where the page stands for itself.
-    pub fn read() -> Option<Embed> {
+    pub fn from_address() -> Option<Embed> {
         if !browser::is_embedded() {
             return None;
         }
-        let view = browser::query("view");
-        let (class, refused) = match view.as_deref() {
+        let view = browser::query_parameter("view");
+        let (class, view_error) = match view.as_deref() {
             Some("watch") => ("is-watched", None),
             None | Some("" | "both") => ("", None),
             Some("diagram" | "space-time") => ("only-diagram", None),
@@ -36,7 +36,7 @@ impl Embed {
                 ("", Some("The address asks for a view that there is not; it can be watch, diagram, arena or both."))
             }
         };
-        Some(Embed { class, watches: view.as_deref() == Some("watch"), refused })
+        Some(Embed { class, is_calm: view.as_deref() == Some("watch"), view_error })
     }
 
     pub fn class(self) -> Classes {
@@ -57,17 +57,17 @@ impl Embed {
 }
 
 /// Row of controls. `fragment` is the last that was written to the address.
-pub fn row(session: &Shown, act: &Callback<SessionMessage>, fragment: &str) -> Html {
+pub fn controls(session: &Shown, act: &Callback<SessionMessage>, fragment: &str) -> Html {
     let play = if session.playback.playing { (GlyphKind::IconPause, "Pause") } else { (GlyphKind::IconPlay, "Play") };
-    let full = format!("{}{fragment}", browser::address().split('?').next().unwrap_or_default());
+    let full_page_url = format!("{}{fragment}", browser::address().split('?').next().unwrap_or_default());
     html! {
         <footer class="row">
             { button(act, SessionMessage::Playback(PlaybackMessage::Step(-1)), "go", "Back one event", icon(GlyphKind::IconPrev)) }
-            { button(act, SessionMessage::Playback(PlaybackMessage::TogglePlay), "go boxed", play.1, sized(play.0, 18, "")) }
+            { button(act, SessionMessage::Playback(PlaybackMessage::TogglePlay), "go boxed", play.1, sized_icon(play.0, 18, "")) }
             { button(act, SessionMessage::Playback(PlaybackMessage::Step(1)), "go", "Forward one event", icon(GlyphKind::IconNext)) }
             <span class="count"><b>{ session.playback.event }</b>{ format!(" of {}", session.recording().last()) }</span>
             <div class="row-line">{ dock::scrubber(session, act) }</div>
-            <a class="row-full" href={full} target="_blank" rel="noopener">{ icon(GlyphKind::IconOrrery) }<span>{ "Open in full" }</span></a>
+            <a class="row-full" href={full_page_url} target="_blank" rel="noopener">{ icon(GlyphKind::IconOrrery) }<span>{ "Open in full" }</span></a>
         </footer>
     }
 }

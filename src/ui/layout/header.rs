@@ -10,7 +10,7 @@ use crate::session::{
     CausalityMessage, HistoryMessage, Panel, PanelMessage, PresentMessage, PropertyView, QuestionMessage, RunMessage,
     Session, SessionMessage, Shown, StatusTone, ViewMessage,
 };
-use crate::ui::widgets::icon::{hued, icon, sized};
+use crate::ui::widgets::icon::{coloured_icon, icon, sized_icon};
 
 /// A button that does one thing.
 pub fn button(
@@ -35,29 +35,29 @@ pub fn header(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     let unmet_assumptions = session.unmet_assumptions();
     let variants = session.run.entry.card.variants.iter();
     let rules: Vec<&str> = variants.filter(|variant| session.has_variant(variant.id)).map(|rule| rule.rule).collect();
-    let broken = !rules.is_empty();
-    let without = format!("rule off: {}", rules.join(" "));
+    let has_rule_off = !rules.is_empty();
+    let rule_off_text = format!("rule off: {}", rules.join(" "));
     let corrections = session.missing_corrections();
     html! {
-        <header class={classes!("head", broken.then_some("is-broken"))}>
+        <header class={classes!("head", has_rule_off.then_some("is-broken"))}>
             <button type="button" class="title" onclick={emit(act, PanelMessage::Show(Panel::Explore))} title="Choose an algorithm or a scenario">
-                { sized(GlyphKind::IconOrrery, 20, "") }
+                { sized_icon(GlyphKind::IconOrrery, 20, "") }
                 <b>{ session.run.title.clone() }</b>
                 <span>{ format!("{}, {} processes", session.card().name, plan.processes) }</span>
-                { sized(GlyphKind::IconDown, 14, "") }
+                { sized_icon(GlyphKind::IconDown, 14, "") }
             </button>
-            if broken {
-                <span class="mutant" title={without.clone()}>{ hued(GlyphKind::Violation, Hue::Red) }<span>{ without }</span></span>
+            if has_rule_off {
+                <span class="mutant" title={rule_off_text.clone()}>{ coloured_icon(GlyphKind::Violation, Hue::Red) }<span>{ rule_off_text }</span></span>
             }
             if !unmet_assumptions.is_empty() {
                 <details class="lacks">
-                    <summary>{ hued(GlyphKind::LampUnknown, Hue::Amber) }<span>{ "assumptions not met" }</span></summary>
+                    <summary>{ coloured_icon(GlyphKind::LampUnknown, Hue::Amber) }<span>{ "assumptions not met" }</span></summary>
                     <ul class="plain">for assumption in unmet_assumptions { <li>{ assumption }</li> }</ul>
                 </details>
             }
             if !corrections.is_empty() {
                 <details class="lacks">
-                    <summary>{ hued(GlyphKind::LampUnknown, Hue::Amber) }<span>{ "older rules" }</span></summary>
+                    <summary>{ coloured_icon(GlyphKind::LampUnknown, Hue::Amber) }<span>{ "older rules" }</span></summary>
                     <ul class="plain">
                         <li>{ "This run keeps the rules that it was made with. Corrected since then:" }</li>
                         for correction in corrections { <li>{ correction }</li> }
@@ -65,13 +65,13 @@ pub fn header(session: &Shown, act: &Callback<SessionMessage>) -> Html {
                     </ul>
                 </details>
             }
-            { lens::choice(session, act) }
+            { lens::process_picker(session, act) }
             <div class="doors">
                 { text_button(act, SessionMessage::Panel(PanelMessage::Show(Panel::Setup)), "", html! { <>{ icon(GlyphKind::IconTurn) }<span>{ "Set up" }</span></> }) }
                 { text_button(act, SessionMessage::Panel(PanelMessage::Show(Panel::Card)), "", html! { <>{ icon(GlyphKind::IconList) }<span>{ "About" }</span></> }) }
                 { text_button(act, SessionMessage::Panel(PanelMessage::Show(Panel::Share)), "", html! { <>{ icon(GlyphKind::IconShare) }<span>{ "Share" }</span></> }) }
                 { text_button(act, SessionMessage::Present(PresentMessage::Toggle), "", html! { <>{ icon(GlyphKind::IconPresent) }<span>{ "Present" }</span></> }) }
-                { theme(session, act) }
+                { theme_button(session, act) }
                 { button(act, SessionMessage::Panel(PanelMessage::Show(Panel::Search)), "", "Search", icon(GlyphKind::IconSearch)) }
                 { button(act, SessionMessage::Panel(PanelMessage::Show(Panel::Keys)), "", "Keys and help", icon(GlyphKind::IconHelp)) }
                 { text_button(act, SessionMessage::Question(QuestionMessage::ToggleDensity), "simple-door", html! { <>{ icon(GlyphKind::IconPicture) }<span>{ "Simple view" }</span></> }) }
@@ -81,7 +81,7 @@ pub fn header(session: &Shown, act: &Callback<SessionMessage>) -> Html {
 }
 
 /// Goes to the next theme.
-pub fn theme(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+pub fn theme_button(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     let (glyph, name) = match session.view.looks.theme {
         Theme::Light => (GlyphKind::IconSun, "Light theme; switch to dark"),
         Theme::Dark => (GlyphKind::IconMoon, "Dark theme; switch to projector"),
@@ -91,13 +91,13 @@ pub fn theme(session: &Shown, act: &Callback<SessionMessage>) -> Html {
 }
 
 /// Row with the status of each property, and the buttons of the checker and of histories.
-pub fn properties(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+pub fn properties_row(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     html! {
         <div key={session.run.opened} class="lamps-row">
             // The row may be wider than the screen; whoever has no pointer scrolls it with the arrow keys.
             <ul class="lamps" aria-label="Properties" tabindex="0">
-                for (place, view) in session.property_views().iter().enumerate() { { property(session, place as u8, view, act) } }
-                if let Some(process) = session.lens.process { { lens::unjudged(process) } }
+                for (index, view) in session.property_views().iter().enumerate() { { property_status(session, index as u8, view, act) } }
+                if let Some(process) = session.lens.process { { lens::no_verdict_note(process) } }
             </ul>
             if session.lens.process.is_none() {
                 <div class="beyond">
@@ -119,7 +119,7 @@ pub fn emit(act: &Callback<SessionMessage>, message: impl Into<SessionMessage>) 
     Callback::from(move |_: MouseEvent| act.emit(message.clone()))
 }
 
-fn property(session: &Shown, place: u8, view: &PropertyView, act: &Callback<SessionMessage>) -> Html {
+fn property_status(session: &Shown, index: u8, view: &PropertyView, act: &Callback<SessionMessage>) -> Html {
     let word = match view.state {
         StatusTone::Holds => "holds",
         StatusTone::Reached => "reached",
@@ -134,9 +134,9 @@ fn property(session: &Shown, place: u8, view: &PropertyView, act: &Callback<Sess
     let title = format!("{} {}", view.promise, view.sentence);
     let class = classes!("lamp", format!("is-{word}"));
     let inside = html! { <>{ status_icon(view.state) }<span>{ name }</span><span class="unseen">{ format!(": {word}. {}", view.sentence) }</span></> };
-    let open = session.causality.explained == Some(place);
+    let open = session.causality.explained == Some(index);
     html! {
-        <li {class}><button type="button" {title} aria-expanded={open.to_string()} onclick={emit(act, CausalityMessage::Explain(place))}>{ inside }</button></li>
+        <li {class}><button type="button" {title} aria-expanded={open.to_string()} onclick={emit(act, CausalityMessage::Explain(index))}>{ inside }</button></li>
     }
 }
 

@@ -9,18 +9,19 @@ use crate::model::Map;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::overview::legend::LegendMark;
 use crate::session::{Panel, PanelMessage, SessionMessage, Shown};
-use crate::ui::widgets::icon::{icon, picture};
+use crate::ui::widgets::icon::{icon, inline_svg};
 
 /// Greatest number of marks beside the strip.
-const MOST_MARKS: usize = 9;
+const MAX_MARKS: usize = 9;
 
 thread_local! {
-    static DRAWN: RefCell<Map<LegendMark, Html>> = RefCell::default();
+    static SAMPLE_CACHE: RefCell<Map<LegendMark, Html>> = RefCell::default();
 }
 
-fn entry(mark: LegendMark, words: String) -> Html {
-    let sample = DRAWN.with_borrow_mut(|drawn| drawn.get_or_insert_with(mark, || picture(&mark.sample())).clone());
-    html! { <li>{ sample }{ words }</li> }
+fn entry(mark: LegendMark, label: String) -> Html {
+    let sample =
+        SAMPLE_CACHE.with_borrow_mut(|drawn| drawn.get_or_insert_with(mark, || inline_svg(&mark.sample())).clone());
+    html! { <li>{ sample }{ label }</li> }
 }
 
 /// Legend of the marks on this screen.
@@ -31,7 +32,7 @@ pub fn legend(session: &Shown, act: &Callback<SessionMessage>) -> Html {
                 <span class="label">{ "On this screen" }</span>
                 { button(act, SessionMessage::Panel(PanelMessage::Show(Panel::Legend)), "", "What every mark means", icon(GlyphKind::IconList)) }
             </div>
-            <ul class="key">for seen in session.legend().into_iter().take(MOST_MARKS) { { entry(seen.mark, seen.words) } }</ul>
+            <ul class="key">for seen in session.legend().into_iter().take(MAX_MARKS) { { entry(seen.mark, seen.words) } }</ul>
         </section>
     }
 }

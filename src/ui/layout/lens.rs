@@ -8,12 +8,12 @@ use crate::session::{LensMessage, Panel, QuestionMessage, SessionMessage, Shown}
 use crate::ui::widgets::process_list::{self, ProcessList};
 
 /// Greatest number of processes that get a button each; more get a list.
-const BUTTONS: u16 = 9;
+const MAX_BUTTONS: u16 = 9;
 
 /// "See as" in the header.
-pub fn choice(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+pub fn process_picker(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     let count = session.recording().plan().processes;
-    if process_list::is_needed(count, BUTTONS) {
+    if process_list::is_needed(count, MAX_BUTTONS) {
         let choose = act.reform(|process| SessionMessage::Lens(LensMessage::SeeAs(process)));
         return html! { <ProcessList class="lens" name="See as" none="All" run={session.run.opened} {count} chosen={session.lens.process} {choose} /> };
     }
@@ -31,7 +31,7 @@ pub fn choice(session: &Shown, act: &Callback<SessionMessage>) -> Html {
 }
 
 /// In the place of the narration: how far the knowledge of the process reaches, and what was heard of whom.
-pub fn last_heard(session: &Shown, process: ProcessId) -> Html {
+pub fn knowledge_summary(session: &Shown, process: ProcessId) -> Html {
     html! {
         <section class="say is-lens" aria-label="What is known">
             <h2>{ format!("As {process} sees it") }</h2>
@@ -46,7 +46,7 @@ pub fn last_heard(session: &Shown, process: ProcessId) -> Html {
 }
 
 /// Note in place of the properties, which one process cannot judge.
-pub fn unjudged(process: ProcessId) -> Html {
+pub fn no_verdict_note(process: ProcessId) -> Html {
     html! { <li class="lamp is-open">{ format!("Whether the properties hold, {process} alone cannot judge.") }</li> }
 }
 

@@ -7,7 +7,7 @@ use crate::session::{OpenMessage, RunMessage, Session, SessionMessage};
 
 /// Progress of the run that is being opened; empty if there is none. Screen readers do not announce the numbers: the
 /// bar tells them on request.
-pub fn opening(session: &Session, act: &Callback<SessionMessage>) -> Html {
+pub fn progress_notice(session: &Session, act: &Callback<SessionMessage>) -> Html {
     let Some(opening) = &session.run.opening else { return html! {} };
     let (done, all) = opening.progress();
     html! {

@@ -14,7 +14,7 @@ use crate::ui::browser::browser;
 use crate::ui::widgets::icon::icon;
 
 /// Band under the pictures, with the caption.
-pub fn band(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+pub fn caption_bar(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     let caption = session.caption();
     let last = session.recording().last();
     html! {
@@ -50,25 +50,25 @@ pub fn curtain(session: &Shown, act: &Callback<SessionMessage>) -> Html {
 }
 
 /// Number of dots in the trail of the pointer: about a second of its way.
-const TRAIL: u32 = 14;
+const TRAIL_DOTS: u32 = 14;
 /// Distance between two dots of the trail, px.
-const APART: f64 = 18.0;
+const TRAIL_SPACING_PX: f64 = 18.0;
 
 /// Marks that show a room where the pointer is: a spotlight if it is on, a ring, and a trail of dots that fade.
-pub fn pointer(session: &Shown, ring: &NodeRef) -> Html {
+pub fn pointer_overlay(session: &Shown, ring: &NodeRef) -> Html {
     let spot = session.view.presenting.is_some_and(|presenting| presenting.spot);
     html! {
         <div class="pointer" ref={ring.clone()} aria-hidden="true">
             <div class={classes!("spot", spot.then_some("is-on"))}></div>
             <div class="ring"></div>
-            { for (0..TRAIL).map(|_| html! { <i class="trail"></i> }) }
+            { for (0..TRAIL_DOTS).map(|_| html! { <i class="trail"></i> }) }
         </div>
     }
 }
 
 thread_local! {
     /// The next dot of the trail, and where the last one lies.
-    static LAST: Cell<(u32, f64, f64)> = const { Cell::new((0, 0.0, 0.0)) };
+    static TRAIL_HEAD: Cell<(u32, f64, f64)> = const { Cell::new((0, 0.0, 0.0)) };
 }
 
 /// Moves the ring and the spotlight to the pointer, and leaves a dot when it has come far enough. The dots fade by themselves,
@@ -77,27 +77,27 @@ pub fn follow_pointer(pointer: &NodeRef, event: &PointerEvent) {
     let Some(pointer) = pointer.cast::<HtmlElement>() else { return };
     let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));
     let parts = pointer.children();
-    let part = |place: u32| parts.item(place).and_then(|part| part.dyn_into::<HtmlElement>().ok());
-    let put = |part: &HtmlElement| {
+    let part = |index: u32| parts.item(index).and_then(|part| part.dyn_into::<HtmlElement>().ok());
+    let move_here = |part: &HtmlElement| {
         // These properties exist everywhere; without them there is merely no ring.
         let _ = part.style().set_property("transform", &format!("translate({x}px, {y}px)"));
         let _ = part.style().set_property("visibility", "visible");
     };
-    [0, 1].into_iter().filter_map(part).for_each(|part| put(&part));
-    let (next, last_x, last_y) = LAST.get();
-    if (x - last_x).abs().max((y - last_y).abs()) < APART || browser::prefers_reduced_motion() {
+    [0, 1].into_iter().filter_map(part).for_each(|part| move_here(&part));
+    let (next, last_x, last_y) = TRAIL_HEAD.get();
+    if (x - last_x).abs().max((y - last_y).abs()) < TRAIL_SPACING_PX || browser::prefers_reduced_motion() {
         return;
     }
-    LAST.set(((next + 1) % (2 * TRAIL), x, y));
-    if let Some(dot) = part(2 + next % TRAIL) {
-        put(&dot);
+    TRAIL_HEAD.set(((next + 1) % (2 * TRAIL_DOTS), x, y));
+    if let Some(dot) = part(2 + next % TRAIL_DOTS) {
+        move_here(&dot);
         // A fading under another name begins anew.
-        dot.set_class_name(if next < TRAIL { "trail is-odd" } else { "trail is-even" });
+        dot.set_class_name(if next < TRAIL_DOTS { "trail is-odd" } else { "trail is-even" });
     }
 }
 
 /// Asks for the whole screen, or gives it back. A browser may refuse; then the page fills its window.
-pub fn fill_screen(on: bool) {
+pub fn set_full_screen(on: bool) {
     let Some(document) = browser::document() else { return };
     let target: Option<(wasm_bindgen::JsValue, &str)> = if on {
         document.document_element().map(|root| (root.into(), "requestFullscreen"))
@@ -105,7 +105,7 @@ pub fn fill_screen(on: bool) {
         browser::is_full_screen().then(|| (document.into(), "exitFullscreen"))
     };
     let Some((owner, name)) = target else { return };
-    if let Ok(promise) = browser::call(&owner, name, &[]) {
+    if let Ok(promise) = browser::call_method(&owner, name, &[]) {
         // A refusal would otherwise be reported as an error that nobody handled.
         let promise = js_sys::Promise::resolve(&promise);
         wasm_bindgen_futures::spawn_local(async move {

@@ -6,11 +6,11 @@ use super::header::{button, emit, text_button};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::Hue;
 use crate::session::{ExplanationView, Panel, PanelMessage, PlaybackMessage, SessionMessage, StatusTone};
-use crate::ui::widgets::icon::{hued, icon};
+use crate::ui::widgets::icon::{coloured_icon, icon};
 
 pub fn explanation(view: &ExplanationView, act: &Callback<SessionMessage>) -> Html {
     let property = &view.property;
-    let broken = property.state == StatusTone::Broken;
+    let is_violated = property.state == StatusTone::Broken;
     let count = view.events.len();
     let steps = property.event.unwrap_or_default();
     html! {
@@ -19,7 +19,7 @@ pub fn explanation(view: &ExplanationView, act: &Callback<SessionMessage>) -> Ht
                 <h2>{ status_icon(property.state) }{ " " }{ property.promise.clone() }</h2>
                 { button(act, SessionMessage::Panel(PanelMessage::Close), "", "Close the property (Escape)", icon(GlyphKind::IconClose)) }
             </div>
-            <p class={classes!(broken.then_some("is-violated"))}>{ property.sentence.clone() }</p>
+            <p class={classes!(is_violated.then_some("is-violated"))}>{ property.sentence.clone() }</p>
             if count > 0 {
                 <p class="hint">{ match count {
                     1 => format!("One of the {steps} steps shows it:"),
@@ -37,7 +37,7 @@ pub fn explanation(view: &ExplanationView, act: &Callback<SessionMessage>) -> Ht
                 <p class="hint">{ "Rule that is off: " }{ rule.rule }</p>
                 { text_button(act, rule.restore.clone(), "boxed is-main", html! { "Switch the rule on, and run again" }) }
             }
-            if broken && property.event.is_some() {
+            if is_violated && property.event.is_some() {
                 <p>{ text_button(act, SessionMessage::Panel(PanelMessage::Show(Panel::Why)), "", html! { "All events that it takes" }) }</p>
             }
         </section>
@@ -52,5 +52,5 @@ pub fn status_icon(status: StatusTone) -> Html {
         StatusTone::Blocked => (GlyphKind::Pause, Hue::Amber),
         StatusTone::Broken => (GlyphKind::Violation, Hue::Red),
     };
-    hued(glyph, hue)
+    coloured_icon(glyph, hue)
 }

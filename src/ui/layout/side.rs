@@ -15,23 +15,23 @@ use crate::session::{
     SessionMessage, Shown, TermView, VariableView, ViewMessage,
 };
 use crate::ui::panels::causality;
-use crate::ui::widgets::icon::{hued, icon};
+use crate::ui::widgets::icon::{coloured_icon, icon};
 use crate::ui::widgets::process_list::{self, ProcessList};
 
-pub fn side(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+pub fn sidebar(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     html! {
         // Of another run nothing is scrolled or unfolded yet.
         <aside key={session.run.opened} class="side" aria-label="Details">
             if session.view.looks.shown { { options::view_options(session, act) } }
             if session.comparison.compare.is_some() {
-                { compare::side(session, act) }
+                { compare::sidebar(session, act) }
             } else {
                 if let Some(view) = session.explanation() {
                     { property::explanation(&view, act) }
                 } else if !session.view.looks.shown {
                     { narration(session) }
                 }
-                { charts::charts(session) }
+                { charts::values_table(session) }
                 if session.view.looks.code { { code::pane(session, act) } }
                 { inspector(session, act) }
                 { next_up(session, act) }
@@ -42,7 +42,7 @@ pub fn side(session: &Shown, act: &Callback<SessionMessage>) -> Html {
 
 fn narration(session: &Shown) -> Html {
     if let Some(process) = session.lens.process {
-        return lens::last_heard(session, process);
+        return lens::knowledge_summary(session, process);
     }
     let (headline, advice) = match &session.run.shipped {
         Some(shipped) => (shipped.headline.to_owned(), shipped.look),
@@ -72,55 +72,55 @@ fn narration(session: &Shown) -> Html {
 
 fn inspector(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     let view = session.inspector();
-    let stable = view.variables.iter().any(|variable| variable.durable);
-    let asked = view.process.and_then(|process| session.explained_variable(process));
-    let about = session.message_lines();
+    let has_durable = view.variables.iter().any(|variable| variable.durable);
+    let open_term = view.process.and_then(|process| session.explained_variable(process));
+    let message_lines = session.message_lines();
     html! {
         <section class="inspector" aria-label="Inspector">
             { process_picker(session, act) }
             <div class="sub"><h2>{ view.title.clone() }</h2><span class="label">{ view.step.clone() }</span></div>
             // What can be done stands before what can be read: below the edge nobody would find it.
-            { verbs(session, &view.verbs, act) }
+            { action_buttons(session, &view.verbs, act) }
             if !view.changes.is_empty() {
                 <ul class="changed">
                     for change in view.changes.iter() { <li>{ change.clone() }</li> }
                 </ul>
             }
-            { fold(session, act) }
-            if !session.view.looks.code { { code::fold(session) } }
+            { layers_toggle(session, act) }
+            if !session.view.looks.code { { code::collapsible(session) } }
             if let Some(process) = view.process {
                 <table class="state">
                     <caption>{ view.standing.clone() }</caption>
                     <tbody>
                         for (index, variable) in view.variables.iter().enumerate() {
-                            { heading(session, &view.variables[..index], variable) }
-                            { row(variable, Some(act), asked.as_ref()) }
+                            { layer_heading(session, &view.variables[..index], variable) }
+                            { variable_row(variable, Some(act), open_term.as_ref()) }
                         }
                     </tbody>
                 </table>
-                if stable {
+                if has_durable {
                     <p class="hint">{ icon(GlyphKind::Disk) }{ "on stable storage: survives a crash" }</p>
                 }
                 { links(&view, process, act) }
             }
-            { causality::fold(session, act) }
+            { causality::collapsible(session, act) }
             if !view.fields.is_empty() {
                 <table class="state">
                     <caption>{ if view.process.is_some() { "Logged with the event" } else { "Contents" } }</caption>
                     <tbody>
-                        for field in view.fields.iter() { { row(field, None, None) } }
+                        for field in view.fields.iter() { { variable_row(field, None, None) } }
                     </tbody>
                 </table>
             }
-            if !about.is_empty() {
-                <div class="meaning"><span class="label">{ "In the pseudocode" }</span>{ lines(&about) }</div>
+            if !message_lines.is_empty() {
+                <div class="meaning"><span class="label">{ "In the pseudocode" }</span>{ code_lines(&message_lines) }</div>
             }
         </section>
     }
 }
 
 /// Button that shows or hides the layers below, if there are any.
-fn fold(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+fn layers_toggle(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     let layers = session.layers();
     if layers.len() < 2 {
         return Html::default();
@@ -158,19 +158,19 @@ fn process_picker(session: &Shown, act: &Callback<SessionMessage>) -> Html {
 }
 
 /// The verbs with a key at hand; the finer ones are folded away.
-fn verbs(session: &Shown, verbs: &[QuickActionView], act: &Callback<SessionMessage>) -> Html {
-    if verbs.is_empty() {
+fn action_buttons(session: &Shown, actions: &[QuickActionView], act: &Callback<SessionMessage>) -> Html {
+    if actions.is_empty() {
         return html! {};
     }
-    let (usual, finer): (Vec<_>, Vec<_>) = verbs.iter().partition(|verb| !verb.key.is_empty());
+    let (with_key, without_key): (Vec<_>, Vec<_>) = actions.iter().partition(|action| !action.key.is_empty());
     html! {
         <div class="verbs" role="group" aria-label="What you can do">
-            for verb in usual { { keyed(verb, session.view.keymap.key_label(verb.key), act) } }
-            if !finer.is_empty() {
+            for action in with_key { { action_button_with_key(action, session.view.keymap.key_label(action.key), act) } }
+            if !without_key.is_empty() {
                 <details class="finer">
                     <summary>{ "more" }</summary>
                     <div class="verbs">
-                        for verb in finer { { verb_button(verb, act) } }
+                        for action in without_key { { action_button(action, act) } }
                     </div>
                 </details>
             }
@@ -178,46 +178,46 @@ fn verbs(session: &Shown, verbs: &[QuickActionView], act: &Callback<SessionMessa
     }
 }
 
-pub fn verb_button(verb: &QuickActionView, act: &Callback<SessionMessage>) -> Html {
-    keyed(verb, String::new(), act)
+pub fn action_button(action: &QuickActionView, act: &Callback<SessionMessage>) -> Html {
+    action_button_with_key(action, String::new(), act)
 }
 
-fn keyed(verb: &QuickActionView, key: String, act: &Callback<SessionMessage>) -> Html {
-    let title = verb.refused.clone().map_or_else(|| verb.name.clone(), |why| format!("{}: {why}", verb.name));
+fn action_button_with_key(action: &QuickActionView, key: String, act: &Callback<SessionMessage>) -> Html {
+    let title = action.refused.clone().map_or_else(|| action.name.clone(), |why| format!("{}: {why}", action.name));
     html! {
-        <button type="button" class="boxed" {title} disabled={verb.refused.is_some()} onclick={emit(act, verb.message.clone())}>
-            { verb.name.clone() }
+        <button type="button" class="boxed" {title} disabled={action.refused.is_some()} onclick={emit(act, action.message.clone())}>
+            { action.name.clone() }
             if !key.is_empty() { <kbd class="kbd">{ key }</kbd> }
         </button>
     }
 }
 
 /// The name of the layer, where its variables begin.
-fn heading(session: &Shown, before: &[VariableView], variable: &VariableView) -> Html {
+fn layer_heading(session: &Shown, before: &[VariableView], variable: &VariableView) -> Html {
     let begins = variable.layer > before.last().map_or(0, |last| last.layer);
     let name = session.layers().get(usize::from(variable.layer)).copied().filter(|_| begins);
     html! { if let Some(name) = name { <tr><th class="layer" colspan="2" scope="colgroup">{ name.to_owned() }</th></tr> } }
 }
 
-fn lines(lines: &[&str]) -> Html {
+fn code_lines(lines: &[&str]) -> Html {
     html! { <>for line in lines.iter() { <code>{ line.to_string() }</code> }</> }
 }
 
 /// A variable. Where its name can be pressed, it explains itself.
-fn row(
+fn variable_row(
     variable: &VariableView,
     act: Option<&Callback<SessionMessage>>,
-    asked: Option<&(&'static str, TermView<'_>)>,
+    open_term: Option<&(&'static str, TermView<'_>)>,
 ) -> Html {
-    let asked = asked.filter(|(name, _)| *name == variable.name).map(|(_, term)| term);
+    let open_term = open_term.filter(|(name, _)| *name == variable.name).map(|(_, term)| term);
     let name = match act {
         Some(act) => html! {
-            <button type="button" class="term" aria-expanded={asked.is_some().to_string()}
+            <button type="button" class="term" aria-expanded={open_term.is_some().to_string()}
                 onclick={emit(act, SelectionMessage::Term(variable.name))}>{ variable.name }</button>
         },
         None => html! { { variable.name } },
     };
-    let explained = asked.zip(act).map(|(term, act)| {
+    let explained = open_term.zip(act).map(|(term, act)| {
         html! {
             <tr><td colspan="2"><div class="meaning">
                 if let Some((event, sentence)) = &term.since {
@@ -225,7 +225,7 @@ fn row(
                 } else {
                     <span>{ "It has had this value from the start." }</span>
                 }
-                { lines(&term.lines) }
+                { code_lines(&term.lines) }
             </div></td></tr>
         }
     });
@@ -295,13 +295,13 @@ fn next_up(session: &Shown, act: &Callback<SessionMessage>) -> Html {
                 </p>
             }
             <ol>
-                for (place, choice) in rows.iter().enumerate() { { choice_row(place, choice, session, act) } }
+                for (index, choice) in rows.iter().enumerate() { { choice_row(index, choice, session, act) } }
             </ol>
         </section>
     }
 }
 
-fn choice_row(place: usize, row: &NextUpRow, session: &Shown, act: &Callback<SessionMessage>) -> Html {
+fn choice_row(index: usize, row: &NextUpRow, session: &Shown, act: &Callback<SessionMessage>) -> Html {
     let selected = row.message.is_some()
         && session.selection.selection == row.message.map_or(Selection::Nothing, Selection::Message);
     if !row.possible {
@@ -315,8 +315,8 @@ fn choice_row(place: usize, row: &NextUpRow, session: &Shown, act: &Callback<Ses
             </li>
         };
     }
-    let first = place == 0;
-    let verb = |key: &'static str, name: &'static str, glyph: GlyphKind, fault: QuickAction, serial: u32| {
+    let first = index == 0;
+    let fault_button = |key: &'static str, name: &'static str, glyph: GlyphKind, fault: QuickAction, serial: u32| {
         let act = act.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
             act.emit(SessionMessage::Select(SelectionMessage::Select(Selection::Message(serial))));
@@ -326,15 +326,15 @@ fn choice_row(place: usize, row: &NextUpRow, session: &Shown, act: &Callback<Ses
     };
     html! {
         <li class={classes!(first.then_some("first"), selected.then_some("is-selected"))}>
-            <kbd class="kbd">{ if place < 9 { (place + 1).to_string() } else { String::new() } }</kbd>
+            <kbd class="kbd">{ if index < 9 { (index + 1).to_string() } else { String::new() } }</kbd>
             { row_icon(row.kind) }
             <button type="button" class="what" onclick={emit(act, ActMessage::Action(row.action.clone()))}>{ row.text.clone() }</button>
             if let Some(serial) = row.message {
                 <span class="row-verbs">
-                    { verb("X", "Drop", GlyphKind::IconDrop, QuickAction::Kill, serial) }
-                    { verb("H", "Hold", GlyphKind::IconHold, QuickAction::Hold, serial) }
-                    { verb("L", "Delay", GlyphKind::IconDelay, QuickAction::Slow, serial) }
-                    { verb("U", "Duplicate", GlyphKind::IconDuplicate, QuickAction::Double, serial) }
+                    { fault_button("X", "Drop", GlyphKind::IconDrop, QuickAction::Kill, serial) }
+                    { fault_button("H", "Hold", GlyphKind::IconHold, QuickAction::Hold, serial) }
+                    { fault_button("L", "Delay", GlyphKind::IconDelay, QuickAction::Slow, serial) }
+                    { fault_button("U", "Duplicate", GlyphKind::IconDuplicate, QuickAction::Double, serial) }
                     <button type="button" class="verb" title="Inspect" aria-label="Inspect"
                         onclick={emit(act, SelectionMessage::Select(Selection::Message(serial)))}>{ icon(GlyphKind::IconEye) }</button>
                 </span>
@@ -346,17 +346,17 @@ fn choice_row(place: usize, row: &NextUpRow, session: &Shown, act: &Callback<Ses
 
 fn row_icon(kind: NextUpKind) -> Html {
     match kind {
-        NextUpKind::Timer => hued(GlyphKind::TimerFires, Hue::Slate),
+        NextUpKind::Timer => coloured_icon(GlyphKind::TimerFires, Hue::Slate),
         NextUpKind::Request => icon(GlyphKind::Invoke),
-        NextUpKind::Recover => hued(GlyphKind::Recover, Hue::Green),
-        NextUpKind::Message(_, Some(ReplyVerdict::Yes)) => hued(GlyphKind::Plus, Hue::Blue),
-        NextUpKind::Message(_, Some(ReplyVerdict::No)) => hued(GlyphKind::Minus, Hue::Blue),
-        NextUpKind::Message(_, Some(ReplyVerdict::Same)) => hued(GlyphKind::Equal, Hue::Blue),
+        NextUpKind::Recover => coloured_icon(GlyphKind::Recover, Hue::Green),
+        NextUpKind::Message(_, Some(ReplyVerdict::Yes)) => coloured_icon(GlyphKind::Plus, Hue::Blue),
+        NextUpKind::Message(_, Some(ReplyVerdict::No)) => coloured_icon(GlyphKind::Minus, Hue::Blue),
+        NextUpKind::Message(_, Some(ReplyVerdict::Same)) => coloured_icon(GlyphKind::Equal, Hue::Blue),
         NextUpKind::Message(family, None) => match family {
-            MessageKind::Ask | MessageKind::Answer => hued(GlyphKind::Receive, Hue::Blue),
-            MessageKind::Payload => hued(GlyphKind::Receive, Hue::Green),
-            MessageKind::Control => hued(GlyphKind::Receive, Hue::Slate),
-            MessageKind::Special => hued(GlyphKind::Receive, Hue::Magenta),
+            MessageKind::Ask | MessageKind::Answer => coloured_icon(GlyphKind::Receive, Hue::Blue),
+            MessageKind::Payload => coloured_icon(GlyphKind::Receive, Hue::Green),
+            MessageKind::Control => coloured_icon(GlyphKind::Receive, Hue::Slate),
+            MessageKind::Special => coloured_icon(GlyphKind::Receive, Hue::Magenta),
         },
     }
 }

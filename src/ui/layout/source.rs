@@ -12,7 +12,7 @@ use crate::ui::browser::{browser, texts};
 pub struct SourceFile {
     /// Loaded files, by path; `None`: the file could not be loaded.
     loaded: Vec<(&'static str, Option<String>)>,
-    asked: Vec<&'static str>,
+    requested: Vec<&'static str>,
 }
 
 #[derive(Properties, PartialEq)]
@@ -22,7 +22,7 @@ pub struct Props {
 
 pub enum SourceMessage {
     Loaded(&'static str, Option<String>),
-    Again,
+    Retry,
 }
 
 impl Component for SourceFile {
@@ -30,23 +30,23 @@ impl Component for SourceFile {
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let mut source = SourceFile { loaded: Vec::new(), asked: Vec::new() };
-        source.ask(ctx);
+        let mut source = SourceFile { loaded: Vec::new(), requested: Vec::new() };
+        source.request_missing(ctx);
         source
     }
 
     fn changed(&mut self, ctx: &Context<Self>, old: &Props) -> bool {
-        self.ask(ctx);
+        self.request_missing(ctx);
         ctx.props() != old
     }
 
-    fn update(&mut self, ctx: &Context<Self>, act: SourceMessage) -> bool {
-        match act {
+    fn update(&mut self, ctx: &Context<Self>, message: SourceMessage) -> bool {
+        match message {
             SourceMessage::Loaded(file, text) => self.loaded.push((file, text)),
-            SourceMessage::Again => {
+            SourceMessage::Retry => {
                 self.loaded.retain(|(_, text)| text.is_some());
-                self.asked = self.loaded.iter().map(|(file, _)| *file).collect();
-                self.ask(ctx);
+                self.requested = self.loaded.iter().map(|(file, _)| *file).collect();
+                self.request_missing(ctx);
             }
         }
         true
@@ -61,17 +61,17 @@ impl Component for SourceFile {
         if files.is_empty() {
             return html! { <p class="hint">{ "No event near this one runs a handler." }</p> };
         }
-        html! { <>{ for files.iter().map(|view| self.file(ctx, view)) }</> }
+        html! { <>{ for files.iter().map(|view| self.file_listing(ctx, view)) }</> }
     }
 }
 
 impl SourceFile {
     /// Loads the files that nobody has asked for yet.
-    fn ask(&mut self, ctx: &Context<Self>) {
+    fn request_missing(&mut self, ctx: &Context<Self>) {
         for view in &ctx.props().files {
             let file = view.file;
-            if !self.asked.contains(&file) {
-                self.asked.push(file);
+            if !self.requested.contains(&file) {
+                self.requested.push(file);
                 let link = ctx.link().clone();
                 wasm_bindgen_futures::spawn_local(async move {
                     link.send_message(SourceMessage::Loaded(file, fetch(file).await));
@@ -80,12 +80,12 @@ impl SourceFile {
         }
     }
 
-    fn file(&self, ctx: &Context<Self>, view: &SourceView) -> Html {
+    fn file_listing(&self, ctx: &Context<Self>, view: &SourceView) -> Html {
         let file = view.file;
         let text = match self.loaded.iter().find(|(loaded, _)| *loaded == file) {
             Some((_, Some(text))) => text,
             Some((_, None)) => {
-                let again = ctx.link().callback(|_: MouseEvent| SourceMessage::Again);
+                let again = ctx.link().callback(|_: MouseEvent| SourceMessage::Retry);
                 return html! {
                     <p class="hint" role="status">
                         { format!("{file} could not be loaded; without a connection the pseudocode still tells what happens. ") }
@@ -96,9 +96,9 @@ impl SourceFile {
             None => return html! { <p class="hint" role="status">{ format!("{file} is being loaded.") }</p> },
         };
         let line = |(number, text): (u32, &str)| {
-            let lit = view.lit.contains(&number);
+            let is_highlighted = view.lit.contains(&number);
             html! {
-                <li class={lit.then_some("is-lit")} aria-current={lit.then_some("step")}>
+                <li class={is_highlighted.then_some("is-lit")} aria-current={is_highlighted.then_some("step")}>
                     <span class="line-label">{ number }</span><code>{ text.to_owned() }</code>
                 </li>
             }
@@ -119,5 +119,5 @@ async fn fetch(file: &str) -> Option<String> {
     // Whoever builds on Windows has other separators.
     let file = file.replace('\\', "/");
     let name = ["src/algorithms/", "src/sim/"].into_iter().find_map(|folder| file.strip_prefix(folder))?;
-    texts::text(&format!("source/{name}")).await
+    texts::load_text(&format!("source/{name}")).await
 }

@@ -7,7 +7,7 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{SessionMessage, Shown, SplitMessage};
 use crate::ui::widgets::icon::icon;
 
-pub fn split(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+pub fn split_controls(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     if session.view.presenting.is_some() || session.comparison.compare.is_some() {
         return html! {};
     }

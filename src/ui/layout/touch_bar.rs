@@ -9,7 +9,7 @@ use crate::session::{SelectionMessage, SessionMessage, Shown};
 use crate::ui::widgets::icon::icon;
 
 /// Greatest number of buttons that fit on a phone.
-const MOST: usize = 4;
+const MAX_BUTTONS: usize = 4;
 
 pub fn bar(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     if !matches!(session.selection.selection, Selection::Message(_) | Selection::Process(_) | Selection::Link(..)) {
@@ -25,8 +25,8 @@ pub fn bar(session: &Shown, act: &Callback<SessionMessage>) -> Html {
             <p>{ title }</p>
             { button(act, SessionMessage::Select(SelectionMessage::Select(Selection::Nothing)), "", "Nothing selected", icon(GlyphKind::IconClose)) }
             <div class="touch-verbs">
-                for verb in view.verbs.iter().filter(|verb| verb.refused.is_none()).take(MOST) {
-                    <button type="button" class="boxed" onclick={emit(act, verb.message.clone())}>{ verb.name.clone() }</button>
+                for action in view.verbs.iter().filter(|action| action.refused.is_none()).take(MAX_BUTTONS) {
+                    <button type="button" class="boxed" onclick={emit(act, action.message.clone())}>{ action.name.clone() }</button>
                 }
             </div>
         </section>

@@ -17,7 +17,7 @@ use crate::ui::panels::fault_picker::FaultPicker;
 use crate::ui::widgets::icon::icon;
 
 /// A place on the axis, in thousandths of its length.
-fn place(event: u32, last: u32) -> u32 {
+fn position_permille(event: u32, last: u32) -> u32 {
     (u64::from(event) * 1000 / u64::from(last.max(1))) as u32
 }
 
@@ -45,19 +45,19 @@ pub fn tracks(session: &Shown, act: &Callback<SessionMessage>) -> Html {
             if more > 0 {
                 <p class="hint">{ format!("{more} more entries are not shown.") }</p>
             }
-            { form(session, act) }
+            { new_entry_form(session, act) }
         </section>
     }
 }
 
 fn row(session: &Shown, act: &Callback<SessionMessage>, track: &FaultTrackView) -> Html {
     let last = session.recording().last();
-    let from = track.start.event.map(|event| place(event, last));
+    let from = track.start.event.map(|event| position_permille(event, last));
     let to = track
         .end
         .as_ref()
         .and_then(|end| end.event)
-        .map_or(if track.end.is_some() { 1000 } else { 0 }, |event| place(event, last));
+        .map_or(if track.end.is_some() { 1000 } else { 0 }, |event| position_permille(event, last));
     let trouble =
         |entry: &ScriptEntryView| (!entry.trouble.is_empty()).then(|| format!("{}: {}", entry.sentence, entry.trouble));
     let troubles: Vec<String> =
@@ -75,13 +75,13 @@ fn row(session: &Shown, act: &Callback<SessionMessage>, track: &FaultTrackView) 
                     if let Some(from) = from {
                         <rect x={from.to_string()} y="5" width={to.saturating_sub(from).max(2).to_string()} height="10" class="track-span" />
                     }
-                    <line x1={place(session.playback.event, last).to_string()} y1="0" x2={place(session.playback.event, last).to_string()} y2="20" class="track-now" />
+                    <line x1={position_permille(session.playback.event, last).to_string()} y1="0" x2={position_permille(session.playback.event, last).to_string()} y2="20" class="track-now" />
                 </svg>
                 { slider(act, &track.start, last) }
                 if let Some(end) = &track.end { { slider(act, end, last) } }
             </div>
-            { remove(act, &track.start) }
-            if let Some(end) = &track.end { { remove(act, end) } }
+            { remove_button(act, &track.start) }
+            if let Some(end) = &track.end { { remove_button(act, end) } }
         </li>
     }
 }
@@ -89,10 +89,10 @@ fn row(session: &Shown, act: &Callback<SessionMessage>, track: &FaultTrackView) 
 /// An end with a time can be moved; one that waits for something cannot.
 fn slider(act: &Callback<SessionMessage>, entry: &ScriptEntryView, last: u32) -> Html {
     let (Some(_), Some(event)) = (entry.at, entry.event) else { return html! {} };
-    let (act, cue) = (act.clone(), entry.cue);
+    let (act, entry_index) = (act.clone(), entry.cue);
     let onchange = Callback::from(move |event: Event| {
         if let Some(event) = browser::field_number(&event) {
-            act.emit(SessionMessage::Script(ScriptMessage::Move { cue, event }));
+            act.emit(SessionMessage::Script(ScriptMessage::Move { cue: entry_index, event }));
         }
     });
     html! {
@@ -101,7 +101,7 @@ fn slider(act: &Callback<SessionMessage>, entry: &ScriptEntryView, last: u32) ->
     }
 }
 
-fn remove(act: &Callback<SessionMessage>, entry: &ScriptEntryView) -> Html {
+fn remove_button(act: &Callback<SessionMessage>, entry: &ScriptEntryView) -> Html {
     let label = format!("Remove: {}", entry.sentence);
     html! {
         <button type="button" class="verb" aria-label={label.clone()} title={label}
@@ -109,14 +109,14 @@ fn remove(act: &Callback<SessionMessage>, entry: &ScriptEntryView) -> Html {
     }
 }
 
-const ACT: &str = "script-act";
-const MOMENT: &str = "script-moment";
-const WHO: &str = "script-who";
-const COUNT: &str = "script-count";
-const LATER: &str = "script-later";
+const ACTION_FIELD_ID: &str = "script-act";
+const MOMENT_FIELD_ID: &str = "script-moment";
+const PROCESS_FIELD_ID: &str = "script-who";
+const COUNT_FIELD_ID: &str = "script-count";
+const DELAY_FIELD_ID: &str = "script-later";
 
 /// Value of a field of the form.
-fn field(id: &str) -> String {
+fn field_value(id: &str) -> String {
     let Some(element) = browser::element(id) else { return String::new() };
     match element.dyn_into::<HtmlSelectElement>() {
         Ok(select) => select.value(),
@@ -124,19 +124,21 @@ fn field(id: &str) -> String {
     }
 }
 
-fn form(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+fn new_entry_form(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     let acts = session.script_acts();
     let moments = session.script_moments();
     let add = act.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
-        let number = |id: &str| field(id).trim().parse::<u32>().ok();
-        let (Some(act), Some(count), Some(ms)) = (number(ACT), number(COUNT), number(LATER)) else {
+        let number = |id: &str| field_value(id).trim().parse::<u32>().ok();
+        let (Some(act), Some(count), Some(ms)) =
+            (number(ACTION_FIELD_ID), number(COUNT_FIELD_ID), number(DELAY_FIELD_ID))
+        else {
             return add.emit(SessionMessage::Panel(PanelMessage::Say(
                 "Choose what is to happen; milliseconds and the occurrence need whole numbers.".to_owned(),
             )));
         };
-        let moment = number(MOMENT).map(|moment| moment as usize);
-        let process = number(WHO).map(|process| ProcessId(process as u16));
+        let moment = number(MOMENT_FIELD_ID).map(|moment| moment as usize);
+        let process = number(PROCESS_FIELD_ID).map(|process| ProcessId(process as u16));
         let composed = NewEntryForm { act: act as usize, moment, process, count, ms: u64::from(ms) };
         add.emit(SessionMessage::Script(ScriptMessage::Compose(composed)));
     });
@@ -147,23 +149,23 @@ fn form(session: &Shown, act: &Callback<SessionMessage>) -> Html {
         .collect();
     html! {
         <div class="tracks-form">
-            <FaultPicker id={ACT} {groups} />
+            <FaultPicker id={ACTION_FIELD_ID} {groups} />
             <label><span>{ "when" }</span>
-                <select id={MOMENT}>
+                <select id={MOMENT_FIELD_ID}>
                     <option value="" selected=true>{ "at the playhead" }</option>
                     for (index, (name, _)) in moments.iter().enumerate() { <option value={index.to_string()}>{ name.clone() }</option> }
                 </select>
             </label>
             <label><span>{ "at process" }</span>
-                <select id={WHO}>
+                <select id={PROCESS_FIELD_ID}>
                     <option value="" selected=true>{ "any" }</option>
                     for process in ProcessId::all(session.recording().plan().processes) {
                         <option value={process.0.to_string()}>{ process.to_string() }</option>
                     }
                 </select>
             </label>
-            <label><span>{ "at which occurrence" }</span><input id={COUNT} class="field" type="number" min="1" value="1" /></label>
-            <label><span>{ "ms later" }</span><input id={LATER} class="field" type="number" min="0" value="0" /></label>
+            <label><span>{ "at which occurrence" }</span><input id={COUNT_FIELD_ID} class="field" type="number" min="1" value="1" /></label>
+            <label><span>{ "ms later" }</span><input id={DELAY_FIELD_ID} class="field" type="number" min="0" value="0" /></label>
             <button type="button" class="button" {onclick}>{ "Add to the script" }</button>
         </div>
     }

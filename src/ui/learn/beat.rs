@@ -32,7 +32,7 @@ impl LessonFocus {
 }
 
 /// `whole`: the session itself, of which the pictures may show a part. Nothing without an open lesson.
-pub fn strip(whole: &Session, act: &Callback<SessionMessage>) -> Html {
+pub fn lesson_strip(whole: &Session, act: &Callback<SessionMessage>) -> Html {
     let Some(beat) = whole.beat_view() else { return html! {} };
     // The simple view asks a question in its picture.
     let is_asked_below = whole.view.density == Density::Simple && beat.exercise == ExerciseView::Answer;
@@ -46,16 +46,16 @@ pub fn strip(whole: &Session, act: &Callback<SessionMessage>) -> Html {
                 </div>
             } else if !is_asked_below {
                 <div class="lesson-task">
-                    { words(&beat) }
+                    { beat_heading(&beat) }
                     <div class="lesson-work">{ exercise(whole, &beat, act) }</div>
                 </div>
             }
-            { foot(&beat, act) }
+            { footer(&beat, act) }
         </section>
     }
 }
 
-fn words(beat: &BeatView) -> Html {
+fn beat_heading(beat: &BeatView) -> Html {
     let (line, sentence) = match &beat.told {
         Some(told) => (&beat.ask, told),
         None => (&beat.situation, &beat.ask),
@@ -73,27 +73,27 @@ fn words(beat: &BeatView) -> Html {
 fn exercise(whole: &Session, beat: &BeatView, act: &Callback<SessionMessage>) -> Html {
     match &beat.exercise {
         ExerciseView::Answer => answers(whole, act),
-        ExerciseView::Act { groups, faults } => acts(groups, *faults, act),
-        ExerciseView::Cut { rows, sum } => cut(rows, sum.as_ref(), beat.phase == Phase::Open, act),
-        ExerciseView::Fill(blanks) => fill(blanks, beat.phase == Phase::Open, act),
+        ExerciseView::Act { groups, faults } => action_exercise(groups, *faults, act),
+        ExerciseView::Cut { rows, sum } => cut_exercise(rows, sum.as_ref(), beat.phase == Phase::Open, act),
+        ExerciseView::Fill(blanks) => blanks_exercise(blanks, beat.phase == Phase::Open, act),
     }
 }
 
 /// The answers of the question that is asked, as buttons.
 pub fn answers(whole: &Session, act: &Callback<SessionMessage>) -> Html {
     let Some(question) = whole.visible().question_view() else { return html! {} };
-    let answer = |(place, answer): (u16, &crate::session::AnswerView)| {
+    let answer = |(index, answer): (u16, &crate::session::AnswerView)| {
         let note = match (answer.chosen, answer.happened) {
             (true, true) => "as you said",
             (false, true) => "what happened",
             (true, false) => "your answer",
             (false, false) => "",
         };
-        let given = QuestionMessage::Answer(GivenAnswer::Choice(place));
+        let message = QuestionMessage::Answer(GivenAnswer::Choice(index));
         html! {
             <li>
-                <button type="button" class="boxed" disabled={question.phase != Phase::Open} onclick={emit(act, given)}>
-                    <span class="kbd" aria-hidden="true">{ place + 1 }</span>{ answer.text.clone() }
+                <button type="button" class="boxed" disabled={question.phase != Phase::Open} onclick={emit(act, message)}>
+                    <span class="kbd" aria-hidden="true">{ index + 1 }</span>{ answer.text.clone() }
                     if !note.is_empty() { <small>{ note }</small> }
                 </button>
             </li>
@@ -107,7 +107,7 @@ pub fn answers(whole: &Session, act: &Callback<SessionMessage>) -> Html {
     }
 }
 
-fn acts(groups: &[ActGroup], faults: Option<(usize, u16)>, act: &Callback<SessionMessage>) -> Html {
+fn action_exercise(groups: &[ActGroup], faults: Option<(usize, u16)>, act: &Callback<SessionMessage>) -> Html {
     let group = |group: &ActGroup| {
         let word = group.verb.word();
         let button = |what: &str, message: ActMessage| {
@@ -119,12 +119,17 @@ fn acts(groups: &[ActGroup], faults: Option<(usize, u16)>, act: &Callback<Sessio
     html! {
         <div class="lesson-acts">
             { for groups.iter().map(group) }
-            if let Some((made, most)) = faults.filter(|(_, most)| *most > 0) { <p class="hint">{ format!("{made} of at most {most} faults made.") }</p> }
+            if let Some((fault_count, max_faults)) = faults.filter(|(_, max_faults)| *max_faults > 0) { <p class="hint">{ format!("{fault_count} of at most {max_faults} faults made.") }</p> }
         </div>
     }
 }
 
-fn cut(rows: &[CutRow], sum: Option<&(String, i64, i64)>, is_open: bool, act: &Callback<SessionMessage>) -> Html {
+fn cut_exercise(
+    rows: &[CutRow],
+    sum: Option<&(String, i64, i64)>,
+    is_open: bool,
+    act: &Callback<SessionMessage>,
+) -> Html {
     let row = |row: &CutRow| {
         let CutRow { process, inside, of, .. } = *row;
         let to = |inside: u32| emit(act, LessonMessage::Cut(process, inside));
@@ -151,23 +156,23 @@ fn cut(rows: &[CutRow], sum: Option<&(String, i64, i64)>, is_open: bool, act: &C
                 </tr></thead>
                 <tbody>
                     { for rows.iter().map(row) }
-                    if let Some((_, on_the_way, all)) = sum {
-                        <tr><th scope="row" colspan="3">{ "on the way" }</th><td class="lesson-count">{ *on_the_way }</td></tr>
+                    if let Some((_, in_flight, all)) = sum {
+                        <tr><th scope="row" colspan="3">{ "on the way" }</th><td class="lesson-count">{ *in_flight }</td></tr>
                         <tr><th scope="row" colspan="3">{ "together" }</th><td class="lesson-count"><b>{ *all }</b></td></tr>
                     }
                 </tbody>
             </table>
-            if is_open { { check(act, "Check this cut") } }
+            if is_open { { check_button(act, "Check this cut") } }
         </>
     }
 }
 
-fn fill(blanks: &[BlankView], is_open: bool, act: &Callback<SessionMessage>) -> Html {
-    let blank = |(place, blank): (u16, &BlankView)| {
+fn blanks_exercise(blanks: &[BlankView], is_open: bool, act: &Callback<SessionMessage>) -> Html {
+    let blank = |(index, blank): (u16, &BlankView)| {
         let write = act.clone();
         let oninput = Callback::from(move |event: InputEvent| {
             let text = browser::field_text(&event);
-            write.emit(LessonMessage::Fill(place, text).into());
+            write.emit(LessonMessage::Fill(index, text).into());
         });
         let enter = act.clone();
         let onkeydown = Callback::from(move |event: KeyboardEvent| {
@@ -194,18 +199,18 @@ fn fill(blanks: &[BlankView], is_open: bool, act: &Callback<SessionMessage>) -> 
     html! {
         <>
             <ol class="lesson-blanks">{ for (0..).zip(blanks).map(blank) }</ol>
-            if is_open { { check(act, "Check") } }
+            if is_open { { check_button(act, "Check") } }
         </>
     }
 }
 
-fn check(act: &Callback<SessionMessage>, word: &'static str) -> Html {
-    html! { <p><button type="button" class="boxed lesson-check" onclick={emit(act, LessonMessage::Check)}>{ word }</button></p> }
+fn check_button(act: &Callback<SessionMessage>, label: &'static str) -> Html {
+    html! { <p><button type="button" class="boxed lesson-check" onclick={emit(act, LessonMessage::Check)}>{ label }</button></p> }
 }
 
-fn foot(beat: &BeatView, act: &Callback<SessionMessage>) -> Html {
-    let (place, count) = (beat.place + 1, beat.done.len());
-    let next = match (place == count, matches!(beat.phase, Phase::Running | Phase::Told)) {
+fn footer(beat: &BeatView, act: &Callback<SessionMessage>) -> Html {
+    let (number, count) = (beat.place + 1, beat.done.len());
+    let next = match (number == count, matches!(beat.phase, Phase::Running | Phase::Told)) {
         (true, _) => "End the lesson",
         (false, true) => "Next",
         (false, false) => "Skip",
@@ -216,7 +221,7 @@ fn foot(beat: &BeatView, act: &Callback<SessionMessage>) -> Html {
             <span class="lesson-dots" aria-hidden="true">
                 { for beat.done.iter().enumerate().map(|(at, done)| html! { <i class={classes!(done.then_some("is-done"), (at == beat.place).then_some("is-here"))} /> }) }
             </span>
-            <span>{ format!("{place} of {count}") }</span>
+            <span>{ format!("{number} of {count}") }</span>
             <span class="lesson-ways">
                 if let Some(hint) = &beat.hint {
                     <button type="button" aria-expanded={hint.is_some().to_string()} onclick={emit(act, LessonMessage::Hint)}>{ "Hint" }</button>

@@ -13,7 +13,7 @@ use crate::ui::widgets::icon::icon;
 
 /// The way from the lessons to the challenges and back, and to the laboratories.
 pub fn tabs(session: &Session, act: &Callback<SessionMessage>) -> Html {
-    sheets::adopt(challenge::STYLES);
+    sheets::adopt_styles(challenge::STYLES);
     let tab = |name: &'static str, is_listed: bool| {
         let is_here = session.workspace.challenges.is_listed == is_listed;
         html! {
@@ -37,17 +37,17 @@ pub fn tabs(session: &Session, act: &Callback<SessionMessage>) -> Html {
 pub fn challenges(session: &Session, act: &Callback<SessionMessage>) -> Html {
     let rows = session.challenge_list();
     if rows.is_empty() {
-        let is_late = !session.wanted_lessons().is_empty();
-        return html! { <p role="status">{ if is_late { "The challenges are being loaded." } else { "The challenges could not be loaded. Try again when you are connected." } }</p> };
+        let is_loading = !session.wanted_lessons().is_empty();
+        return html! { <p role="status">{ if is_loading { "The challenges are being loaded." } else { "The challenges could not be loaded. Try again when you are connected." } }</p> };
     }
     let solved = rows.iter().filter(|row| row.is_solved).count();
-    let row = |(place, row): (u16, &ChallengeRow)| {
+    let row = |(index, row): (u16, &ChallengeRow)| {
         let label = row.is_solved.then_some("solved");
         html! {
-            <li key={place}>
-                <button type="button" onclick={emit(act, ChallengeMessage::Open(place))}>
-                    <i aria-hidden="true">if row.is_solved { { icon(GlyphKind::IconTick) } } else { { place + 1 } }</i>
-                    <span><b>{ row.goal.clone() }</b><small>{ format!("{} · {}", row.algorithm, challenge::acts_word(row.max_acts)) }</small></span>
+            <li key={index}>
+                <button type="button" onclick={emit(act, ChallengeMessage::Open(index))}>
+                    <i aria-hidden="true">if row.is_solved { { icon(GlyphKind::IconTick) } } else { { index + 1 } }</i>
+                    <span><b>{ row.goal.clone() }</b><small>{ format!("{} · {}", row.algorithm, challenge::act_count_text(row.max_acts)) }</small></span>
                     if let Some(label) = label { <em>{ label }</em> }
                 </button>
             </li>

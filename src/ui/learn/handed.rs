@@ -13,7 +13,7 @@ use crate::ui::layout::header::emit;
 use crate::ui::panels::share;
 use crate::ui::widgets::icon::icon;
 
-pub fn handed(view: &ClassView, act: &Callback<SessionMessage>) -> Html {
+pub fn submissions(view: &ClassView, act: &Callback<SessionMessage>) -> Html {
     let table = view.csv.clone();
     let save = Callback::from(move |_: MouseEvent| _ = browser::download("handed-in.csv", "text/csv", &table));
     html! {
@@ -25,12 +25,12 @@ pub fn handed(view: &ClassView, act: &Callback<SessionMessage>) -> Html {
                 [] => html! {},
                 [one] => html! {
                     <>
-                        <h3>{ format!("Handed in: {}{}", one.lesson, by(&one.name)) }</h3>
+                        <h3>{ format!("Handed in: {}{}", one.lesson, author_suffix(&one.name)) }</h3>
                         <p role="status">{ format!("{} of {} right. Every answer and every act was run again just now.", one.right, one.beats.len()) }</p>
-                        { beats(one) }
+                        { graded_beats(one) }
                     </>
                 },
-                all => class(all),
+                all => class_list(all),
             } }
             <p class="lesson-doors">
                 <button type="button" class="boxed" onclick={emit(act, LessonMessage::PutAway)}>{ "All lessons" }</button>
@@ -41,12 +41,12 @@ pub fn handed(view: &ClassView, act: &Callback<SessionMessage>) -> Html {
 }
 
 /// Takes links from a teacher, as many as there are.
-pub fn receive(act: &Callback<SessionMessage>) -> Html {
+pub fn paste_form(act: &Callback<SessionMessage>) -> Html {
     let act = act.clone();
     let field = NodeRef::default();
     let pasted = field.clone();
     // Not when the field is left: a teacher goes to the next mail and comes back.
-    let mark = Callback::from(move |_: MouseEvent| {
+    let on_grade = Callback::from(move |_: MouseEvent| {
         let text = pasted.cast::<HtmlTextAreaElement>().map(|area| area.value()).unwrap_or_default();
         act.emit(LessonMessage::Receive(text).into());
     });
@@ -55,24 +55,29 @@ pub fn receive(act: &Callback<SessionMessage>) -> Html {
             <summary id="receive">{ "Mark what a class has handed in" }</summary>
             <label><span class="label">{ "Paste all links, or the mails with them" }</span>
                 <textarea ref={field} class="field mono" rows="4" spellcheck="false" /></label>
-            <p class="lesson-doors"><button type="button" class="boxed" onclick={mark}>{ "Mark them" }</button></p>
+            <p class="lesson-doors"><button type="button" class="boxed" onclick={on_grade}>{ "Mark them" }</button></p>
         </details>
     }
 }
 
 /// After the last part of a lesson: what is to be remembered, the link to hand it in, and what was wrong.
-pub fn end(session: &Session, view: &LessonEndView, link: &Scope<App>, act: &Callback<SessionMessage>) -> Html {
-    let address = session.submission_link(&view.lesson).map(|fragment| format!("{}{fragment}", share::plain_address()));
+pub fn lesson_summary(
+    session: &Session,
+    view: &LessonEndView,
+    link: &Scope<App>,
+    act: &Callback<SessionMessage>,
+) -> Html {
+    let address = session.submission_link(&view.lesson).map(|fragment| format!("{}{fragment}", share::base_url()));
     let write = act.clone();
-    let sign = Callback::from(move |event: InputEvent| {
+    let on_name = Callback::from(move |event: InputEvent| {
         let name = browser::field_text(&event);
         write.emit(LessonMessage::SetLearnerName(name).into());
     });
     let wrong = (0..).zip(&view.report.beats).filter(|(_, beat)| beat.mark != Grade::Right);
-    let again = |(place, beat): (u16, &GradedBeat)| {
-        let open = LessonMessage::OpenAt(view.lesson.clone(), place);
+    let retry_row = |(index, beat): (u16, &GradedBeat)| {
+        let open = LessonMessage::OpenAt(view.lesson.clone(), index);
         html! {
-            <li key={place}><span>{ beat.ask.clone() }<small>{ beat.situation.clone() }</small></span><b>{ beat.mark.label() }</b>
+            <li key={index}><span>{ beat.ask.clone() }<small>{ beat.situation.clone() }</small></span><b>{ beat.mark.label() }</b>
                 <button type="button" class="boxed" aria-label={format!("Again: {}", beat.ask)} onclick={emit(act, open)}>{ "Again" }</button></li>
         }
     };
@@ -83,7 +88,7 @@ pub fn end(session: &Session, view: &LessonEndView, link: &Scope<App>, act: &Cal
             if let Some(address) = address {
                 <h4>{ "Hand it in" }</h4>
                 <label><span class="label">{ "Your name, if your teacher wants it" }</span>
-                    <input class="field" type="text" maxlength={MAX_LEARNER_NAME_CHARS.to_string()} autocomplete="name" oninput={sign} /></label>
+                    <input class="field" type="text" maxlength={MAX_LEARNER_NAME_CHARS.to_string()} autocomplete="name" oninput={on_name} /></label>
                 <p class="lesson-doors"><button type="button" class="boxed" onclick={link.callback(move |_: MouseEvent| AppMessage::Copy(address.clone()))}>
                     { icon(GlyphKind::IconCopy) }{ "Copy the link to hand in" }</button></p>
             }
@@ -95,43 +100,43 @@ pub fn end(session: &Session, view: &LessonEndView, link: &Scope<App>, act: &Cal
             </p>
             if view.report.right < view.report.beats.len() {
                 <h4>{ "Worth another look" }</h4>
-                <ul class="handed">{ for wrong.map(again) }</ul>
+                <ul class="handed">{ for wrong.map(retry_row) }</ul>
             }
         </section>
     }
 }
 
-fn by(name: &str) -> String {
+fn author_suffix(name: &str) -> String {
     if name.is_empty() { String::new() } else { format!(", by {name}") }
 }
 
-fn beats(report: &SubmissionReport) -> Html {
+fn graded_beats(report: &SubmissionReport) -> Html {
     let beat = |beat: &GradedBeat| {
         html! {
             <li><span>{ beat.ask.clone() }<small>{ beat.situation.clone() }</small></span>
-                <span>{ beat.answer.clone() }</span>{ mark(beat.mark) }</li>
+                <span>{ beat.answer.clone() }</span>{ grade_label(beat.mark) }</li>
         }
     };
     html! { <ol class="handed">{ for report.beats.iter().map(beat) }</ol> }
 }
 
-fn mark(mark: Grade) -> Html {
-    let glyph = match mark {
+fn grade_label(grade: Grade) -> Html {
+    let glyph = match grade {
         Grade::Right => Some(GlyphKind::IconTick),
         Grade::Wrong => Some(GlyphKind::IconClose),
         Grade::Missing => None,
     };
-    html! { <b>if let Some(glyph) = glyph { { icon(glyph) } }{ mark.label() }</b> }
+    html! { <b>if let Some(glyph) = glyph { { icon(glyph) } }{ grade.label() }</b> }
 }
 
 /// A row for each learner; each opens into the answers.
-fn class(reports: &[SubmissionReport]) -> Html {
+fn class_list(reports: &[SubmissionReport]) -> Html {
     let row = |report: &SubmissionReport| {
         let name = if report.name.is_empty() { "(no name)" } else { &report.name };
         html! {
             <li><details>
                 <summary>{ format!("{name}: {} of {} right, {}", report.right, report.beats.len(), report.lesson) }</summary>
-                { beats(report) }
+                { graded_beats(report) }
             </details></li>
         }
     };

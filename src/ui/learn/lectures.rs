@@ -16,14 +16,14 @@ use crate::ui::widgets::icon::icon;
 
 pub fn lectures(session: &Session, act: &Callback<SessionMessage>) -> Html {
     let (own, shipped) = session.lecture_list();
-    let left = session.interrupted_lecture().map(|(title, at)| format!("Go on with “{title}”, step {at}"));
+    let resume_label = session.interrupted_lecture().map(|(title, at)| format!("Go on with “{title}”, step {at}"));
     html! {
         <section class="lectures" aria-labelledby="lectures-title">
             <h3 id="lectures-title" tabindex="-1">{ "Lectures, to be given to a room" }</h3>
             <p class="hint">{ "Page Down goes from one thing to the next. N shows your notes in a window that the room does not see." }</p>
             <p class="lesson-doors">
-                if let Some(left) = left {
-                    <button type="button" class="boxed" onclick={emit(act, LectureMessage::Resume)}>{ left }</button>
+                if let Some(resume_label) = resume_label {
+                    <button type="button" class="boxed" onclick={emit(act, LectureMessage::Resume)}>{ resume_label }</button>
                 }
                 <button type="button" class="boxed" onclick={emit(act, LectureMessage::New)}>{ "Begin one of your own with what is shown now" }</button>
                 if session.has_deleted_lecture() {
@@ -37,11 +37,12 @@ pub fn lectures(session: &Session, act: &Callback<SessionMessage>) -> Html {
 
 fn row(lecture: &LectureRow, act: &Callback<SessionMessage>) -> Html {
     let key = match &lecture.id {
-        LectureId::Own(place) => format!("own-{place}"),
-        LectureId::Shipped(place) => format!("shipped-{place}"),
+        LectureId::Own(index) => format!("own-{index}"),
+        LectureId::Shipped(index) => format!("shipped-{index}"),
         LectureId::Lesson(id) => id.clone(),
     };
-    let facts = format!("{} · {}", counted(lecture.steps, "step"), counted(lecture.minutes as usize, "minute"));
+    let facts =
+        format!("{} · {}", count_with_noun(lecture.steps, "step"), count_with_noun(lecture.minutes as usize, "minute"));
     let (look, give) = (LectureMessage::Select(Some(lecture.id.clone())), LectureMessage::Present(lecture.id.clone()));
     html! {
         <li {key}>
@@ -55,16 +56,16 @@ fn row(lecture: &LectureRow, act: &Callback<SessionMessage>) -> Html {
 }
 
 /// The steps of a lecture with the speaker's notes. Those of the person's own can be written and moved.
-pub fn steps(view: &LectureView, link: &Scope<App>, act: &Callback<SessionMessage>) -> Html {
+pub fn lecture_details(view: &LectureView, link: &Scope<App>, act: &Callback<SessionMessage>) -> Html {
     let lecture = &view.lecture;
-    let own = match view.id {
-        LectureId::Own(place) => Some(place),
+    let own_index = match view.id {
+        LectureId::Own(index) => Some(index),
         _ => None,
     };
-    let field = |label: &'static str, text: &str, field: LectureField| match own {
+    let field = |label: &'static str, text: &str, field: LectureField| match own_index {
         Some(_) => html! {
             <label><span class="label">{ label }</span>
-                <input class="field" type="text" value={text.to_owned()} onchange={written(act, field)} /></label>
+                <input class="field" type="text" value={text.to_owned()} onchange={on_field_change(act, field)} /></label>
         },
         None if text.is_empty() => html! {},
         None => html! { <p><small>{ label }</small>{ text.to_owned() }</p> },
@@ -77,19 +78,19 @@ pub fn steps(view: &LectureView, link: &Scope<App>, act: &Callback<SessionMessag
             <p class="lesson-doors">
                 <button type="button" class="boxed" onclick={emit(act, LectureMessage::Select(None))}>{ icon(GlyphKind::IconBack) }{ "All lessons and lectures" }</button>
                 <button type="button" class="boxed" onclick={emit(act, LectureMessage::Present(view.id.clone()))}>{ "Present" }</button>
-                if let Some(fragment) = &view.link { { copy(link, format!("{}{fragment}", share::plain_address())) } }
+                if let Some(fragment) = &view.link { { copy_link_button(link, format!("{}{fragment}", share::base_url())) } }
                 <button type="button" class="boxed" onclick={save}>{ icon(GlyphKind::IconSave) }{ "Save as a file" }</button>
-                if let Some(place) = own {
-                    <button type="button" class="boxed" onclick={emit(act, LectureMessage::Delete(place))}>{ "Delete" }</button>
+                if let Some(index) = own_index {
+                    <button type="button" class="boxed" onclick={emit(act, LectureMessage::Delete(index))}>{ "Delete" }</button>
                 } else {
                     <button type="button" class="boxed" onclick={emit(act, LectureMessage::Copy(view.id.clone()))}>{ "Change it: make it yours" }</button>
                 }
             </p>
-            if own.is_none() { <h3>{ lecture.title.clone() }</h3> } else { { field("Title", &lecture.title, LectureField::Title) } }
+            if own_index.is_none() { <h3>{ lecture.title.clone() }</h3> } else { { field("Title", &lecture.title, LectureField::Title) } }
             { field("Say aloud first: ", &lecture.ask, LectureField::Question) }
-            <ol>{ for (0..).zip(&lecture.steps).map(|(place, step)| self::step(view, place, step, own.is_some(), act)) }</ol>
+            <ol>{ for (0..).zip(&lecture.steps).map(|(index, step)| self::step(view, index, step, own_index.is_some(), act)) }</ol>
             { field("To remember: ", &lecture.remember, LectureField::Takeaway) }
-            if own.is_some() {
+            if own_index.is_some() {
                 <p class="lesson-doors">
                     <button type="button" class="boxed" onclick={emit(act, LectureMessage::Add)}>{ "Add what is shown now" }</button>
                     <button type="button" class="boxed" onclick={emit(act, LectureMessage::AddDrawing)}>{ "Add your drawing" }</button>
@@ -100,9 +101,9 @@ pub fn steps(view: &LectureView, link: &Scope<App>, act: &Callback<SessionMessag
     }
 }
 
-fn step(view: &LectureView, place: u16, step: &LectureStep, is_own: bool, act: &Callback<SessionMessage>) -> Html {
-    let title = view.titles.get(usize::from(place)).cloned().unwrap_or_default();
-    let (last, number) = (view.lecture.steps.len() as u16 - 1, place + 1);
+fn step(view: &LectureView, index: u16, step: &LectureStep, is_own: bool, act: &Callback<SessionMessage>) -> Html {
+    let title = view.titles.get(usize::from(index)).cloned().unwrap_or_default();
+    let (last, number) = (view.lecture.steps.len() as u16 - 1, index + 1);
     let kind = match &step.show {
         LectureItem::Question(_) => "Question",
         LectureItem::Change(_) => "Change",
@@ -112,9 +113,9 @@ fn step(view: &LectureView, place: u16, step: &LectureStep, is_own: bool, act: &
         LectureItem::Own { .. } => "Your own",
     };
     if !is_own {
-        let minutes = counted(step.minutes.into(), "minute");
+        let minutes = count_with_noun(step.minutes.into(), "minute");
         return html! {
-            <li key={place}>
+            <li key={index}>
                 <b>{ title }</b><small>{ format!("{kind} · {minutes}") }</small>
                 if !step.ask.is_empty() { <p>{ step.ask.clone() }</p> }
                 <p class="lecture-note">{ step.note.clone() }</p>
@@ -132,30 +133,30 @@ fn step(view: &LectureView, place: u16, step: &LectureStep, is_own: bool, act: &
         html! { <button type="button" class="boxed" {disabled} aria-label={label.clone()} title={label} onclick={emit(act, message)}>{ icon(sign) }</button> }
     };
     html! {
-        <li key={place}>
+        <li key={index}>
             <b>{ title }</b><small>{ kind }</small>
             <span class="lecture-moves">
-                { icon_button(LectureMessage::MoveStep(place, -1), format!("Move step {number} up"), GlyphKind::IconPrev, place == 0) }
-                { icon_button(LectureMessage::MoveStep(place, 1), format!("Move step {number} down"), GlyphKind::IconNext, place == last) }
-                { icon_button(LectureMessage::RemoveStep(place), format!("Take step {number} out"), GlyphKind::IconClose, last == 0) }
+                { icon_button(LectureMessage::MoveStep(index, -1), format!("Move step {number} up"), GlyphKind::IconPrev, index == 0) }
+                { icon_button(LectureMessage::MoveStep(index, 1), format!("Move step {number} down"), GlyphKind::IconNext, index == last) }
+                { icon_button(LectureMessage::RemoveStep(index), format!("Take step {number} out"), GlyphKind::IconClose, last == 0) }
             </span>
             if matches!(step.show, LectureItem::Run(_)) {
                 <label><span class="label">{ "Ask before it plays" }</span>
-                    <input class="field" type="text" value={step.ask.clone()} onchange={written(act, LectureField::StepQuestion(place))} /></label>
+                    <input class="field" type="text" value={step.ask.clone()} onchange={on_field_change(act, LectureField::StepQuestion(index))} /></label>
             }
             <label><span class="label">{ "Your note, which the room does not see" }</span>
-                <textarea class="field" rows="2" value={step.note.clone()} onchange={write(LectureField::Note(place))} /></label>
+                <textarea class="field" rows="2" value={step.note.clone()} onchange={write(LectureField::Note(index))} /></label>
             <label class="lecture-minutes"><span class="label">{ "Minutes" }</span>
-                <input class="field" type="number" min="0" max="600" value={step.minutes.to_string()} onchange={written(act, LectureField::Minutes(place))} /></label>
+                <input class="field" type="number" min="0" max="600" value={step.minutes.to_string()} onchange={on_field_change(act, LectureField::Minutes(index))} /></label>
         </li>
     }
 }
 
-fn counted(number: usize, thing: &str) -> String {
+fn count_with_noun(number: usize, thing: &str) -> String {
     format!("{number} {thing}{}", if number == 1 { "" } else { "s" })
 }
 
-fn written(act: &Callback<SessionMessage>, field: LectureField) -> Callback<Event> {
+fn on_field_change(act: &Callback<SessionMessage>, field: LectureField) -> Callback<Event> {
     let act = act.clone();
     Callback::from(move |event: Event| {
         let text = browser::field_text(&event);
@@ -163,7 +164,7 @@ fn written(act: &Callback<SessionMessage>, field: LectureField) -> Callback<Even
     })
 }
 
-fn copy(link: &Scope<App>, address: String) -> Html {
+fn copy_link_button(link: &Scope<App>, address: String) -> Html {
     let copy = link.callback(move |_: MouseEvent| AppMessage::Copy(address.clone()));
     html! { <button type="button" class="boxed" title="With your notes" onclick={copy}>{ icon(GlyphKind::IconCopy) }{ "Copy the link" }</button> }
 }

@@ -32,23 +32,23 @@ pub fn lessons(session: &Session, link: &Scope<App>, act: &Callback<SessionMessa
 }
 
 fn lesson(session: &Session, row: &LessonRow, link: &Scope<App>, act: &Callback<SessionMessage>) -> Html {
-    let word = match row.done {
+    let label = match row.done {
         0 => "Begin",
         done if done < row.beats => "Go on",
         _ => "Begin again",
     };
     let message = LessonMessage::Open(row.id.clone());
-    let handed = session.submission_link(&row.id).map(|fragment| format!("{}{fragment}", browser::address()));
+    let submission_link = session.submission_link(&row.id).map(|fragment| format!("{}{fragment}", browser::address()));
     html! {
         <li key={row.id.clone()}>
             <h3>{ row.title.clone() }</h3>
             <p class="lesson-facts">{ format!("{} · {} minutes · {} of {} done", row.chapter, row.minutes, row.done, row.beats) }</p>
             <ul class="plain">{ for row.learns.iter().map(|sentence| html! { <li>{ sentence.clone() }</li> }) }</ul>
             <p class="lesson-doors">
-                <button type="button" class="boxed" aria-label={format!("{word}: {}", row.title)} onclick={emit(act, message)}>{ word }</button>
+                <button type="button" class="boxed" aria-label={format!("{label}: {}", row.title)} onclick={emit(act, message)}>{ label }</button>
                 <button type="button" aria-label={format!("Present it: {}", row.title)}
                     onclick={emit(act, LectureMessage::Present(LectureId::Lesson(row.id.clone())))}>{ "Present it" }</button>
-                if let Some(address) = handed {
+                if let Some(address) = submission_link {
                     <button type="button" aria-label={format!("Copy the link to hand in: {}", row.title)}
                         onclick={link.callback(move |_: MouseEvent| AppMessage::Copy(address.clone()))}>{ "Copy the link to hand in" }</button>
                 }

@@ -6,7 +6,7 @@ mod handed;
 mod lectures;
 mod list;
 
-pub use beat::{LessonFocus, answers, strip};
+pub use beat::{LessonFocus, answers, lesson_strip};
 
 use yew::html::Scope;
 use yew::prelude::*;
@@ -17,9 +17,9 @@ use crate::session::{Session, SessionMessage};
 /// Panel of Learn: a submitted solution if there is one, else the lessons or the challenges.
 pub fn panel(session: &Session, link: &Scope<App>, act: &Callback<SessionMessage>) -> Html {
     match (session.class_view(), session.lecture_view(), session.lesson_end()) {
-        (Some(view), ..) => handed::handed(&view, act),
-        (None, Some(view), _) => lectures::steps(&view, link, act),
-        (None, None, Some(view)) => handed::end(session, &view, link, act),
+        (Some(view), ..) => handed::submissions(&view, act),
+        (None, Some(view), _) => lectures::lecture_details(&view, link, act),
+        (None, None, Some(view)) => handed::lesson_summary(session, &view, link, act),
         (None, None, None) if session.workspace.challenges.is_listed => {
             html! { <>{ challenges::tabs(session, act) }{ challenges::challenges(session, act) }</> }
         }
@@ -27,7 +27,7 @@ pub fn panel(session: &Session, link: &Scope<App>, act: &Callback<SessionMessage
             <>
                 { challenges::tabs(session, act) }
                 { list::lessons(session, link, act) }
-                { handed::receive(act) }
+                { handed::paste_form(act) }
                 { lectures::lectures(session, act) }
             </>
         },

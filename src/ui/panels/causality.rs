@@ -6,7 +6,7 @@ use crate::session::{CausalityMessage, Panel, PanelMessage, PlaybackMessage, Ses
 use crate::ui::layout::header::{emit, text_button};
 
 /// Folded in the inspector: stamps, causes and effects of the event that is looked at, the pair, the cut.
-pub fn fold(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+pub fn collapsible(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     let open = session.causality.pinned.is_some()
         || session.causality.cut.is_some()
         || session.causality.slide.is_some()
@@ -20,16 +20,16 @@ pub fn fold(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     html! {
         <details class="links causality" {open} {ontoggle}>
             <summary>{ "Causality" }</summary>
-            if open { { inside(session, act) } }
+            if open { { contents(session, act) } }
         </details>
     }
 }
 
-fn inside(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+fn contents(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     let (view, cone) = (&session.causality(), session.view.looks.cone);
-    let ask =
+    let button =
         |name: &'static str, message| text_button(act, SessionMessage::Causality(message), "boxed", html! { name });
-    let keyed = |name: String, key: &'static str, message| {
+    let button_with_key = |name: String, key: &'static str, message| {
         text_button(
             act,
             SessionMessage::Causality(message),
@@ -48,37 +48,37 @@ fn inside(session: &Shown, act: &Callback<SessionMessage>) -> Html {
             <table class="state"><tbody>
                 for (name, stamp) in view.stamps.iter() { <tr><th scope="row">{ *name }</th><td>{ stamp.clone() }</td></tr> }
             </tbody></table>
-            { steps("Caused by", &view.causes, act) }
-            { steps("May influence", &view.effects, act) }
+            { event_list("Caused by", &view.causes, act) }
+            { event_list("May influence", &view.effects, act) }
             if let Some(pair) = &view.pair {
                 <p><b>{ pair.sign }</b>{ " " }{ pair.sentence.clone() }</p>
-                { steps("A shortest causal path", &pair.path, act) }
+                { event_list("A shortest causal path", &pair.path, act) }
             }
             if let Some(cut) = &view.cut {
                 <p><b>{ format!("Cut {}", cut.frontier) }</b></p>
                 <p>{ cut.sentence.clone() }</p>
-                { steps("The message", &cut.torn, act) }
-                { steps("In the channels", &cut.channels, act) }
+                { event_list("The message", &cut.torn, act) }
+                { event_list("In the channels", &cut.channels, act) }
             }
             if let Some(slide) = &view.slide { <p>{ slide.clone() }</p> }
             <div class="verbs" role="group" aria-label="Ask about causality">
-                { ask(if cone { "Show past and future under the pointer only" } else { "Show past and future" }, CausalityMessage::Cone) }
-                { ask(pin, CausalityMessage::Pin) }
-                if session.lens.process.is_none() { { ask("Cut here", CausalityMessage::CutHere) } }
+                { button(if cone { "Show past and future under the pointer only" } else { "Show past and future" }, CausalityMessage::Cone) }
+                { button(pin, CausalityMessage::Pin) }
+                if session.lens.process.is_none() { { button("Cut here", CausalityMessage::CutHere) } }
                 if let Some(cut) = &view.cut {
                     if !cut.consistent {
-                        { ask("Widen it", CausalityMessage::Widen) }
-                        { ask("Narrow it", CausalityMessage::Narrow) }
+                        { button("Widen it", CausalityMessage::Widen) }
+                        { button("Narrow it", CausalityMessage::Narrow) }
                     }
-                    { keyed(format!("Cut {} earlier", cut.handled), "<", CausalityMessage::Handle(-1)) }
-                    { keyed(format!("Cut {} later", cut.handled), ">", CausalityMessage::Handle(1)) }
-                    { ask("Remove the cut", CausalityMessage::NoCut) }
+                    { button_with_key(format!("Cut {} earlier", cut.handled), "<", CausalityMessage::Handle(-1)) }
+                    { button_with_key(format!("Cut {} later", cut.handled), ">", CausalityMessage::Handle(1)) }
+                    { button("Remove the cut", CausalityMessage::NoCut) }
                 }
                 // Cuts and slides are of the whole run.
                 if session.lens.process.is_none() {
-                { keyed("Slide earlier".to_owned(), "(", CausalityMessage::Slide(-1)) }
-                { keyed("Slide later".to_owned(), ")", CausalityMessage::Slide(1)) }
-                if view.slide.is_some() { { ask("Put it back", CausalityMessage::NoSlide) } }
+                { button_with_key("Slide earlier".to_owned(), "(", CausalityMessage::Slide(-1)) }
+                { button_with_key("Slide later".to_owned(), ")", CausalityMessage::Slide(1)) }
+                if view.slide.is_some() { { button("Put it back", CausalityMessage::NoSlide) } }
                 { text_button(act, SessionMessage::Panel(PanelMessage::Show(Panel::States)), "boxed", html! { "Global states" }) }
                 }
             </div>
@@ -86,7 +86,7 @@ fn inside(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     }
 }
 
-fn steps(name: &str, steps: &[(u32, String)], act: &Callback<SessionMessage>) -> Html {
+fn event_list(name: &str, steps: &[(u32, String)], act: &Callback<SessionMessage>) -> Html {
     if steps.is_empty() {
         return html! {};
     }
@@ -103,7 +103,7 @@ fn steps(name: &str, steps: &[(u32, String)], act: &Callback<SessionMessage>) ->
 }
 
 /// For each violated property the events that brought it about.
-pub fn why(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+pub fn violation_causes(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     let all = session.violation_causes();
     html! {
         <>
@@ -111,7 +111,7 @@ pub fn why(session: &Shown, act: &Callback<SessionMessage>) -> Html {
             for why in all.iter() {
                 <h3>{ why.property.clone() }</h3>
                 <p>{ why.sentence.clone() }</p>
-                { steps("How it came about", &why.events, act) }
+                { event_list("How it came about", &why.events, act) }
             }
         </>
     }

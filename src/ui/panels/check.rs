@@ -11,9 +11,9 @@ use crate::session::{
 };
 use crate::ui::browser::browser;
 use crate::ui::layout::header::text_button;
-use crate::ui::widgets::icon::hued;
+use crate::ui::widgets::icon::coloured_icon;
 
-fn typed(act: &Callback<SessionMessage>, message: fn(String) -> CheckMessage) -> Callback<Event> {
+fn on_text_change(act: &Callback<SessionMessage>, message: fn(String) -> CheckMessage) -> Callback<Event> {
     let act = act.clone();
     Callback::from(move |event: Event| {
         let text = browser::field_text(&event);
@@ -21,7 +21,7 @@ fn typed(act: &Callback<SessionMessage>, message: fn(String) -> CheckMessage) ->
     })
 }
 
-fn chosen(act: &Callback<SessionMessage>, message: impl Fn(&str) -> CheckMessage + 'static) -> Callback<Event> {
+fn on_select(act: &Callback<SessionMessage>, message: impl Fn(&str) -> CheckMessage + 'static) -> Callback<Event> {
     let act = act.clone();
     Callback::from(move |event: Event| {
         let value = browser::field_text(&event);
@@ -29,44 +29,47 @@ fn chosen(act: &Callback<SessionMessage>, message: impl Fn(&str) -> CheckMessage
     })
 }
 
-fn choice(
+fn select_field(
     name: &str,
     value: &str,
     id: Option<&'static str>,
     change: Callback<Event>,
-    all: Vec<(String, String)>,
+    options: Vec<(String, String)>,
 ) -> Html {
     html! {
         <label>{ name.to_owned() }
             <select class="field" {id} onchange={change}>
-                for (key, text) in all { <option selected={key == value} value={key.clone()}>{ text }</option> }
+                for (key, text) in options { <option selected={key == value} value={key.clone()}>{ text }</option> }
             </select>
         </label>
     }
 }
 
 /// Error in a typed value. It stands under the button, which must not move away from a pointer that is on it.
-fn wrong(id: &'static str, why: Option<String>) -> Html {
+fn field_error(id: &'static str, why: Option<String>) -> Html {
     html! { if let Some(why) = why { <p class="wrong" {id}>{ why }</p> } }
 }
 
-pub fn check(session: &Session, act: &Callback<SessionMessage>) -> Html {
+pub fn panel(session: &Session, act: &Callback<SessionMessage>) -> Html {
     let checks = &session.workspace.checks;
     let running = checks.last.as_ref().is_some_and(|check| check.running);
-    let other = checks.last.as_ref().is_some_and(|check| check.title != session.run.title || is_other(session, check));
+    let is_other_run = checks
+        .last
+        .as_ref()
+        .is_some_and(|check| check.title != session.run.title || is_other_algorithm(session, check));
     let mut properties = vec![("all".to_owned(), "all of them".to_owned())];
-    for (place, (name, promise, always)) in session.checkable_properties().into_iter().enumerate() {
+    for (index, (name, promise, always)) in session.checkable_properties().into_iter().enumerate() {
         let when = if always { "always" } else { "eventually" };
-        properties.push((place.to_string(), format!("{name} ({when}): {promise}")));
+        properties.push((index.to_string(), format!("{name} ({when}): {promise}")));
     }
-    let property = checks.property.map_or("all".to_owned(), |place| place.to_string());
+    let property = checks.property.map_or("all".to_owned(), |index| index.to_string());
     let here = if checks.here { "here" } else { "start" };
     let from = vec![
         ("start".to_owned(), "from the start".to_owned()),
         ("here".to_owned(), format!("from event {}, where the playhead is", session.playback.event)),
     ];
     let symmetry = session.workspace.checks.symmetry_of(session);
-    let (no_budget, no_states) = (checks.budget_error(), checks.states_error());
+    let (budget_error, states_error) = (checks.budget_error(), checks.states_error());
     let invalid = |why: &Option<String>| why.is_some().then_some("true");
     let pace = match checks.pace {
         None => "usual",
@@ -83,9 +86,9 @@ pub fn check(session: &Session, act: &Callback<SessionMessage>) -> Html {
         <div class="search sweep">
             <p class="hint">{ "Tries every order in which messages, timers, requests and faults can come, and looks for a shortest run that violates a property. Your changes up to there are kept." }</p>
             <div class="search-ask">
-                { choice("Property", &property, Some("panel-field"), chosen(act, |value| CheckMessage::Property(value.parse().ok())), properties) }
-                { choice("Where", here, None, chosen(act, |value| CheckMessage::Here(value == "here")), from) }
-                { choice("Order of events", pace, None, chosen(act, |value| CheckMessage::Pace(match value {
+                { select_field("Property", &property, Some("panel-field"), on_select(act, |value| CheckMessage::Property(value.parse().ok())), properties) }
+                { select_field("Where", here, None, on_select(act, |value| CheckMessage::Here(value == "here")), from) }
+                { select_field("Order of events", pace, None, on_select(act, |value| CheckMessage::Pace(match value {
                     "free" => Some(SchedulingMode::Free),
                     "clock" => Some(SchedulingMode::Clock),
                     _ => None,
@@ -93,12 +96,12 @@ pub fn check(session: &Session, act: &Callback<SessionMessage>) -> Html {
                 <label>{ "What may happen, and how often" }
                     <input class="field" value={checks.budget.clone()} placeholder="as much as the script asks for and breaks"
                         title={format!("For example crashes=1,timers=2. There are {}; a number or the word any. What is not named does not happen.", budget_words())}
-                        aria-invalid={invalid(&no_budget)} aria-describedby={invalid(&no_budget).map(|_| "wrong-budget")}
-                        onchange={typed(act, CheckMessage::Budget)} />
+                        aria-invalid={invalid(&budget_error)} aria-describedby={invalid(&budget_error).map(|_| "wrong-budget")}
+                        onchange={on_text_change(act, CheckMessage::Budget)} />
                 </label>
                 if checks.symmetry || symmetry.is_ok() {
-                    { choice("Processes that are treated alike", if checks.symmetry { "once" } else { "each" }, None,
-                        chosen(act, |value| CheckMessage::Symmetry(value == "once")), vec![
+                    { select_field("Processes that are treated alike", if checks.symmetry { "once" } else { "each" }, None,
+                        on_select(act, |value| CheckMessage::Symmetry(value == "once")), vec![
                             ("each".to_owned(), "every state counts".to_owned()),
                             ("once".to_owned(), format!("states that differ only by renaming {} count once",
                                 symmetry.map_or("processes".to_owned(), |symmetry| symmetry.names().join(", ")))),
@@ -106,34 +109,34 @@ pub fn check(session: &Session, act: &Callback<SessionMessage>) -> Html {
                 }
                 <label>{ "States at most, for each property" }
                     <input class="field" type="number" min="1000" max="5000000" value={checks.states.clone()}
-                        aria-invalid={invalid(&no_states)} aria-describedby={invalid(&no_states).map(|_| "wrong-states")}
-                        onchange={typed(act, CheckMessage::States)} />
+                        aria-invalid={invalid(&states_error)} aria-describedby={invalid(&states_error).map(|_| "wrong-states")}
+                        onchange={on_text_change(act, CheckMessage::States)} />
                 </label>
                 if running {
                     { text_button(act, SessionMessage::Check(CheckMessage::Cancel), "boxed", html! { "Stop" }) }
-                    if other { { text_button(act, SessionMessage::Check(CheckMessage::Start), "boxed", html! { "Search this run instead" }) } }
+                    if is_other_run { { text_button(act, SessionMessage::Check(CheckMessage::Start), "boxed", html! { "Search this run instead" }) } }
                 } else { { text_button(act, SessionMessage::Check(CheckMessage::Start), "boxed", html! { "Search" }) } }
             </div>
-            { wrong("wrong-budget", no_budget) }
-            { wrong("wrong-states", no_states) }
+            { field_error("wrong-budget", budget_error) }
+            { field_error("wrong-states", states_error) }
             if let Some(check) = &checks.last { { results(session, check, act) } }
         </div>
     }
 }
 
 /// A number with commas between its thousands: “41,000”.
-pub fn thousands(number: u64) -> String {
+pub fn format_thousands(number: u64) -> String {
     let digits = number.to_string();
-    let comma = |place: usize| place > 0 && (digits.len() - place).is_multiple_of(3);
-    digits.char_indices().fold(String::new(), |mut text, (place, digit)| {
-        text.extend(comma(place).then_some(','));
+    let comma = |index: usize| index > 0 && (digits.len() - index).is_multiple_of(3);
+    digits.char_indices().fold(String::new(), |mut text, (index, digit)| {
+        text.extend(comma(index).then_some(','));
         text.push(digit);
         text
     })
 }
 
 /// Is another algorithm on the screen than the one that was searched?
-fn is_other(session: &Shown, check: &CheckJob) -> bool {
+fn is_other_algorithm(session: &Shown, check: &CheckJob) -> bool {
     check.algorithm != session.run.entry.card.id
 }
 
@@ -146,8 +149,11 @@ fn results(session: &Shown, check: &CheckJob, act: &Callback<SessionMessage>) ->
         (.., true) => "Done.",
         _ => "Stopped; what was found is kept.",
     };
-    let rate =
-        if *millis < 100 { String::new() } else { format!(", {} states a second", thousands(states * 1000 / millis)) };
+    let rate = if *millis < 100 {
+        String::new()
+    } else {
+        format!(", {} states a second", format_thousands(states * 1000 / millis))
+    };
     let within =
         if budget.is_empty() { "with nothing beyond the plan".to_owned() } else { format!("with at most {budget}") };
     let order = if *free { "in any order" } else { "by the clock" };
@@ -158,9 +164,9 @@ fn results(session: &Shown, check: &CheckJob, act: &Callback<SessionMessage>) ->
             <p class="hint" role="status">{ state }</p>
             if check.news.rounds > 0 {
                 <p class="hint">
-                    { format!("{} states, {} transitions", thousands(*states), thousands(*transitions)) }
+                    { format!("{} states, {} transitions", format_thousands(*states), format_thousands(*transitions)) }
                     if check.running {
-                        { format!(", depth {depth}, {} waiting{rate}, {} MB. Round {round} of {rounds}: {order}, {within}.", thousands(*waiting as u64), bytes >> 20) }
+                        { format!(", depth {depth}, {} waiting{rate}, {} MB. Round {round} of {rounds}: {order}, {within}.", format_thousands(*waiting as u64), bytes >> 20) }
                     } else {
                         { format!(" in {round} of {rounds} rounds{rate}, {} MB.", bytes >> 20) }
                     }
@@ -168,13 +174,13 @@ fn results(session: &Shown, check: &CheckJob, act: &Callback<SessionMessage>) ->
                 </p>
             }
             for (goal, (name, reply)) in check.names.iter().zip(&check.news.answers).enumerate() {
-                { answer(session, check, goal, name, reply, act) }
+                { property_result(session, check, goal, name, reply, act) }
             }
         </>
     }
 }
 
-fn answer(
+fn property_result(
     session: &Shown,
     check: &CheckJob,
     goal: usize,
@@ -220,7 +226,7 @@ fn answer(
                 order(*free),
                 at_most(budget),
                 where_silent(silent),
-                thousands(u64::from(*states))
+                format_thousands(u64::from(*states))
             ),
         ),
         PropertyReply::Unknown(_) if check.running => {
@@ -232,7 +238,7 @@ fn answer(
             let seen = extent.as_ref().map_or("not searched".to_owned(), |extent| {
                 let order = order(extent.free);
                 let at_most = at_most(&extent.budget) + &where_silent(&extent.silent);
-                let (states, depth) = (thousands(u64::from(extent.states)), extent.depth);
+                let (states, depth) = (format_thousands(u64::from(extent.states)), extent.depth);
                 if extent.whole {
                     format!("no violation {order}{at_most}: all {states} states were seen; what goes beyond them was not searched")
                 } else {
@@ -244,10 +250,10 @@ fn answer(
     };
     let (glyph, hue) = if waits.is_empty() { (glyph, hue) } else { (GlyphKind::Pause, Hue::Amber) };
     let found = matches!(reply, PropertyReply::Found { steps: 1.., .. });
-    let open = if is_other(session, check) { "Open it, instead of this run" } else { "Open it as a fork" };
+    let open = if is_other_algorithm(session, check) { "Open it, instead of this run" } else { "Open it as a fork" };
     html! {
         <section class="search-answer">
-            <p><span class="standing">{ hued(glyph, hue) }<strong>{ name.to_owned() }</strong></span>{ format!(": {verdict}") }</p>
+            <p><span class="standing">{ coloured_icon(glyph, hue) }<strong>{ name.to_owned() }</strong></span>{ format!(": {verdict}") }</p>
             if !waits.is_empty() { <p>{ format!("{MAY_WAIT}: {waits}.") }</p> }
             if let PropertyReply::Found { not_promised, .. } = reply {
                 for why in not_promised { <p>{ format!("Not promised here: {why}.") }</p> }

@@ -8,21 +8,21 @@ use crate::ui::browser::browser;
 use crate::ui::layout::header::{button, emit, text_button};
 
 /// Events shown in the list at a time.
-const ROWS: u32 = 80;
+const MAX_ROWS: u32 = 80;
 
 pub fn panel(session: &Session, act: &Callback<SessionMessage>) -> Html {
     let (visible, filter) = (session.visible(), &session.workspace.events);
     let (now, last) = (visible.playback.event, visible.recording().last());
-    let list = visible.event_list(filter, ROWS);
+    let list = visible.event_list(filter, MAX_ROWS);
     let hint = match (list.found, list.searched) {
         (None, _) => format!("{} events so far; shown are those round step {now}.", last + 1),
         (Some(found), None) => format!("{found} of {} events so far.", last + 1),
         (Some(found), Some((from, to))) => format!("{found} found between step {from} and step {to}."),
     };
-    let moves = |forward: bool| match (list.found, forward) {
+    let move_message = |forward: bool| match (list.found, forward) {
         (Some(_), _) => EventFilterMessage::Go(forward).into(),
-        (None, true) => SessionMessage::Playback(PlaybackMessage::Step(ROWS as i32)),
-        (None, false) => SessionMessage::Playback(PlaybackMessage::Step(-(ROWS as i32))),
+        (None, true) => SessionMessage::Playback(PlaybackMessage::Step(MAX_ROWS as i32)),
+        (None, false) => SessionMessage::Playback(PlaybackMessage::Step(-(MAX_ROWS as i32))),
     };
     let (earlier, later) = match list.found {
         Some(_) => ("Previous found", "Next found"),
@@ -30,20 +30,20 @@ pub fn panel(session: &Session, act: &Callback<SessionMessage>) -> Html {
     };
     html! {
         <>
-            { search(filter, act) }
+            { search_field(filter, act) }
             <div class="event-filters">
-                { process(visible, filter, act) }
-                { kind(filter, act) }
+                { process_filter(visible, filter, act) }
+                { kind_filter(filter, act) }
             </div>
             <p class="hint" role="status">{ hint }</p>
             <div class="event-moves">
-                { button(act, moves(false), "boxed", earlier, html! { earlier }) }
-                { button(act, moves(true), "boxed", later, html! { later }) }
+                { button(act, move_message(false), "boxed", earlier, html! { earlier }) }
+                { button(act, move_message(true), "boxed", later, html! { later }) }
                 if list.found.is_some() { { text_button(act, EventFilterMessage::Clear.into(), "boxed", html! { "Show all" }) } }
             </div>
             <ol class="events">
-                for (place, (number, sentence, interesting)) in list.rows.into_iter().enumerate() {
-                    <li key={place}>
+                for (index, (number, sentence, interesting)) in list.rows.into_iter().enumerate() {
+                    <li key={index}>
                         <button type="button" class={classes!(interesting.then_some("is-interesting"), (number > now).then_some("is-future"))}
                             aria-current={(number == now).then_some("step")} onclick={emit(act, PlaybackMessage::Seek(number))}>
                             <span class="number">{ number }</span><span>{ sentence }</span>
@@ -55,16 +55,16 @@ pub fn panel(session: &Session, act: &Callback<SessionMessage>) -> Html {
     }
 }
 
-fn search(filter: &EventFilter, act: &Callback<SessionMessage>) -> Html {
+fn search_field(filter: &EventFilter, act: &Callback<SessionMessage>) -> Html {
     let typed = act.reform(|event: InputEvent| {
         let text = browser::field_text(&event);
         EventFilterMessage::Text(text).into()
     });
-    let keyed = act.clone();
+    let on_key = act.clone();
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
         if event.key() == "Enter" {
             event.prevent_default();
-            keyed.emit(EventFilterMessage::Go(!event.shift_key()).into());
+            on_key.emit(EventFilterMessage::Go(!event.shift_key()).into());
         }
     });
     html! {
@@ -75,7 +75,7 @@ fn search(filter: &EventFilter, act: &Callback<SessionMessage>) -> Html {
     }
 }
 
-fn process(session: &Shown, filter: &EventFilter, act: &Callback<SessionMessage>) -> Html {
+fn process_filter(session: &Shown, filter: &EventFilter, act: &Callback<SessionMessage>) -> Html {
     let onchange = act.reform(|event: Event| {
         let chosen = browser::field_number(&event);
         EventFilterMessage::Process(chosen.map(ProcessId)).into()
@@ -93,7 +93,7 @@ fn process(session: &Shown, filter: &EventFilter, act: &Callback<SessionMessage>
     }
 }
 
-fn kind(filter: &EventFilter, act: &Callback<SessionMessage>) -> Html {
+fn kind_filter(filter: &EventFilter, act: &Callback<SessionMessage>) -> Html {
     let onchange = act.reform(|event: Event| {
         let chosen = browser::field_number(&event);
         EventFilterMessage::Kind(chosen.unwrap_or(0)).into()
@@ -102,8 +102,8 @@ fn kind(filter: &EventFilter, act: &Callback<SessionMessage>) -> Html {
     html! {
         <label><span class="label">{ "Kind" }</span>
             <select class="field" data-now={now.to_string()} {onchange}>
-                for (place, (_, name)) in EventFilter::KINDS.iter().enumerate() {
-                    <option value={place.to_string()} selected={place == now}>{ *name }</option>
+                for (index, (_, name)) in EventFilter::KINDS.iter().enumerate() {
+                    <option value={index.to_string()} selected={index == now}>{ *name }</option>
                 }
             </select>
         </label>

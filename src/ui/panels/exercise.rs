@@ -13,37 +13,37 @@ use crate::ui::layout::header::{emit, text_button};
 use crate::ui::widgets::icon::icon;
 
 /// The words that this run can tell, for fields in which one of them is typed.
-const WORDS_ID: &str = "said-here";
+const SUGGESTIONS_ID: &str = "said-here";
 
 pub fn panel(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     let step = session.playback.event;
-    let write = |message: fn(String) -> ExerciseMessage| typed(act, message);
+    let write = |message: fn(String) -> ExerciseMessage| on_text_change(act, message);
     let density = session.exercise().density;
     let densities = [
         (None, "the simple view if something is asked"),
         (Some(Density::Simple), "the simple view"),
         (Some(Density::Tools), "all tools"),
     ];
-    let chosen = {
+    let on_select = {
         let act = act.clone();
         Callback::from(move |event: Event| {
-            let place = event.target_dyn_into::<HtmlSelectElement>().map_or(0, |select| select.selected_index());
-            let density = usize::try_from(place).ok().and_then(|place| densities.get(place)).and_then(|(one, _)| *one);
+            let index = event.target_dyn_into::<HtmlSelectElement>().map_or(0, |select| select.selected_index());
+            let density = usize::try_from(index).ok().and_then(|index| densities.get(index)).and_then(|(one, _)| *one);
             act.emit(ExerciseMessage::Density(density).into());
         })
     };
     html! {
         <div class="exercise">
-            { line("Title", &session.run.title, write(ExerciseMessage::Title), None) }
-            { line(&format!("Words beside step {step}"), &session.own_note(), write(ExerciseMessage::Note), None) }
+            { text_field("Title", &session.run.title, write(ExerciseMessage::Title), None) }
+            { text_field(&format!("Words beside step {step}"), &session.own_note(), write(ExerciseMessage::Note), None) }
             <label><span class="label">{ "Others see" }</span>
-                <select onchange={chosen}>
+                <select onchange={on_select}>
                     for (one, name) in densities { <option selected={one == density}>{ name }</option> }
                 </select>
             </label>
             { questions(session, act) }
             if let Some(draft) = session.draft_view() {
-                { form(session, &draft, act) }
+                { question_form(session, &draft, act) }
             } else {
                 { text_button(act, ExerciseMessage::Begin.into(), "boxed", html! { format!("Ask something after step {step}") }) }
             }
@@ -58,13 +58,13 @@ fn questions(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     }
     html! {
         <ul class="plain">
-            for (place, (stop, ask)) in (0..).zip(all) {
+            for (index, (stop, ask)) in (0..).zip(all) {
                 <li>
                     <span>{ match stop {
                         Some(stop) => format!("After step {stop}: {ask}"),
                         None => format!("{ask} (In the run as it is now, this does not come up.)"),
                     } }</span>
-                    <button type="button" aria-label={format!("Remove: {ask}")} title="Remove" onclick={emit(act, ExerciseMessage::Remove(place))}>
+                    <button type="button" aria-label={format!("Remove: {ask}")} title="Remove" onclick={emit(act, ExerciseMessage::Remove(index))}>
                         { icon(GlyphKind::IconClose) }
                     </button>
                 </li>
@@ -73,19 +73,19 @@ fn questions(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     }
 }
 
-fn form(session: &Shown, draft: &DraftView, act: &Callback<SessionMessage>) -> Html {
-    let write = |field: DraftField| typed(act, move |text| ExerciseMessage::Write(field, text));
+fn question_form(session: &Shown, draft: &DraftView, act: &Callback<SessionMessage>) -> Html {
+    let write = |field: DraftField| on_text_change(act, move |text| ExerciseMessage::Write(field, text));
     html! {
         <fieldset>
             <legend>{ format!("A question after step {}", draft.draft.stop) }</legend>
-            { line("What has happened", &draft.draft.situation, write(DraftField::Situation), None) }
-            { line("The question", &draft.draft.ask, write(DraftField::Ask), None) }
-            <datalist id={WORDS_ID}>for word in draft.words.iter() { <option value={word.clone()} /> }</datalist>
-            for (place, answer) in (0..).zip(&draft.answers) { { answer_form(session, draft, place, answer, act) } }
+            { text_field("What has happened", &draft.draft.situation, write(DraftField::Situation), None) }
+            { text_field("The question", &draft.draft.ask, write(DraftField::Ask), None) }
+            <datalist id={SUGGESTIONS_ID}>for word in draft.words.iter() { <option value={word.clone()} /> }</datalist>
+            for (index, answer) in (0..).zip(&draft.answers) { { answer_form(session, draft, index, answer, act) } }
             if draft.answers.len() < MAX_DRAFT_ANSWERS {
                 { text_button(act, ExerciseMessage::AddAnswer.into(), "boxed", html! { "Add an answer" }) }
             }
-            { line("What to say afterwards (may be empty)", &draft.draft.consequence, write(DraftField::Consequence), None) }
+            { text_field("What to say afterwards (may be empty)", &draft.draft.consequence, write(DraftField::Consequence), None) }
             if let Some(missing) = &draft.missing { <p class="hint" role="status">{ missing.clone() }</p> }
             <div class="verbs">
                 <button type="button" class="boxed" onclick={emit(act, ExerciseMessage::Keep)}>{ "Keep it and try it" }</button>
@@ -98,37 +98,37 @@ fn form(session: &Shown, draft: &DraftView, act: &Callback<SessionMessage>) -> H
 fn answer_form(
     session: &Shown,
     draft: &DraftView,
-    place: u8,
+    answer_index: u8,
     answer: &AnswerDraftView,
     act: &Callback<SessionMessage>,
 ) -> Html {
-    let number = place + 1;
-    let write = |field: DraftField| typed(act, move |text| ExerciseMessage::Write(field, text));
-    let chosen = {
+    let number = answer_index + 1;
+    let write = |field: DraftField| on_text_change(act, move |text| ExerciseMessage::Write(field, text));
+    let on_select = {
         let act = act.clone();
         Callback::from(move |event: Event| {
             let value = browser::field_text(&event);
-            act.emit(ExerciseMessage::Write(DraftField::Claim(place), value).into());
+            act.emit(ExerciseMessage::Write(DraftField::Claim(answer_index), value).into());
         })
     };
     html! {
         <div class={classes!("answer-form", answer.is_right.then_some("is-right"))} role="group" aria-label={format!("Answer {number}")}>
-            { line(&format!("Answer {number}"), &answer.draft.text, write(DraftField::Answer(place)), None) }
+            { text_field(&format!("Answer {number}"), &answer.draft.text, write(DraftField::Answer(answer_index)), None) }
             <label><span class="label">{ "is right when" }</span>
-                <select data-now={answer.claim.to_string()} onchange={chosen}>
+                <select data-now={answer.claim.to_string()} onchange={on_select}>
                     for (index, claim) in draft.claims.iter().enumerate() {
                         <option value={index.to_string()} selected={index == answer.claim}>{ claim.words.clone() }</option>
                     }
                 </select>
             </label>
             if matches!(answer.draft.claim, Claim::Says(_)) {
-                { line("this word", &answer.draft.word, write(DraftField::Word(place)), Some(&draft.words)) }
+                { text_field("this word", &answer.draft.word, write(DraftField::Word(answer_index)), Some(&draft.words)) }
             } else if answer.draft.claim.needs_word() {
-                { line("this value", &answer.draft.word, write(DraftField::Word(place)), None) }
+                { text_field("this value", &answer.draft.word, write(DraftField::Word(answer_index)), None) }
             }
             <p class="mark">{ if answer.is_right && !answer.draft.text.is_empty() { html! { <>{ icon(GlyphKind::IconTick) }{ "Right in this run" }</> } } else { html! {} } }</p>
             if draft.answers.len() > 2 {
-                <button type="button" aria-label={format!("Remove answer {number}")} title="Remove" onclick={emit(act, ExerciseMessage::RemoveAnswer(place))}>{ icon(GlyphKind::IconClose) }</button>
+                <button type="button" aria-label={format!("Remove answer {number}")} title="Remove" onclick={emit(act, ExerciseMessage::RemoveAnswer(answer_index))}>{ icon(GlyphKind::IconClose) }</button>
             }
             if let Some(example) = session.claim_example(&answer.draft.claim, draft.draft.stop) { <p class="hint">{ example }</p> }
         </div>
@@ -136,17 +136,20 @@ fn answer_form(
 }
 
 /// Line of text. It is taken when the field is left, or with Enter.
-/// `words`: what may stand there.
-fn line(label: &str, value: &str, onchange: Callback<Event>, words: Option<&[String]>) -> Html {
-    let example = words.and_then(|words| words.first()).map(|word| format!("for example: {word}"));
+/// `suggestions`: what may stand there.
+fn text_field(label: &str, value: &str, onchange: Callback<Event>, suggestions: Option<&[String]>) -> Html {
+    let example = suggestions.and_then(|suggestions| suggestions.first()).map(|word| format!("for example: {word}"));
     html! {
         <label><span class="label">{ label.to_owned() }</span>
-            <input class="field" type="text" value={value.to_owned()} {onchange} list={words.map(|_| WORDS_ID)} placeholder={example} autocomplete="off" />
+            <input class="field" type="text" value={value.to_owned()} {onchange} list={suggestions.map(|_| SUGGESTIONS_ID)} placeholder={example} autocomplete="off" />
         </label>
     }
 }
 
-fn typed(act: &Callback<SessionMessage>, message: impl Fn(String) -> ExerciseMessage + 'static) -> Callback<Event> {
+fn on_text_change(
+    act: &Callback<SessionMessage>,
+    message: impl Fn(String) -> ExerciseMessage + 'static,
+) -> Callback<Event> {
     let act = act.clone();
     Callback::from(move |event: Event| {
         let text = browser::field_text(&event);

@@ -36,7 +36,7 @@ impl Component for FaultPicker {
         let query = self.query.to_lowercase();
         let words: Vec<&str> = query.split_whitespace().collect();
         // Its place among all of them is its value.
-        let mut place = 0;
+        let mut index = 0;
         let mut found: Vec<(&str, Vec<(usize, &String)>)> = Vec::new();
         for (group, names) in groups {
             let fits = |name: &String| {
@@ -48,13 +48,13 @@ impl Component for FaultPicker {
                 };
                 words.iter().all(has)
             };
-            let inside: Vec<_> = (place..).zip(names).filter(|(_, name)| fits(name)).collect();
-            place += names.len();
-            if !inside.is_empty() {
-                found.push((*group, inside));
+            let matching: Vec<_> = (index..).zip(names).filter(|(_, name)| fits(name)).collect();
+            index += names.len();
+            if !matching.is_empty() {
+                found.push((*group, matching));
             }
         }
-        let first = found.first().and_then(|(_, inside)| inside.first()).map(|(place, _)| *place);
+        let first = found.first().and_then(|(_, matching)| matching.first()).map(|(index, _)| *index);
         html! {
             <>
                 <label><span>{ "Find" }</span>
@@ -64,10 +64,10 @@ impl Component for FaultPicker {
                     // Another search begins with its first answer.
                     <select id={*id} key={self.query.clone()}>
                         if found.is_empty() { <option value="">{ "nothing has these words" }</option> }
-                        for (group, inside) in found {
+                        for (group, matching) in found {
                             <optgroup label={group.to_owned()}>
-                                for (place, name) in inside {
-                                    <option value={place.to_string()} selected={first == Some(place)}>{ name.clone() }</option>
+                                for (index, name) in matching {
+                                    <option value={index.to_string()} selected={first == Some(index)}>{ name.clone() }</option>
                                 }
                             </optgroup>
                         }

@@ -22,32 +22,32 @@ use crate::ui::app::SharedSession;
 use crate::ui::browser::browser;
 use crate::ui::canvas::scrolled::ScrolledCanvas;
 use crate::ui::layout::header::{emit, text_button};
-use crate::ui::widgets::icon::hued;
+use crate::ui::widgets::icon::coloured_icon;
 
 /// Distance from which a press is a drag, px.
 const DRAG_THRESHOLD: f32 = 4.0;
 /// Factor of one step of the zoom.
-const ZOOM: f32 = 1.5;
+const ZOOM_STEP: f32 = 1.5;
 
-fn send(act: &Callback<SessionMessage>, message: HistoryMessage) -> Callback<MouseEvent> {
+fn send_on_click(act: &Callback<SessionMessage>, message: HistoryMessage) -> Callback<MouseEvent> {
     emit(act, SessionMessage::History(message))
 }
 
 /// The way to the laboratory, for a history that it can show.
-fn to_laboratory(judged: &JudgedHistory, act: &Callback<SessionMessage>) -> Option<Html> {
+fn laboratory_button(judged: &JudgedHistory, act: &Callback<SessionMessage>) -> Option<Html> {
     let link = lab::read::import(&judged.history, judged.model)?.link();
     Some(
         html! { <p><button type="button" class="boxed" onclick={emit(act, LabMessage::Open(link))}>{ "What may a read return?" }</button></p> },
     )
 }
 
-fn act_button(act: &Callback<SessionMessage>, message: HistoryMessage, name: &str) -> Html {
+fn message_button(act: &Callback<SessionMessage>, message: HistoryMessage, name: &str) -> Html {
     text_button(act, SessionMessage::History(message), "boxed", html! { name.to_owned() })
 }
 
 /// Click handler for a button that cannot be pressed again afterwards: it moves the focus to the element `next`.
 fn send_and_focus(act: &Callback<SessionMessage>, message: HistoryMessage, next: &'static str) -> Callback<MouseEvent> {
-    let act = send(act, message);
+    let act = send_on_click(act, message);
     Callback::from(move |event: MouseEvent| {
         browser::focus(next);
         act.emit(event);
@@ -58,43 +58,43 @@ fn vanishing_button(act: &Callback<SessionMessage>, message: HistoryMessage, nam
     html! { <button type="button" class="boxed" onclick={send_and_focus(act, message, "panel-field")}>{ name.to_owned() }</button> }
 }
 
-fn choice(
+fn select_field(
     act: &Callback<SessionMessage>,
     (name, id): (&'static str, Option<&'static str>),
     names: impl Iterator<Item = &'static str>,
-    now: usize,
+    selected_index: usize,
     message: fn(usize) -> HistoryMessage,
 ) -> Html {
     let act = act.clone();
     let onchange = Callback::from(move |event: Event| {
-        let place = browser::field_number(&event);
-        place.into_iter().for_each(|place| act.emit(SessionMessage::History(message(place))));
+        let index = browser::field_number(&event);
+        index.into_iter().for_each(|index| act.emit(SessionMessage::History(message(index))));
     });
     html! {
         <label>{ name }
-            <select class="field" {id} data-now={now.to_string()} {onchange}>
-                for (place, name) in names.enumerate() { <option value={place.to_string()} selected={place == now}>{ name }</option> }
+            <select class="field" {id} data-now={selected_index.to_string()} {onchange}>
+                for (index, name) in names.enumerate() { <option value={index.to_string()} selected={index == selected_index}>{ name }</option> }
             </select>
         </label>
     }
 }
 
 /// The field for what the object of a file holds at first, if that can be chosen.
-fn initial(now: Option<String>, act: &Callback<SessionMessage>) -> Html {
+fn initial_value_field(current: Option<String>, act: &Callback<SessionMessage>) -> Html {
     let act = act.clone();
     let onchange = Callback::from(move |event: Event| {
         let text = browser::field_text(&event);
         act.emit(SessionMessage::History(HistoryMessage::Initial(text)));
     });
     html! {
-        if let Some(now) = now {
-            <label>{ "Value at first" }<input class="field mono" size="8" value={now} placeholder="as usual" {onchange} /></label>
+        if let Some(current) = current {
+            <label>{ "Value at first" }<input class="field mono" size="8" value={current} placeholder="as usual" {onchange} /></label>
         }
     }
 }
 
 /// A file's text, unless it is too long to be read at all.
-fn opened(act: Callback<SessionMessage>) -> Callback<Event> {
+fn on_file_chosen(act: Callback<SessionMessage>) -> Callback<Event> {
     Callback::from(move |event: Event| {
         let input = event.target_dyn_into::<HtmlInputElement>();
         let Some(file) = input.and_then(|input| input.files()).and_then(|files| files.get(0)) else { return };
@@ -102,7 +102,7 @@ fn opened(act: Callback<SessionMessage>) -> Callback<Event> {
         if file.size() > MAX_HISTORY_BYTES as f64 {
             return act.emit(SessionMessage::Panel(PanelMessage::Say(too_long(&name))));
         }
-        browser::read(&file, move |text| {
+        browser::read_file(&file, move |text| {
             act.emit(match text {
                 Ok(text) => SessionMessage::History(HistoryMessage::Read { name, text }),
                 Err(why) => SessionMessage::Panel(PanelMessage::Say(format!("Not opened: {why}."))),
@@ -132,16 +132,16 @@ pub fn panel(
     html! {
         <div class="history">
             <div class="history-ask">
-                { choice(act, ("Consistency", Some("panel-field")), consistencies(), consistency, HistoryMessage::Consistency) }
+                { select_field(act, ("Consistency", Some("panel-field")), consistencies(), consistency, HistoryMessage::Consistency) }
                 if file.is_some() {
-                    { choice(act, ("Object", None), models(), model, HistoryMessage::Model) }
-                    { initial(history.and_then(JudgedHistory::initial), act) }
+                    { select_field(act, ("Object", None), models(), model, HistoryMessage::Model) }
+                    { initial_value_field(history.and_then(JudgedHistory::initial), act) }
                     { vanishing_button(act, HistoryMessage::Run, "Back to this run") }
                 }
                 <details class="finer">
                     <summary>{ "Open a history" }</summary>
                     <label class="file"><span class="label">{ "A file: Jepsen's log or EDN, Porcupine's format, or JSON" }</span>
-                        <input type="file" onchange={opened(act.clone())} />
+                        <input type="file" onchange={on_file_chosen(act.clone())} />
                     </label>
                     <label><span class="label">{ "Or its text, read when you leave the field" }</span>
                         <textarea class="field mono" rows="3" spellcheck="false" onchange={pasted} />
@@ -154,13 +154,13 @@ pub fn panel(
                 <p class="hint">{ history.summary() }</p>
                 { status(history.verdict(), "status") }
                 if history.may_take_longer() { { vanishing_button(act, HistoryMessage::Longer, "Search ten times as long") } }
-                { to_laboratory(history, act) }
-                <Picture movable={history.points.is_some()} session={shared.clone()} colours={colours.clone()} act={act.clone()} />
-                { chosen(history, act) }
+                { laboratory_button(history, act) }
+                <HistoryCanvas movable={history.points.is_some()} session={shared.clone()} colours={colours.clone()} act={act.clone()} />
+                { chosen_operation(history, act) }
                 <div class="history-orders">
-                    for order in history.orders() { { list(history, order, act) } }
+                    for order in history.orders() { { order_list(history, order, act) } }
                 </div>
-                <button type="button" class="boxed" onclick={save(shared, colours)}>{ "Save as SVG" }</button>
+                <button type="button" class="boxed" onclick={save_svg_callback(shared, colours)}>{ "Save as SVG" }</button>
             } else {
                 <p>{ format!("Of what clients of {} were told, nothing can be judged here: there is no operation of a client in this run. \
                     A history from a file can be opened.", session.card().name) }</p>
@@ -170,47 +170,51 @@ pub fn panel(
 }
 
 /// Verdict as icon and words, like the status of a property.
-fn status((status, words): (JudgementStatus, String), role: &'static str) -> Html {
+fn status((status, text): (JudgementStatus, String), role: &'static str) -> Html {
     let (glyph, hue) = match status {
         JudgementStatus::Fits => (GlyphKind::LampOk, Hue::Green),
         JudgementStatus::Fails => (GlyphKind::Violation, Hue::Red),
         JudgementStatus::Open => (GlyphKind::LampUnknown, Hue::Slate),
     };
-    html! { <p class="history-standing" {role}>{ hued(glyph, hue) }<span>{ words }</span></p> }
+    html! { <p class="history-standing" {role}>{ coloured_icon(glyph, hue) }<span>{ text }</span></p> }
 }
 
 /// Chosen operation, with its buttons and the verdict on the points.
-fn chosen(history: &JudgedHistory, act: &Callback<SessionMessage>) -> Html {
+fn chosen_operation(history: &JudgedHistory, act: &Callback<SessionMessage>) -> Html {
     let movable = history.points.is_some();
     html! {
         <div class="history-chosen">
-            if let Some(said) = history.describe_chosen() { <p aria-live="polite"><strong>{ said }</strong></p> }
+            if let Some(sentence) = history.describe_chosen() { <p aria-live="polite"><strong>{ sentence }</strong></p> }
             <div class="verbs">
-                { act_button(act, HistoryMessage::Next(false), "Previous operation") }
-                { act_button(act, HistoryMessage::Next(true), "Next operation") }
+                { message_button(act, HistoryMessage::Next(false), "Previous operation") }
+                { message_button(act, HistoryMessage::Next(true), "Next operation") }
                 if movable {
-                    { act_button(act, HistoryMessage::Pass(false), "Earlier") }
-                    { act_button(act, HistoryMessage::Pass(true), "Later") }
-                    if history.is_open() { { act_button(act, HistoryMessage::Toggle, "Takes effect, or not") } }
+                    { message_button(act, HistoryMessage::Pass(false), "Earlier") }
+                    { message_button(act, HistoryMessage::Pass(true), "Later") }
+                    if history.is_open() { { message_button(act, HistoryMessage::Toggle, "Takes effect, or not") } }
                     <button type="button" class="boxed" disabled={!history.has_moved()} onclick={send_and_focus(act, HistoryMessage::PutBack, "history-room")}>
                         { if history.refusal().is_none() { "Back to the order that was found" } else { "Put the points back" } }
                     </button>
                 }
-                if history.is_run() { { act_button(act, HistoryMessage::Jump, "Go to its call in the run") } }
+                if history.is_run() { { message_button(act, HistoryMessage::Jump, "Go to its call in the run") } }
             </div>
             if let Some(judged) = history.points_verdict() { { status(judged, "status") } }
         </div>
     }
 }
 
-fn list(history: &JudgedHistory, OrderView { title, rows, more }: OrderView, act: &Callback<SessionMessage>) -> Html {
+fn order_list(
+    history: &JudgedHistory,
+    OrderView { title, rows, more }: OrderView,
+    act: &Callback<SessionMessage>,
+) -> Html {
     html! {
         <section>
             <h4>{ title }</h4>
             <ol class="history-order">
-                for (number, said) in rows {
+                for (number, sentence) in rows {
                     <li><button type="button" aria-current={(history.chosen == Some(number)).then_some("true")}
-                        onclick={send(act, HistoryMessage::Choose(number))}>{ said }</button></li>
+                        onclick={send_on_click(act, HistoryMessage::Choose(number))}>{ sentence }</button></li>
                 }
             </ol>
             if more > 0 { <p class="hint">{ format!("And {more} more.") }</p> }
@@ -218,34 +222,34 @@ fn list(history: &JudgedHistory, OrderView { title, rows, more }: OrderView, act
     }
 }
 
-fn save(shared: &SharedSession, colours: &Rc<Colours>) -> Callback<MouseEvent> {
+fn save_svg_callback(shared: &SharedSession, colours: &Rc<Colours>) -> Callback<MouseEvent> {
     let (shared, colours) = (shared.clone(), colours.clone());
     Callback::from(move |_: MouseEvent| {
         let session = shared.borrow();
         let Some(history) = session.workspace.histories.judged() else { return };
         let title = history.file.as_deref().unwrap_or(&session.run.title);
         let (description, background) = (&history.verdict().1, Some(Tone::Canvas));
-        let words = SvgOptions { title, description, background, ..SvgOptions::default() };
+        let options = SvgOptions { title, description, background, ..SvgOptions::default() };
         // A browser that allows no download says so itself.
-        let _ = browser::download("history.svg", "image/svg+xml", &svg_in(&history.figure(), &colours, &words));
+        let _ = browser::download("history.svg", "image/svg+xml", &svg_in(&history.figure(), &colours, &options));
     })
 }
 
 /// The bars, on a canvas as large as its room, which shows the part that was scrolled to.
-struct Picture {
+struct HistoryCanvas {
     scrolled: ScrolledCanvas,
     time_scale: Option<HistoryScale>,
     zoom_factor: f32,
     drag: Option<Drag>,
     /// Place of the chosen operation when it was last scrolled into sight.
-    shown: Option<(f32, u32)>,
+    scrolled_to: Option<(f32, u32)>,
 }
 
 /// Drag under way: the operation, or `None` for the ground; its last position; and whether it has moved.
 struct Drag {
     operation: Option<u32>,
-    last: (f32, f32),
-    moves: bool,
+    last_position: (f32, f32),
+    has_moved: bool,
 }
 
 #[derive(Properties)]
@@ -264,7 +268,7 @@ impl PartialEq for Props {
     }
 }
 
-enum PictureMessage {
+enum CanvasMessage {
     Paint,
     Zoom(f32),
     Press(PointerEvent),
@@ -273,45 +277,45 @@ enum PictureMessage {
     Key(KeyboardEvent),
 }
 
-impl Component for Picture {
-    type Message = PictureMessage;
+impl Component for HistoryCanvas {
+    type Message = CanvasMessage;
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
-        Picture {
-            scrolled: ScrolledCanvas::new(ctx.link().callback(|()| PictureMessage::Paint)),
+        HistoryCanvas {
+            scrolled: ScrolledCanvas::new(ctx.link().callback(|()| CanvasMessage::Paint)),
             time_scale: None,
             zoom_factor: 1.0,
             drag: None,
-            shown: None,
+            scrolled_to: None,
         }
     }
 
-    fn update(&mut self, ctx: &Context<Self>, message: PictureMessage) -> bool {
+    fn update(&mut self, ctx: &Context<Self>, message: CanvasMessage) -> bool {
         let send = |message| ctx.props().act.emit(SessionMessage::History(message));
         match message {
-            PictureMessage::Paint => {}
-            PictureMessage::Zoom(zoom_factor) => {
-                (self.zoom_factor, self.shown) = (self.zoom_factor * zoom_factor, None)
+            CanvasMessage::Paint => {}
+            CanvasMessage::Zoom(zoom_factor) => {
+                (self.zoom_factor, self.scrolled_to) = (self.zoom_factor * zoom_factor, None)
             }
-            PictureMessage::Press(event) => {
-                let operation = match self.scrolled.hit(&event) {
+            CanvasMessage::Press(event) => {
+                let operation = match self.scrolled.hit_test(&event) {
                     Some(HitTarget::Handle(number)) => Some(number),
                     _ => None,
                 };
-                self.drag = Some(Drag { operation, last: place(&event), moves: false });
+                self.drag = Some(Drag { operation, last_position: pointer_position(&event), has_moved: false });
                 browser::capture_pointer(&self.scrolled.canvas, &event);
                 operation.into_iter().for_each(|number| send(HistoryMessage::Choose(number)));
                 return false;
             }
-            PictureMessage::Move(event) => {
-                let (at, viewport) = (place(&event), self.scrolled.viewport.cast::<Element>());
+            CanvasMessage::Move(event) => {
+                let (at, viewport) = (pointer_position(&event), self.scrolled.viewport.cast::<Element>());
                 let (Some(drag), Some(time_scale), Some(viewport)) = (&mut self.drag, self.time_scale, viewport) else {
                     return false;
                 };
-                let by = (at.0 - drag.last.0, at.1 - drag.last.1);
-                drag.moves |= by.0.abs().max(by.1.abs()) > DRAG_THRESHOLD;
-                if !drag.moves {
+                let by = (at.0 - drag.last_position.0, at.1 - drag.last_position.1);
+                drag.has_moved |= by.0.abs().max(by.1.abs()) > DRAG_THRESHOLD;
+                if !drag.has_moved {
                     return false;
                 }
                 match drag.operation {
@@ -322,16 +326,16 @@ impl Component for Picture {
                     None => {
                         viewport.set_scroll_left(viewport.scroll_left() - by.0 as i32);
                         viewport.set_scroll_top(viewport.scroll_top() - by.1 as i32);
-                        drag.last = at;
+                        drag.last_position = at;
                     }
                 }
                 return false;
             }
-            PictureMessage::Release => {
+            CanvasMessage::Release => {
                 self.drag = None;
                 return false;
             }
-            PictureMessage::Key(event) => {
+            CanvasMessage::Key(event) => {
                 let message = match event.key().as_str() {
                     "ArrowLeft" => HistoryMessage::Pass(false),
                     "ArrowRight" => HistoryMessage::Pass(true),
@@ -362,22 +366,22 @@ impl Component for Picture {
             ),
         };
         let zoom = |zoom_factor: f32, name: &'static str| {
-            let onclick = link.callback(move |_: MouseEvent| PictureMessage::Zoom(zoom_factor));
+            let onclick = link.callback(move |_: MouseEvent| CanvasMessage::Zoom(zoom_factor));
             html! { <button type="button" class="boxed" {onclick}>{ name }</button> }
         };
         html! {
             <>
                 <div class="history-room" id="history-room" ref={self.scrolled.viewport.clone()} tabindex="0" role="group" aria-label={label}
-                    onscroll={link.callback(|_| PictureMessage::Paint)} onkeydown={link.callback(PictureMessage::Key)}>
+                    onscroll={link.callback(|_| CanvasMessage::Paint)} onkeydown={link.callback(CanvasMessage::Key)}>
                     <div class="history-whole" ref={self.scrolled.content.clone()}>
                         <canvas class="history-canvas" ref={self.scrolled.canvas.clone()} role="img" aria-label="The operations as bars"
-                            onpointerdown={link.callback(PictureMessage::Press)} onpointermove={link.callback(PictureMessage::Move)}
-                            onpointerup={link.callback(|_| PictureMessage::Release)} onpointercancel={link.callback(|_| PictureMessage::Release)} />
+                            onpointerdown={link.callback(CanvasMessage::Press)} onpointermove={link.callback(CanvasMessage::Move)}
+                            onpointerup={link.callback(|_| CanvasMessage::Release)} onpointercancel={link.callback(|_| CanvasMessage::Release)} />
                     </div>
                 </div>
                 <div class="verbs history-zoom">
-                    { zoom(ZOOM, "Wider") }
-                    { zoom(1.0 / ZOOM, "Narrower") }
+                    { zoom(ZOOM_STEP, "Wider") }
+                    { zoom(1.0 / ZOOM_STEP, "Narrower") }
                     <span class="hint">{ hint }</span>
                 </div>
             </>
@@ -390,11 +394,11 @@ impl Component for Picture {
     }
 }
 
-fn place(event: &PointerEvent) -> (f32, f32) {
+fn pointer_position(event: &PointerEvent) -> (f32, f32) {
     (event.offset_x() as f32, event.offset_y() as f32)
 }
 
-impl Picture {
+impl HistoryCanvas {
     fn paint(&mut self, props: &Props) -> Option<()> {
         let session = props.session.borrow();
         let history = session.workspace.histories.judged()?;
@@ -408,22 +412,22 @@ impl Picture {
         let height = self.scrolled.viewport_size()?.1.min(time_scale.height);
         self.scrolled.set_size(&self.scrolled.canvas, (width, height))?;
         self.time_scale = Some(time_scale);
-        let place = history.chosen_place();
-        if self.drag.is_none() && place != self.shown {
-            self.shown = place;
-            if let Some((at, client)) = place {
+        let position = history.chosen_place();
+        if self.drag.is_none() && position != self.scrolled_to {
+            self.scrolled_to = position;
+            if let Some((at, client)) = position {
                 let to = pt(time_scale.along(at) * scale, time_scale.lane(client) * scale);
                 scroll_into_view(&viewport, to, (width * scale, height * scale));
             }
         }
-        let seen =
+        let visible_area =
             Rect::new(viewport.scroll_left() as f32 / scale, viewport.scroll_top() as f32 / scale, width, height);
-        self.scrolled.paint(history.picture(time_scale, seen), (width, height), &props.colours)
+        self.scrolled.paint(history.picture(time_scale, visible_area), (width, height), &props.colours)
     }
 }
 
 /// Room for text over the upper edge of the picture, and half a lane, px.
-const ABOVE: f32 = 56.0;
+const TOP_MARGIN: f32 = 56.0;
 
 /// Scrolls a point of the picture into sight, if it is not.
 fn scroll_into_view(viewport: &Element, Point { x, y }: Point, (width, height): (f32, f32)) {
@@ -431,7 +435,7 @@ fn scroll_into_view(viewport: &Element, Point { x, y }: Point, (width, height): 
     if x < left + width / 5.0 || x > left + width * 0.9 {
         viewport.set_scroll_left((x - width / 2.0) as i32);
     }
-    if y < top + ABOVE || y > top + height {
+    if y < top + TOP_MARGIN || y > top + height {
         viewport.set_scroll_top((y - height / 2.0) as i32);
     }
 }

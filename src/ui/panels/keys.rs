@@ -32,38 +32,38 @@ impl App {
         if event.default_prevented() || event.alt_key() || event.is_composing() {
             return None;
         }
-        let held = event.ctrl_key() || event.meta_key();
+        let has_command_key = event.ctrl_key() || event.meta_key();
         // A remote control's keys cannot be switched off, and no slider takes them: it has no others.
-        if let Some(message) = session.presenter_key(&key).filter(|_| !held) {
+        if let Some(message) = session.presenter_key(&key).filter(|_| !has_command_key) {
             return Some(message);
         }
         let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
         let escapes = key == "Escape" && session.view.panel == Panel::None;
-        if let Some(closed) = target.as_ref().filter(|_| escapes).and_then(focus::closing) {
+        if let Some(closed) = target.as_ref().filter(|_| escapes).and_then(focus::handle_escape) {
             return closed;
         }
-        if key != "Escape" && browser::takes_keys(target, &key) {
+        if key != "Escape" && browser::consumes_key(target, &key) {
             return None;
         }
-        let letter = !held && key.chars().count() == 1;
-        if letter && key != " " && session.view.panel == Panel::Explore && explore::to_search() {
+        let letter = !has_command_key && key.chars().count() == 1;
+        if letter && key != " " && session.view.panel == Panel::Explore && explore::focus_search() {
             // The browser writes it into the field that has the focus now.
             return None;
         }
         // Who types faster than the search opens means its field.
-        let searches = SessionMessage::Panel(PanelMessage::Show(Panel::Search));
-        if letter && (session.view.panel == Panel::Search || self.waiting_for_tools.contains(&searches)) {
+        let open_search = SessionMessage::Panel(PanelMessage::Show(Panel::Search));
+        if letter && (session.view.panel == Panel::Search || self.waiting_for_tools.contains(&open_search)) {
             return Some(ExploreMessage::Type(key).into());
         }
         if session.view.panel != Panel::None && key != "Escape" {
             return None;
         }
         let single = letter && key != " ";
-        if single && !self.single_keys {
+        if single && !self.uses_single_keys {
             return None;
         }
         // What the browser calls Z while Control and Shift are held.
-        let key = if held { format!("Ctrl+{}", key.to_ascii_lowercase()) } else { key };
+        let key = if has_command_key { format!("Ctrl+{}", key.to_ascii_lowercase()) } else { key };
         if session.shows_loading() {
             // Nobody acts on a run that is not shown.
             return session.key(&key, event.shift_key()).filter(|message| matches!(message, SessionMessage::Panel(_)));
@@ -76,7 +76,7 @@ impl App {
 }
 
 /// The key of a command, if it has one.
-pub fn cap(session: &Shown, command: &Command) -> Html {
+pub fn key_cap(session: &Shown, command: &Command) -> Html {
     match session.view.keymap.keys(command).first() {
         Some(key) => html! { <kbd class="kbd">{ key_name(key) }</kbd> },
         None => html! {},
@@ -84,11 +84,11 @@ pub fn cap(session: &Shown, command: &Command) -> Html {
 }
 
 /// All commands with their keys; those first that can do something now.
-pub fn sheet(session: &Session, link: &Scope<App>, single_keys: bool, all_shown: bool) -> Html {
-    let act = link.callback(AppMessage::Do);
+pub fn panel(session: &Session, link: &Scope<App>, single_keys: bool, all_shown: bool) -> Html {
+    let act = link.callback(AppMessage::Session);
     let all = commands();
-    let onchange = link.callback(move |_: Event| AppMessage::SingleKeys(!single_keys));
-    let onfilter = link.callback(move |_: Event| AppMessage::AllKeys(!all_shown));
+    let onchange = link.callback(move |_: Event| AppMessage::SetSingleKeys(!single_keys));
+    let onfilter = link.callback(move |_: Event| AppMessage::ShowAllKeys(!all_shown));
     let shown = |command: &&Command| {
         all_shown || (!session.view.keymap.keys(command).is_empty() && session.can(&command.message))
     };
@@ -126,23 +126,23 @@ pub fn sheet(session: &Session, link: &Scope<App>, single_keys: bool, all_shown:
 fn row(session: &Shown, act: &Callback<SessionMessage>, command: &Command) -> Html {
     let name = command.name;
     let awaits = session.view.keymap.awaits == Some(name);
-    let own = session.view.keymap.is_own(command);
-    let ask = SessionMessage::Keymap(KeymapMessage::Await((!awaits).then_some(name)));
+    let has_custom_key = session.view.keymap.is_own(command);
+    let toggle_capture = SessionMessage::Keymap(KeymapMessage::Await((!awaits).then_some(name)));
     let fixed = command.message == SessionMessage::Panel(PanelMessage::Close);
     html! {
         <li key={name}>
             <span>{ name }</span>
             if awaits {
-                <button type="button" class="boxed" aria-live="polite" onclick={emit(act, ask)}>{ "Press a key …" }</button>
+                <button type="button" class="boxed" aria-live="polite" onclick={emit(act, toggle_capture)}>{ "Press a key …" }</button>
             } else {
-                { cap(session, command) }
-                if own {
+                { key_cap(session, command) }
+                if has_custom_key {
                     <button type="button" aria-label={format!("The usual key again for: {name}")} title="The usual key again"
                         onclick={emit(act, KeymapMessage::Reset(name))}>{ icon(GlyphKind::IconTurn) }</button>
                 }
                 if !fixed {
                     <button type="button" aria-label={format!("Change the key of: {name}")} title="Another key"
-                        onclick={emit(act, ask)}>{ "Change" }</button>
+                        onclick={emit(act, toggle_capture)}>{ "Change" }</button>
                 }
             }
         </li>

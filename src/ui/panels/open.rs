@@ -14,8 +14,8 @@ pub fn panel(session: &Session, link: &Scope<App>, act: &Callback<SessionMessage
     let panel = &session.workspace.reading;
     let chosen = link.callback(|event: Event| {
         let files = event.target_dyn_into::<HtmlInputElement>().and_then(|input| input.files());
-        let files = files.map(|files| (0..files.length()).filter_map(|place| files.get(place)).collect());
-        AppMessage::Files(files.unwrap_or_default())
+        let files = files.map(|files| (0..files.length()).filter_map(|index| files.get(index)).collect());
+        AppMessage::OpenFiles(files.unwrap_or_default())
     });
     let paste = act.clone();
     let pasted = Callback::from(move |event: Event| {
@@ -39,7 +39,7 @@ pub fn panel(session: &Session, link: &Scope<App>, act: &Callback<SessionMessage
                         Ok(lines) => html! { <ul class="plain">for line in lines.iter() { <li>{ line.clone() }</li> }</ul> },
                         Err(why) => html! { <p role="alert">{ why.clone() }</p> },
                     } }
-                    if panel.has_fields() { { fields(session, act) } }
+                    if panel.has_fields() { { field_mapping(session, act) } }
                     <div class="verbs">
                         if preview.is_ok() { { text_button(act, ReadMessage::Open.into(), "boxed is-main", html! { "Open this run" }) } }
                         { text_button(act, ReadMessage::Clear.into(), "boxed", html! { "Choose something else" }) }
@@ -51,21 +51,21 @@ pub fn panel(session: &Session, link: &Scope<App>, act: &Callback<SessionMessage
 }
 
 /// Which field of the lines means what.
-fn fields(session: &Session, act: &Callback<SessionMessage>) -> Html {
+fn field_mapping(session: &Session, act: &Callback<SessionMessage>) -> Html {
     let panel = &session.workspace.reading;
-    let field = |place: usize, meaning: &'static str| {
-        let (act, now) = (act.clone(), panel.names.get(place).to_owned());
+    let field = |index: usize, meaning: &'static str| {
+        let (act, current) = (act.clone(), panel.names.get(index).to_owned());
         let onchange = Callback::from(move |event: Event| {
             if let Some(select) = event.target_dyn_into::<HtmlSelectElement>() {
-                act.emit(ReadMessage::Field(place, select.value()).into());
+                act.emit(ReadMessage::Field(index, select.value()).into());
             }
         });
-        let missing = !panel.fields.contains(&now);
+        let missing = !panel.fields.contains(&current);
         html! {
             <label><span>{ meaning }</span>
-                <select data-now={now.clone()} {onchange}>
-                    if missing { <option value={now.clone()} selected=true>{ "none" }</option> }
-                    for name in panel.fields.iter() { <option value={name.clone()} selected={*name == now}>{ name.clone() }</option> }
+                <select data-now={current.clone()} {onchange}>
+                    if missing { <option value={current.clone()} selected=true>{ "none" }</option> }
+                    for name in panel.fields.iter() { <option value={name.clone()} selected={*name == current}>{ name.clone() }</option> }
                 </select>
             </label>
         }
@@ -73,7 +73,7 @@ fn fields(session: &Session, act: &Callback<SessionMessage>) -> Html {
     html! {
         <details open={panel.is_naming || panel.preview.as_ref().is_some_and(Result::is_err)}>
             <summary>{ "Names of the fields" }</summary>
-            <div class="fields">for (place, meaning) in FieldNames::ALL.into_iter().enumerate() { { field(place, meaning) } }</div>
+            <div class="fields">for (index, meaning) in FieldNames::ALL.into_iter().enumerate() { { field(index, meaning) } }</div>
         </details>
     }
 }

@@ -23,7 +23,7 @@ pub fn panel(
     act: &Callback<SessionMessage>,
     (single_keys, all_keys): (bool, bool),
     film: Option<f64>,
-    painted: (&SharedSession, &Rc<Colours>),
+    canvas_inputs: (&SharedSession, &Rc<Colours>),
 ) -> Html {
     let visible = session.visible();
     let recorded = visible.recording().algorithm().recorded();
@@ -31,30 +31,34 @@ pub fn panel(
     let (name, inside) = match session.view.panel {
         Panel::None => return html! {},
         Panel::Explore | Panel::Search => {
-            return html! { <explore::Explore session={painted.0.clone()} act={act.clone()} /> };
+            return html! { <explore::Explore session={canvas_inputs.0.clone()} act={act.clone()} /> };
         }
-        Panel::Draw => return draw::page(session, painted, act),
-        Panel::Lab => return lab::page(painted.0, act),
+        Panel::Draw => return draw::page(session, canvas_inputs, act),
+        Panel::Lab => return lab::page(canvas_inputs.0, act),
         Panel::Open => ("Open a run", open::panel(session, link, act)),
         Panel::Card | Panel::Setup if recorded.is_some() => {
             ("About this run", recorded.map_or(html! {}, |run| record::panel(session, run, act)))
         }
         Panel::Forks => ("Forks", hidden_notice.unwrap_or_else(|| branches::panel(session, act))),
-        Panel::Setup => ("Set up this run", setup::setup(visible, act)),
-        Panel::Interfere => ("More faults", interfere(visible, act)),
+        Panel::Setup => ("Set up this run", setup::panel(visible, act)),
+        Panel::Interfere => ("More faults", fault_forms(visible, act)),
         Panel::Card => ("About this algorithm", card(visible, act)),
-        Panel::Keys => ("Keys", keys::sheet(session, link, single_keys, all_keys)),
+        Panel::Keys => ("Keys", keys::panel(session, link, single_keys, all_keys)),
         Panel::Exercise => ("A question of your own", exercise::panel(session, act)),
         Panel::Share => ("Share or save this run", share::panel(session, link)),
         Panel::Picture => ("Pictures, print, film", export::panel(visible, link, film)),
         Panel::Legend => ("What every mark means", legend::panel(visible)),
         Panel::Events => ("Events", events::panel(session, act)),
-        Panel::States => ("Global states", hidden_notice.unwrap_or_else(|| states::states(session, act))),
-        Panel::Why => ("Why it is violated", hidden_notice.unwrap_or_else(|| causality::why(session, act))),
-        Panel::Check => ("Find a bug (model checking)", hidden_notice.unwrap_or_else(|| check::check(session, act))),
-        Panel::History => ("Client history", hidden_notice.unwrap_or_else(|| history::panel(session, painted, act))),
+        Panel::States => ("Global states", hidden_notice.unwrap_or_else(|| states::panel(session, act))),
+        Panel::Why => {
+            ("Why it is violated", hidden_notice.unwrap_or_else(|| causality::violation_causes(session, act)))
+        }
+        Panel::Check => ("Find a bug (model checking)", hidden_notice.unwrap_or_else(|| check::panel(session, act))),
+        Panel::History => {
+            ("Client history", hidden_notice.unwrap_or_else(|| history::panel(session, canvas_inputs, act)))
+        }
         Panel::Learn => ("Learn", learn::panel(session, link, act)),
-        Panel::Sweep => ("Many seeds", hidden_notice.unwrap_or_else(|| sweep::sweep(session, act))),
+        Panel::Sweep => ("Many seeds", hidden_notice.unwrap_or_else(|| sweep::panel(session, act))),
     };
     let wide = matches!(
         session.view.panel,
@@ -97,17 +101,17 @@ fn card(session: &Shown, act: &Callback<SessionMessage>) -> Html {
         <div class="card">
             <div class="card-main">
                 <h3 class="card-name">{ card.name.to_owned() }</h3>
-                <div class="card-purpose">{ explore::explained(session, act, card.purpose) }</div>
+                <div class="card-purpose">{ explore::text_with_terms(session, act, card.purpose) }</div>
                 <dl class="facts">
-                    { fact("timing", card.timing.label(), card.timing.meaning()) }
-                    { fact("failures", card.failures.label(), card.failures.meaning()) }
-                    { fact("links", card.links.label(), card.links.meaning()) }
+                    { assumption_term("timing", card.timing.label(), card.timing.meaning()) }
+                    { assumption_term("failures", card.failures.label(), card.failures.meaning()) }
+                    { assumption_term("links", card.links.label(), card.links.meaning()) }
                 </dl>
-                { explore::explained(session, act, card.assumes) }
+                { explore::text_with_terms(session, act, card.assumes) }
                 { setup::unmet_assumptions(session) }
                 <h4>{ "Pseudocode, after the paper" }</h4>
                 { code::listing(session) }
-                { as_program(card.id, act) }
+                { edit_program_button(card.id, act) }
             </div>
             <div class="card-side">
                 <h4>{ "Costs" }</h4>
@@ -119,7 +123,7 @@ fn card(session: &Shown, act: &Callback<SessionMessage>) -> Html {
                     for (role, does) in card.roles.iter() { <tr><th scope="row">{ role.to_string() }</th><td class="words">{ does.to_string() }</td></tr> }
                 </tbody></table>
                 <h4>{ "Rules: untick one to break it" }</h4>
-                { setup::variants(session, act) }
+                { setup::rule_switches(session, act) }
                 <h4>{ "What is simplified" }</h4>
                 { list(card.simplified) }
                 <h4>{ "Sources" }</h4>
@@ -130,7 +134,7 @@ fn card(session: &Shown, act: &Callback<SessionMessage>) -> Html {
 }
 
 /// Way to the same algorithm as a program that can be changed, where there is one.
-fn as_program(algorithm: &str, act: &Callback<SessionMessage>) -> Html {
+fn edit_program_button(algorithm: &str, act: &Callback<SessionMessage>) -> Html {
     if equivalent_program(algorithm).is_none() {
         return html! {};
     }
@@ -140,12 +144,12 @@ fn as_program(algorithm: &str, act: &Callback<SessionMessage>) -> Html {
 }
 
 /// A word of the field, which opens into what it means.
-fn fact(name: &'static str, word: &'static str, meaning: &'static str) -> Html {
+fn assumption_term(name: &'static str, word: &'static str, meaning: &'static str) -> Html {
     html! { <div><dt>{ name }</dt><dd><details><summary>{ word }</summary><p>{ meaning }</p></details></dd></div> }
 }
 
 /// Panel of the fault forms, for faults that need numbers.
-fn interfere(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+fn fault_forms(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     html! {
         <div class="interfere">
             { fields::fields(&[session.target_field()], act) }

@@ -7,7 +7,7 @@ use crate::session::{DrawMessage, ReadMessage, SessionMessage, Shown};
 use crate::ui::layout::header::text_button;
 
 /// Remarks that are listed.
-const REMARKS: usize = 100;
+const MAX_REMARKS: usize = 100;
 
 pub fn panel(session: &Shown, run: &RecordedRun, act: &Callback<SessionMessage>) -> Html {
     let (processes, events, messages) = (run.processes.len(), run.events.len(), run.messages.len());
@@ -19,8 +19,8 @@ pub fn panel(session: &Shown, run: &RecordedRun, act: &Callback<SessionMessage>)
                 and whatever depended on it does not happen." }</p>
             if !run.remarks.is_empty() {
                 <h4>{ "What does not fit together, or was left out" }</h4>
-                <ul class="plain">for remark in run.remarks.iter().take(REMARKS) { <li>{ remark.to_string() }</li> }</ul>
-                if run.remarks.len() > REMARKS { <p class="hint">{ format!("and {} more", run.remarks.len() - REMARKS) }</p> }
+                <ul class="plain">for remark in run.remarks.iter().take(MAX_REMARKS) { <li>{ remark.to_string() }</li> }</ul>
+                if run.remarks.len() > MAX_REMARKS { <p class="hint">{ format!("and {} more", run.remarks.len() - MAX_REMARKS) }</p> }
             }
             <div class="verbs">
                 { text_button(act, DrawMessage::FromRun.into(), "boxed", html! { "Draw it, up to this step" }) }

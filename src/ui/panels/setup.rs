@@ -11,7 +11,7 @@ use crate::ui::browser::browser;
 use crate::ui::layout::header::{emit, text_button};
 use crate::ui::widgets::fields;
 
-pub fn setup(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+pub fn panel(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     let (card, plan) = (session.card(), session.recording().plan());
     let range = card.processes;
     html! {
@@ -19,13 +19,13 @@ pub fn setup(session: &Shown, act: &Callback<SessionMessage>) -> Html {
             { unmet_assumptions(session) }
             <p class="hint">{ "Each change starts the run again. The script of a shipped scenario stays; what no longer fits is skipped." }</p>
             <div class="fields">
-                { number(act, "Processes", &format!("{} to {}", range.min, range.max), i64::from(plan.processes), (i64::from(range.min), i64::from(range.max)),
+                { number_field(act, "Processes", &format!("{} to {}", range.min, range.max), i64::from(plan.processes), (i64::from(range.min), i64::from(range.max)),
                     |value| u16::try_from(value).ok().map(SetupMessage::Processes)) }
-                { number(act, "Seed", "the same seed gives the same run", i64::try_from(plan.seed).unwrap_or(0), (0, i64::MAX),
+                { number_field(act, "Seed", "the same seed gives the same run", i64::try_from(plan.seed).unwrap_or(0), (0, i64::MAX),
                     |value| u64::try_from(value).ok().map(SetupMessage::Seed)) }
                 { fields::field(&session.preset_field(), act) }
                 for parameter in card.parameters.iter() {
-                    { number(act, parameter.name, parameter.meaning, session.parameter(parameter.name), (parameter.min, parameter.max), {
+                    { number_field(act, parameter.name, parameter.meaning, session.parameter(parameter.name), (parameter.min, parameter.max), {
                         let name = parameter.name.to_owned();
                         move |value| Some(SetupMessage::Parameter(name.clone(), value))
                     }) }
@@ -39,7 +39,7 @@ pub fn setup(session: &Shown, act: &Callback<SessionMessage>) -> Html {
             }
             { links(session, act) }
             <h3>{ "Rules: untick one to break it" }</h3>
-            { variants(session, act) }
+            { rule_switches(session, act) }
         </div>
     }
 }
@@ -97,7 +97,7 @@ fn link_cell(cell: &LinkCellView, act: &Callback<SessionMessage>) -> Html {
     }
 }
 
-fn number(
+fn number_field(
     act: &Callback<SessionMessage>,
     name: &str,
     meaning: &str,
@@ -122,7 +122,7 @@ fn number(
 }
 
 /// The rules as switches: on is as the paper has it.
-pub fn variants(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+pub fn rule_switches(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     html! {
         <ul class="rules">
             for variant in session.run.entry.card.variants.iter() {

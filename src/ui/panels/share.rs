@@ -17,38 +17,38 @@ use crate::ui::layout::header::text_button;
 use crate::ui::widgets::icon::icon;
 
 /// Number of characters of a link in a line of its field.
-const LINE: usize = 60;
+const LINK_CHARS_PER_LINE: usize = 60;
 
 /// Usual size of a frame in another page, px.
-const FRAME: (u32, u32) = (800, 500);
+const IFRAME_SIZE: (u32, u32) = (800, 500);
 /// The same with a sentence over the picture.
-const CALM_FRAME: (u32, u32) = (960, 620);
+const CALM_IFRAME_SIZE: (u32, u32) = (960, 620);
 
 pub fn panel(session: &Session, link: &Scope<App>) -> Html {
     let fragment = session.fragment_to_share();
-    let address = address(session);
-    let act = link.callback(AppMessage::Do);
+    let address = share_url(session);
+    let act = link.callback(AppMessage::Session);
     let undone = session.undone_fork_count();
-    let wanted = link.callback(|event: Event| {
+    let on_share_undone = link.callback(|event: Event| {
         let on = event.target_dyn_into::<HtmlInputElement>().is_some_and(|input| input.checked());
-        AppMessage::Do(ExerciseMessage::ShareUndone(on).into())
+        AppMessage::Session(ExerciseMessage::ShareUndone(on).into())
     });
     html! {
         <div class="share">
             if fragment.is_empty() {
                 <p>{ "This run is too large for a link. Save it as a file instead." }</p>
             } else {
-                { copied(link, what(session), "Copy the link", &address, true) }
+                { copy_field(link, link_description(session), "Copy the link", &address, true) }
             }
             if undone > 0 {
-                <label class="tick"><input type="checkbox" checked={session.workspace.shares_undone} onchange={wanted} />
+                <label class="tick"><input type="checkbox" checked={session.workspace.shares_undone} onchange={on_share_undone} />
                     <span>{ "With what you have undone" }</span></label>
             }
             if !fragment.is_empty() {
-                { code_or_why(session, &address, link) }
+                { qr_section(session, &address, link) }
                 <details>
                     <summary>{ "Show it inside another page" }</summary>
-                    { copied(link, "HTML for that page", "Copy the HTML", &frame(session), false) }
+                    { copy_field(link, "HTML for that page", "Copy the HTML", &iframe_html(session), false) }
                 </details>
             }
             { text_button(&act, PanelMessage::Show(Panel::Exercise).into(), "boxed", html! { "Write a question for others" }) }
@@ -57,13 +57,13 @@ pub fn panel(session: &Session, link: &Scope<App>) -> Html {
             </button>
             { export::panel_button(&act) }
             <hr/>
-            { open(link) }
+            { open_fields(link) }
         </div>
     }
 }
 
 /// What the link opens, in words.
-fn what(session: &Session) -> &'static str {
+fn link_description(session: &Session) -> &'static str {
     match session.own_questions().len() {
         _ if session.lesson_and_beat().is_some() => "This part of the lesson",
         _ if session.challenge_link().is_some() => "This challenge, with what you did",
@@ -75,10 +75,10 @@ fn what(session: &Session) -> &'static str {
 }
 
 /// A text to take along, and the button that does it.
-fn copied(link: &Scope<App>, label: &'static str, button: &'static str, text: &str, is_long: bool) -> Html {
+fn copy_field(link: &Scope<App>, label: &'static str, button: &'static str, text: &str, is_long: bool) -> Html {
     let copied = text.to_owned();
     // A short link leaves the room to what comes after it.
-    let rows = text.len().div_ceil(LINE).clamp(1, 4).to_string();
+    let rows = text.len().div_ceil(LINK_CHARS_PER_LINE).clamp(1, 4).to_string();
     html! {
         <>
             <label><span class="label">{ label }</span>
@@ -96,13 +96,13 @@ fn copied(link: &Scope<App>, label: &'static str, button: &'static str, text: &s
 }
 
 /// The QR code of the run, else that of its scenario, with what is missing there.
-fn code_or_why(session: &Shown, address: &str, link: &Scope<App>) -> Html {
-    if let Some(code) = code(address) {
+fn qr_section(session: &Shown, address: &str, link: &Scope<App>) -> Html {
+    if let Some(code) = qr_for_text(address) {
         return html! { <figure class="share-code">{ code }<figcaption>{ "For a telephone. In front of a room, Y shows it large." }</figcaption></figure> };
     }
-    let short = short_address(session);
+    let short = scenario_url(session);
     let why = "The link is too long for a QR code that a telephone could read.";
-    match short.and_then(|short| Some((code(&short)?, short))) {
+    match short.and_then(|short| Some((qr_for_text(&short)?, short))) {
         Some((code, short)) => html! {
             <figure class="share-code">{ code }
                 <figcaption>{ format!("{why} This one opens the scenario without your changes.") }</figcaption>
@@ -115,12 +115,12 @@ fn code_or_why(session: &Shown, address: &str, link: &Scope<App>) -> Html {
     }
 }
 
-fn code(text: &str) -> Option<Html> {
-    qr_code(text).as_ref().map(picture)
+fn qr_for_text(text: &str) -> Option<Html> {
+    qr_code(text).as_ref().map(qr_svg)
 }
 
 /// A QR code as an element. It is dark on light in every theme: many readers find no other.
-pub fn picture(code: &Code) -> Html {
+pub fn qr_svg(code: &Code) -> Html {
     let side = code.side.to_string();
     html! {
         <svg class="qr" viewBox={format!("0 0 {side} {side}")} role="img" aria-label="QR code of the link" shape-rendering="crispEdges">
@@ -131,65 +131,67 @@ pub fn picture(code: &Code) -> Html {
 }
 
 /// The link of the run as it is given to others; without a fragment where the run is too large for one.
-pub fn address(session: &Session) -> String {
-    let fragment = address::of_task(session).unwrap_or_else(|| run_fragment(session));
-    let view = if is_simple(session) && address::needs_view(&fragment) { "?view=watch" } else { "" };
-    format!("{}{view}{fragment}", plain_address())
+pub fn share_url(session: &Session) -> String {
+    let fragment = address::task_fragment(session).unwrap_or_else(|| run_fragment(session));
+    let view = if is_simple(session) && address::needs_view_parameter(&fragment) { "?view=watch" } else { "" };
+    format!("{}{view}{fragment}", base_url())
 }
 
 /// The run with its question, by name where that says all.
 fn run_fragment(session: &Session) -> String {
-    session.named_question().map_or_else(|| session.fragment_to_share(), |place| address::of_question(&place))
+    session
+        .named_question()
+        .map_or_else(|| session.fragment_to_share(), |question| address::question_fragment(&question))
 }
 
 /// The link for the phones of a room: whoever opens it at a question votes, and is told nothing before the others.
-pub fn room_address(session: &Session) -> String {
+pub fn audience_url(session: &Session) -> String {
     if let Some(drawing) = session.lecture_drawing_link() {
-        return format!("{}{drawing}", plain_address());
+        return format!("{}{drawing}", base_url());
     }
-    match session.named_question().as_ref().map(address::of_question).or_else(|| session.question_fragment()) {
-        Some(fragment) => format!("{}?vote=1{fragment}", plain_address()),
-        None => address(session),
+    match session.named_question().as_ref().map(address::question_fragment).or_else(|| session.question_fragment()) {
+        Some(fragment) => format!("{}?vote=1{fragment}", base_url()),
+        None => share_url(session),
     }
 }
 
 /// The link of the scenario as everybody knows it, with the question that is asked.
-pub fn short_address(session: &Shown) -> Option<String> {
-    let fragment = question(session).or_else(|| session.scenario_fragment())?;
-    let view = if is_simple(session) && address::needs_view(&fragment) { "?view=watch" } else { "" };
-    Some(format!("{}{view}{fragment}", plain_address()))
+pub fn scenario_url(session: &Shown) -> Option<String> {
+    let fragment = question_fragment(session).or_else(|| session.scenario_fragment())?;
+    let view = if is_simple(session) && address::needs_view_parameter(&fragment) { "?view=watch" } else { "" };
+    Some(format!("{}{view}{fragment}", base_url()))
 }
 
-fn question(session: &Shown) -> Option<String> {
-    Some(address::of_question(&session.question_view()?.place?))
+fn question_fragment(session: &Shown) -> Option<String> {
+    Some(address::question_fragment(&session.question_view()?.place?))
 }
 
 /// The address of this page, without what was asked of it alone.
-pub fn plain_address() -> String {
+pub fn base_url() -> String {
     browser::address().split('?').next().unwrap_or_default().to_owned()
 }
 
 /// The run inside another page. Only the calm view has a place for questions there.
-fn frame(session: &Session) -> String {
+fn iframe_html(session: &Session) -> String {
     let (view, fragment, (width, height)) = match is_simple(session) || session.question_view().is_some() {
-        true => ("&view=watch", run_fragment(session), CALM_FRAME),
-        false => ("", session.document_to_share().to_link().unwrap_or_default(), FRAME),
+        true => ("&view=watch", run_fragment(session), CALM_IFRAME_SIZE),
+        false => ("", session.document_to_share().to_link().unwrap_or_default(), IFRAME_SIZE),
     };
     let title = escape(&format!("{}: {}", session.card().name, session.visible().run.title));
-    let source = escape(&format!("{}?embed=1{view}{fragment}", plain_address()));
+    let source = escape(&format!("{}?embed=1{view}{fragment}", base_url()));
     format!(r#"<iframe src="{source}" width="{width}" height="{height}" style="border: 0" title="{title}"></iframe>"#)
 }
 
 /// Takes a run from somebody.
-fn open(link: &Scope<App>) -> Html {
+fn open_fields(link: &Scope<App>) -> Html {
     let opened = link.callback(|event: Event| {
         let input = event.target_dyn_into::<HtmlInputElement>();
         let file = input.and_then(|input| input.files()).and_then(|files| files.get(0));
-        AppMessage::File(file)
+        AppMessage::OpenFile(file)
     });
     let pasted = link.callback(|event: Event| {
         let text = browser::field_text(&event);
-        AppMessage::Do(RunMessage::Open(text).into())
+        AppMessage::Session(RunMessage::Open(text).into())
     });
     html! {
         <>

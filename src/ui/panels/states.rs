@@ -12,17 +12,17 @@ use crate::session::{CausalityMessage, SessionMessage, Shown, StatesView};
 use crate::ui::browser::browser;
 
 /// The least radius of a node to point at, where there is room.
-const TARGET: f32 = 12.0;
+const MIN_HIT_RADIUS: f32 = 12.0;
 
 /// The lattice, and what can be said of it.
-pub fn states(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+pub fn panel(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     let view = session.states();
     let picture = lattice(&session.recording().causal_order(), &view.lattice, &view.path, &view.broken);
     html! {
         <>
             for sentence in view.sentences.iter() { <p>{ sentence.clone() }</p> }
             <p class="hint">{ "Each circle is a global state, each level one event more. The bold way is this run's. Choose one to cut the run there." }</p>
-            <Nodes {view} picture={Rc::new(picture)} theme={browser::theme()} act={act.clone()} />
+            <LatticePicture {view} picture={Rc::new(picture)} theme={browser::theme()} act={act.clone()} />
         </>
     }
 }
@@ -43,33 +43,36 @@ impl PartialEq for Props {
 }
 
 /// Knows which node is pointed at, and paints the picture once.
-struct Nodes {
-    shown: usize,
-    source: AttrValue,
+struct LatticePicture {
+    current_node: usize,
+    image_url: AttrValue,
 }
 
 enum StatesMessage {
-    Show(usize),
+    PointAt(usize),
     Key(KeyboardEvent),
     Choose(usize),
 }
 
-fn source(props: &Props) -> AttrValue {
+fn svg_data_url(props: &Props) -> AttrValue {
     let options = SvgOptions { background: Some(Tone::Canvas), ..SvgOptions::default() };
     let text = svg(&props.picture, props.theme, &options);
     format!("data:image/svg+xml,{}", String::from(js_sys::encode_uri_component(&text))).into()
 }
 
-fn id(place: usize) -> String {
-    format!("state-{place}")
+fn node_id(index: usize) -> String {
+    format!("state-{index}")
 }
 
-impl Component for Nodes {
+impl Component for LatticePicture {
     type Message = StatesMessage;
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
-        Nodes { shown: ctx.props().view.path.last().copied().unwrap_or(0), source: source(ctx.props()) }
+        LatticePicture {
+            current_node: ctx.props().view.path.last().copied().unwrap_or(0),
+            image_url: svg_data_url(ctx.props()),
+        }
     }
 
     fn changed(&mut self, ctx: &Context<Self>, old: &Props) -> bool {
@@ -80,23 +83,23 @@ impl Component for Nodes {
         changed
     }
 
-    fn update(&mut self, ctx: &Context<Self>, act: StatesMessage) -> bool {
-        match act {
-            StatesMessage::Show(place) => std::mem::replace(&mut self.shown, place) != place,
-            StatesMessage::Choose(place) => {
-                ctx.props().act.emit(SessionMessage::Causality(CausalityMessage::State(place as u32)));
+    fn update(&mut self, ctx: &Context<Self>, message: StatesMessage) -> bool {
+        match message {
+            StatesMessage::PointAt(index) => std::mem::replace(&mut self.current_node, index) != index,
+            StatesMessage::Choose(index) => {
+                ctx.props().act.emit(SessionMessage::Causality(CausalityMessage::State(index as u32)));
                 false
             }
             StatesMessage::Key(event) => {
                 let key = event.key();
                 if key == "Enter" || key == " " {
                     event.prevent_default();
-                    return Component::update(self, ctx, StatesMessage::Choose(self.shown));
+                    return Component::update(self, ctx, StatesMessage::Choose(self.current_node));
                 }
-                if let Some(place) = ctx.props().view.lattice.neighbour(self.shown, &key) {
+                if let Some(index) = ctx.props().view.lattice.neighbour(self.current_node, &key) {
                     event.prevent_default();
                     // That the node has got the focus shows it.
-                    browser::focus(&id(place));
+                    browser::focus(&node_id(index));
                 }
                 false
             }
@@ -107,16 +110,16 @@ impl Component for Nodes {
         let Props { picture, .. } = ctx.props();
         let (link, list) = (ctx.link(), picture);
         let (width, height) = (list.width.to_string(), list.height.to_string());
-        let says = list.hits.get(self.shown).map_or(String::new(), |hit| hit.label.clone());
+        let description = list.hits.get(self.current_node).map_or(String::new(), |hit| hit.label.clone());
         html! {
             <>
-                <p class="state-said">{ says }</p>
+                <p class="state-said">{ description }</p>
                 <div class="lattice-room"><svg class="lattice" width={width.clone()} height={height.clone()} viewBox={format!("0 0 {width} {height}")}
                     role="group" aria-label="Global states. The arrow keys go from one to the next, Enter cuts the run there."
                     onkeydown={link.callback(StatesMessage::Key)}>
-                    <image href={self.source.clone()} {width} {height} />
-                    for (place, hit) in list.hits.iter().enumerate() {
-                        { node(place, &hit.shape, hit.label.clone(), place == self.shown, link) }
+                    <image href={self.image_url.clone()} {width} {height} />
+                    for (index, hit) in list.hits.iter().enumerate() {
+                        { node(index, &hit.shape, hit.label.clone(), index == self.current_node, link) }
                     }
                 </svg></div>
             </>
@@ -124,13 +127,13 @@ impl Component for Nodes {
     }
 }
 
-fn node(place: usize, shape: &HitShape, label: String, shown: bool, link: &html::Scope<Nodes>) -> Html {
+fn node(index: usize, shape: &HitShape, label: String, shown: bool, link: &html::Scope<LatticePicture>) -> Html {
     let HitShape::Circle(at, radius) = *shape else { return Html::default() };
-    let show = move |_| StatesMessage::Show(place);
+    let show = move |_| StatesMessage::PointAt(index);
     html! {
-        <circle id={id(place)} class="state" cx={at.x.to_string()} cy={at.y.to_string()} r={radius.max(TARGET).min(2.2 * radius).to_string()}
+        <circle id={node_id(index)} class="state" cx={at.x.to_string()} cy={at.y.to_string()} r={radius.max(MIN_HIT_RADIUS).min(2.2 * radius).to_string()}
             role="button" tabindex={if shown { "0" } else { "-1" }} aria-label={label}
             onpointerenter={link.callback(move |_: PointerEvent| show(()))} onfocus={link.callback(move |_: FocusEvent| show(()))}
-            onclick={link.callback(move |_| StatesMessage::Choose(place))} />
+            onclick={link.callback(move |_| StatesMessage::Choose(index))} />
     }
 }

@@ -9,13 +9,13 @@ use crate::session::{MOST_SEEDS, Session, SessionMessage, SweepJob, SweepMessage
 use crate::sweep::{Distribution, FinalStatus, RunOutcome};
 use crate::ui::browser::browser;
 use crate::ui::layout::header::{emit, text_button};
-use crate::ui::widgets::icon::hued;
+use crate::ui::widgets::icon::coloured_icon;
 
-fn send(act: &Callback<SessionMessage>, message: SweepMessage) -> Callback<MouseEvent> {
+fn send_on_click(act: &Callback<SessionMessage>, message: SweepMessage) -> Callback<MouseEvent> {
     emit(act, SessionMessage::Sweep(message))
 }
 
-pub fn sweep(session: &Session, act: &Callback<SessionMessage>) -> Html {
+pub fn panel(session: &Session, act: &Callback<SessionMessage>) -> Html {
     let sweeps = &session.workspace.sweeps;
     let seeds = {
         let act = act.clone();
@@ -49,7 +49,7 @@ fn results(sweep: &SweepJob, act: &Callback<SessionMessage>) -> Html {
         (false, true) => "done",
         (false, false) => "stopped",
     };
-    let by = match sweep.workers {
+    let workers_note = match sweep.workers {
         None => String::new(),
         Some(0) => ", in slices between frames, because this browser gives the page no workers".to_owned(),
         Some(1) => ", by one worker".to_owned(),
@@ -59,14 +59,14 @@ fn results(sweep: &SweepJob, act: &Callback<SessionMessage>) -> Html {
         <>
             <h3>{ format!("{}: {}", sweep.job.entry.card.name, sweep.title) }</h3>
             <progress max={wanted.to_string()} value={tally.runs.to_string()} aria-label="Progress of the sweep"></progress>
-            <p class="hint" role="status">{ format!("{} of {wanted} runs, {state}{by}.", tally.runs) }</p>
+            <p class="hint" role="status">{ format!("{} of {wanted} runs, {state}{workers_note}.", tally.runs) }</p>
             if tally.runs > 0 {
                 <div class="sweep-sums">
-                    <section><h4>{ "How the runs ended" }</h4>{ endings(sweep) }</section>
+                    <section><h4>{ "How the runs ended" }</h4>{ outcome_counts(sweep) }</section>
                     { histogram("Messages sent", tally.messages.distribution(), |messages| messages.to_string()) }
-                    { histogram("Time to the first decision", tally.decided.distribution(), time) }
-                    for (info, reached) in properties(sweep).into_iter().zip(&tally.reached) {
-                        { histogram(&format!("Time until “{info}”"), reached.distribution(), time) }
+                    { histogram("Time to the first decision", tally.decided.distribution(), format_time) }
+                    for (info, reached) in property_names(sweep).into_iter().zip(&tally.reached) {
+                        { histogram(&format!("Time until “{info}”"), reached.distribution(), format_time) }
                     }
                 </div>
                 { table(sweep, act) }
@@ -75,11 +75,11 @@ fn results(sweep: &SweepJob, act: &Callback<SessionMessage>) -> Html {
     }
 }
 
-fn time(micros: u64) -> String {
+fn format_time(micros: u64) -> String {
     Time(micros).to_string()
 }
 
-fn properties(sweep: &SweepJob) -> Vec<String> {
+fn property_names(sweep: &SweepJob) -> Vec<String> {
     let algorithm = sweep.job.entry.algorithm(&sweep.job.plan);
     algorithm.properties().iter().map(|info| info.name.to_owned()).collect()
 }
@@ -92,11 +92,11 @@ fn status(status: FinalStatus) -> Html {
         FinalStatus::NotYet => (GlyphKind::LampUnknown, Hue::Slate),
         FinalStatus::Violated => (GlyphKind::Violation, Hue::Red),
     };
-    html! { <span class="standing">{ hued(glyph, hue) }{ status.word() }</span> }
+    html! { <span class="standing">{ coloured_icon(glyph, hue) }{ status.word() }</span> }
 }
 
 /// Runs by their worst property, and then property by property where not all runs agree.
-fn endings(sweep: &SweepJob) -> Html {
+fn outcome_counts(sweep: &SweepJob) -> Html {
     let counts = |name: &str, counts: &[u32; 5]| {
         let some: Vec<_> = FinalStatus::ALL.into_iter().zip(*counts).filter(|(_, count)| *count > 0).collect();
         html! {
@@ -109,7 +109,7 @@ fn endings(sweep: &SweepJob) -> Html {
         <>
         <table class="state"><tbody>
             { counts("all in all", &sweep.tally.standings) }
-            for (name, counted) in properties(sweep).into_iter().zip(&sweep.tally.properties) { { counts(&name, counted) } }
+            for (name, counted) in property_names(sweep).into_iter().zip(&sweep.tally.properties) { { counts(&name, counted) } }
         </tbody></table>
         for (name, why) in sweep.reasons_not_promised() { <p>{ format!("“{name}” is not promised here: {why}.") }</p> }
         </>
@@ -117,33 +117,34 @@ fn endings(sweep: &SweepJob) -> Html {
 }
 
 /// Width and height of a histogram.
-const WIDE: u32 = 240;
-const HIGH: u32 = 56;
+const HISTOGRAM_WIDTH: u32 = 240;
+const HISTOGRAM_HEIGHT: u32 = 56;
 
-fn histogram(what: &str, all: Option<Distribution>, shown: fn(u64) -> String) -> Html {
-    let Some(Distribution { values, min, quartiles, max, first, width, bins }) = all else { return html! {} };
-    let [lower, median, upper] = quartiles.map(shown);
-    let words = format!("least {}, quartiles {lower}, {median}, {upper}, most {}", shown(min), shown(max));
-    let most = bins.iter().copied().max().unwrap_or(1);
+fn histogram(what: &str, distribution: Option<Distribution>, format_value: fn(u64) -> String) -> Html {
+    let Some(Distribution { values, min, quartiles, max, first, width, bins }) = distribution else { return html! {} };
+    let [lower, median, upper] = quartiles.map(format_value);
+    let summary =
+        format!("least {}, quartiles {lower}, {median}, {upper}, most {}", format_value(min), format_value(max));
+    let max_count = bins.iter().copied().max().unwrap_or(1);
     // Fewer bins than a third of the width's are not drawn as walls.
-    let step = WIDE / (bins.len() as u32).max(8);
-    let bar = |(place, count): (usize, &u32)| {
-        let high = (u64::from(*count) * u64::from(HIGH)).div_ceil(u64::from(most)) as u32;
-        let from = first + place as u64 * width;
+    let step = HISTOGRAM_WIDTH / (bins.len() as u32).max(8);
+    let bar = |(index, count): (usize, &u32)| {
+        let bar_height = (u64::from(*count) * u64::from(HISTOGRAM_HEIGHT)).div_ceil(u64::from(max_count)) as u32;
+        let from = first + index as u64 * width;
         html! {
-            <rect x={(place as u32 * step).to_string()} y={(HIGH - high).to_string()} width={(step - 1).to_string()} height={high.to_string()}>
-                <title>{ format!("{count} from {}", shown(from)) }</title>
+            <rect x={(index as u32 * step).to_string()} y={(HISTOGRAM_HEIGHT - bar_height).to_string()} width={(step - 1).to_string()} height={bar_height.to_string()}>
+                <title>{ format!("{count} from {}", format_value(from)) }</title>
             </rect>
         }
     };
     html! {
         <figure>
             <h4>{ what.to_owned() }</h4>
-            <svg class="histogram" viewBox={format!("0 0 {WIDE} {HIGH}")} role="img" aria-label={format!("{what}: {words}")}>
+            <svg class="histogram" viewBox={format!("0 0 {HISTOGRAM_WIDTH} {HISTOGRAM_HEIGHT}")} role="img" aria-label={format!("{what}: {summary}")}>
                 for each in bins.iter().enumerate().map(bar) { { each } }
             </svg>
-            <div class="ends" aria-hidden="true"><span>{ shown(first) }</span><span>{ shown(first + bins.len() as u64 * width) }</span></div>
-            <figcaption>{ format!("{values} runs: {words}") }</figcaption>
+            <div class="ends" aria-hidden="true"><span>{ format_value(first) }</span><span>{ format_value(first + bins.len() as u64 * width) }</span></div>
+            <figcaption>{ format!("{values} runs: {summary}") }</figcaption>
         </figure>
     }
 }
@@ -154,7 +155,7 @@ fn table(sweep: &SweepJob, act: &Callback<SessionMessage>) -> Html {
         let direction = if order == SweepSorting::Seed { "ascending" } else { "descending" };
         html! {
             <th scope="col" aria-sort={sorted.then_some(direction)}>
-                <button type="button" onclick={send(act, SweepMessage::Sort(order))}>{ name }{ if sorted { " ▾" } else { "" } }</button>
+                <button type="button" onclick={send_on_click(act, SweepMessage::Sort(order))}>{ name }{ if sorted { " ▾" } else { "" } }</button>
             </th>
         }
     };
@@ -183,10 +184,10 @@ fn row(outcome: &RunOutcome, act: &Callback<SessionMessage>) -> Html {
     html! {
         <tr key={outcome.seed}>
             <td><button type="button" class="boxed" aria-label={format!("Open the run with seed {}", outcome.seed)}
-                onclick={send(act, SweepMessage::Open(outcome.seed))}>{ outcome.seed }</button></td>
+                onclick={send_on_click(act, SweepMessage::Open(outcome.seed))}>{ outcome.seed }</button></td>
             <td>{ status(outcome.standing()) }</td>
             <td>{ outcome.messages }</td>
-            <td>{ outcome.decided.map_or("–".to_owned(), |moment| time(moment.at.0)) }</td>
+            <td>{ outcome.decided.map_or("–".to_owned(), |moment| format_time(moment.at.0)) }</td>
             <td>{ outcome.events }{ if outcome.over { "" } else { " +" } }</td>
         </tr>
     }

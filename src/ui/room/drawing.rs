@@ -5,13 +5,13 @@ use yew::prelude::*;
 use crate::paint::colours::Colours;
 use crate::paint::svg::SvgOptions;
 use crate::session::Session;
-use crate::ui::canvas::export::node;
+use crate::ui::canvas::export::svg_node;
 
 /// The drawing of the step that is shown, if it is one.
 pub fn drawing(session: &Session) -> Option<Html> {
     let (title, list) = session.lecture_drawing()?;
     let options = SvgOptions { title, background: None, ..SvgOptions::default() };
-    let picture = node(&list, &Colours::of(session.view.looks.theme), &options)?;
+    let picture = svg_node(&list, &Colours::of(session.view.looks.theme), &options)?;
     Some(
         html! { <section class="room-slide is-drawing"><h2>{ title.to_owned() }</h2><div>{ Html::VRef(picture) }</div></section> },
     )

@@ -9,20 +9,20 @@ use yew::prelude::*;
 use crate::paint::qr::full_screen_qr_code;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{LectureMessage, PresentMessage, Session, SessionMessage, Shown, VotesView};
-use crate::ui::entrance::Watched;
+use crate::ui::entrance::WatchParts;
 use crate::ui::layout::header::{button, emit};
 use crate::ui::panels::share;
 use crate::ui::widgets::icon::icon;
 
 /// Most modules a side of a code that the last row can read in the place of the answers.
-const COARSE: u16 = 49;
+const MAX_SMALL_QR_MODULES: u16 = 49;
 
 /// Overlay of the picture in front of a room. `whole`: the run that the link carries, of which the room sees only what
 /// has happened.
-pub fn over(whole: &Session, act: &Callback<SessionMessage>) -> Html {
+pub fn calm_overlay(whole: &Session, act: &Callback<SessionMessage>) -> Html {
     let Some(presenting) = whole.view.presenting else { return html! {} };
     let lecture = whole.lecture_progress();
-    let (place, all) = lecture.unwrap_or_else(|| whole.question_progress());
+    let (number, count) = lecture.unwrap_or_else(|| whole.question_progress());
     let what = if lecture.is_some() { "Step" } else { "Question" };
     let slide = whole.lecture_slide().map(|slide| {
         html! { <section class="room-slide" aria-live="polite"><p>{ slide.title }</p><h2>{ slide.sentence }</h2></section> }
@@ -30,19 +30,19 @@ pub fn over(whole: &Session, act: &Callback<SessionMessage>) -> Html {
     html! {
         <>
             { drawing::drawing(whole) }
-            if presenting.code { { code(whole) } }
+            if presenting.code { { qr_figure(whole) } }
             { slide }
-            if let Some(view) = whole.votes_view() { { votes(&view, act) } }
+            if let Some(view) = whole.votes_view() { { vote_counter(&view, act) } }
             <div class="room-foot">
                 { presenter_buttons(act) }
-                if all > 0 { <progress max={all.to_string()} value={place.to_string()} aria-label={format!("{what} {place} of {all}")}></progress> }
+                if count > 0 { <progress max={count.to_string()} value={number.to_string()} aria-label={format!("{what} {number} of {count}")}></progress> }
             </div>
         </>
     }
 }
 
 /// What a lesson asks for besides questions. At a desk it stands in a strip, which the wall does not have.
-pub fn task(whole: &Session) -> Option<Watched> {
+pub fn exercise_parts(whole: &Session) -> Option<WatchParts> {
     whole.view.presenting?;
     let beat = whole.beat_view().filter(|beat| !beat.is_elsewhere && whole.question_view().is_none())?;
     let (line, spoken) = match beat.told {
@@ -50,20 +50,20 @@ pub fn task(whole: &Session) -> Option<Watched> {
         None => (beat.situation, beat.ask),
     };
     let heading = html! { <div class="ask"><p>{ line }</p><h1>{ spoken.clone() }</h1></div> };
-    Some(Watched { heading, over: html! {}, foot: html! {}, spoken })
+    Some(WatchParts { heading, overlay: html! {}, footer: html! {}, announcement: spoken })
 }
 
 /// The code alone, over the pictures of all tools, which have their own buttons.
-pub fn over_tools(whole: &Session) -> Html {
+pub fn workbench_overlay(whole: &Session) -> Html {
     if whole.view.presenting.is_some_and(|presenting| presenting.code) {
-        code(whole)
+        qr_figure(whole)
     } else {
         html! {}
     }
 }
 
 /// The classes by which the page's styles know what is shown.
-pub fn class(whole: &Shown) -> Classes {
+pub fn page_classes(whole: &Shown) -> Classes {
     let presenting = whole.view.presenting;
     let is = |holds: bool, name: &'static str| holds.then_some(name);
     classes!(
@@ -73,11 +73,11 @@ pub fn class(whole: &Shown) -> Classes {
 }
 
 /// The code. A coarse one stands in the place of the answers, and nothing else moves; any other fills the wall.
-fn code(session: &Session) -> Html {
+fn qr_figure(session: &Session) -> Html {
     let is_drawing = session.lecture_drawing_link().is_some();
-    let asks = session.question_view().is_some() && !is_drawing;
-    let (code, words) = match (full_screen_qr_code(&share::room_address(session)), share::short_address(session)) {
-        (Some(code), _) if asks => (Some(code), "Vote with your phone"),
+    let has_question = session.question_view().is_some() && !is_drawing;
+    let (code, caption) = match (full_screen_qr_code(&share::audience_url(session)), share::scenario_url(session)) {
+        (Some(code), _) if has_question => (Some(code), "Vote with your phone"),
         (Some(code), _) if is_drawing => (Some(code), "The same drawing on your phone"),
         (None, _) if is_drawing => (None, "This drawing is too long for a code: share its link"),
         (Some(code), _) => (Some(code), "The same run on your phone"),
@@ -86,31 +86,31 @@ fn code(session: &Session) -> Html {
         }
         (None, None) => (None, "This run is too long for a code: share its link, or its file"),
     };
-    let is_large = !asks || code.as_ref().is_some_and(|code| code.side > COARSE);
+    let is_large = !has_question || code.as_ref().is_some_and(|code| code.side > MAX_SMALL_QR_MODULES);
     html! {
         <figure class={classes!("room-code", is_large.then_some("is-large"))}>
-            { code.as_ref().map(share::picture) }
-            <figcaption>{ words }<small>{ "Y closes it" }</small></figcaption>
+            { code.as_ref().map(share::qr_svg) }
+            <figcaption>{ caption }<small>{ "Y closes it" }</small></figcaption>
         </figure>
     }
 }
 
 /// Hands for each answer, which the speaker counts, in the last vote and in the one before.
-fn votes(view: &VotesView, act: &Callback<SessionMessage>) -> Html {
-    let answer = |(place, (text, votes)): (u16, &(String, Vec<u16>))| {
+fn vote_counter(view: &VotesView, act: &Callback<SessionMessage>) -> Html {
+    let answer = |(index, (text, votes)): (u16, &(String, Vec<u16>))| {
         let last = votes.last().copied().unwrap_or(0);
         let count = |by: i16, sign: &'static str, word: &'static str| {
             let label = format!("{word} for “{text}”");
-            html! { <button type="button" class="boxed" aria-label={label} onclick={emit(act, LectureMessage::AddVotes(place, by))}>{ sign }</button> }
+            html! { <button type="button" class="boxed" aria-label={label} onclick={emit(act, LectureMessage::AddVotes(index, by))}>{ sign }</button> }
         };
         let bars = votes.iter().map(|hands| {
             html! { <progress max={view.max_total.to_string()} value={hands.to_string()} aria-hidden="true"></progress> }
         });
-        let moved = votes.iter().map(u16::to_string).collect::<Vec<_>>().join(" → ");
+        let counts_text = votes.iter().map(u16::to_string).collect::<Vec<_>>().join(" → ");
         html! {
-            <li key={place}>
-                <span>{ format!("{} {text}", place + 1) }</span>
-                <span class="vote-bars">{ for bars }</span><b>{ moved }</b>
+            <li key={index}>
+                <span>{ format!("{} {text}", index + 1) }</span>
+                <span class="vote-bars">{ for bars }</span><b>{ counts_text }</b>
                 { count(-1, "−", "One hand less") }{ count(1, "+", "One hand more") }{ count(10, "+10", "+10 hands") }
                 <span class="unseen">{ format!("{last} hands") }</span>
             </li>

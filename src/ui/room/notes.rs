@@ -8,18 +8,18 @@ use web_sys::{Document, HtmlElement, Window};
 use crate::session::{Session, SpeakerView};
 
 /// Name of the window, so that there is one.
-const NAME: &str = "orrery-notes";
-const SIZE: &str = "popup,width=640,height=480";
+const WINDOW_NAME: &str = "orrery-notes";
+const WINDOW_FEATURES: &str = "popup,width=640,height=480";
 
 thread_local! {
     /// The window, with what was written there last.
-    static OPEN: RefCell<Option<(Window, Option<SpeakerView>)>> = const { RefCell::new(None) };
+    static NOTES_WINDOW: RefCell<Option<(Window, Option<SpeakerView>)>> = const { RefCell::new(None) };
 }
 
 /// Opens, fills and closes the window, as the session wants. A browser may refuse to open one.
-pub fn follow(session: &Session) {
+pub fn sync_window(session: &Session) {
     let wanted = session.view.presenting.is_some_and(|presenting| presenting.shows_notes);
-    let open = OPEN.take();
+    let open = NOTES_WINDOW.take();
     if !wanted {
         // What was closed already cannot be closed again.
         _ = open.map(|(window, _)| window.close());
@@ -33,16 +33,16 @@ pub fn follow(session: &Session) {
         && let Some(page) = window.document()
     {
         // What cannot be written is missing there, and nowhere else.
-        _ = fill(&page, view.clone());
+        _ = write_notes(&page, view.clone());
     }
-    OPEN.set(Some((window, view)));
+    NOTES_WINDOW.set(Some((window, view)));
 }
 
 fn new_window() -> Option<Window> {
-    web_sys::window()?.open_with_url_and_target_and_features("", NAME, SIZE).ok()?
+    web_sys::window()?.open_with_url_and_target_and_features("", WINDOW_NAME, WINDOW_FEATURES).ok()?
 }
 
-fn fill(page: &Document, view: Option<SpeakerView>) -> Option<()> {
+fn write_notes(page: &Document, view: Option<SpeakerView>) -> Option<()> {
     let body = page.body()?;
     body.set_text_content(None);
     page.set_title("Notes for the speaker");

@@ -2,20 +2,20 @@
 
 use yew::prelude::*;
 
-use super::chosen;
+use super::on_choose;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{
     BranchMessage, MilestoneView, PlaybackMessage, SessionMessage, Shown, TouchChoice, ViewMessage, WatchView,
 };
 use crate::ui::entrance::playback_button;
 use crate::ui::layout::header::emit;
-use crate::ui::widgets::icon::{icon, sized};
+use crate::ui::widgets::icon::{icon, sized_icon};
 use crate::ui::widgets::menu;
 
 /// Speeds on offer, by their places in [`SPEEDS`](crate::session::SPEEDS), with their names.
 const WATCHED_SPEEDS: [(usize, &str); 4] = [(1, "½×"), (2, "1×"), (3, "2×"), (4, "4×")];
 
-pub fn foot(session: &Shown, view: &WatchView, act: &Callback<SessionMessage>) -> Html {
+pub fn footer(session: &Shown, view: &WatchView, act: &Callback<SessionMessage>) -> Html {
     html! {
         <footer class="foot watch-foot">
             <div class="foot-next">
@@ -26,38 +26,38 @@ pub fn foot(session: &Shown, view: &WatchView, act: &Callback<SessionMessage>) -
                     <button key="code" type="button" class="wide only-wide" aria-pressed={session.view.looks.code.to_string()}
                         onclick={emit(act, ViewMessage::ToggleCode)}>{ "Pseudocode" }</button>
                 }
-                { what_if(session, act) }
+                { what_if_menu(session, act) }
             </div>
-            <div class="foot-time">{ transport(session, act) }{ story(view, act) }</div>
+            <div class="foot-time">{ transport(session, act) }{ story_timeline(view, act) }</div>
         </footer>
     }
 }
 
 pub fn transport(session: &Shown, act: &Callback<SessionMessage>) -> Html {
-    let go = |message, class, label, disabled, glyph| playback_button(act, message, class, label, disabled, glyph);
+    let button = |message, class, label, disabled, glyph| playback_button(act, message, class, label, disabled, glyph);
     let at_start = session.playback.event == 0;
-    let (sign, label) = match session.playback.playing {
+    let (play_glyph, label) = match session.playback.playing {
         true => (GlyphKind::IconPause, "Pause"),
         false => (GlyphKind::IconPlay, "Play to what matters next"),
     };
     html! {
         <>
             if session.playback.playing {
-                { speed(session, act) }
+                { speed_button(session, act) }
             } else {
-                { go(PlaybackMessage::Start, "go only-wide", "To the start", at_start, GlyphKind::IconStart) }
+                { button(PlaybackMessage::Start, "go only-wide", "To the start", at_start, GlyphKind::IconStart) }
             }
-            { go(PlaybackMessage::Step(-1), "go", "Back one step", at_start, GlyphKind::IconPrev) }
-            { go(PlaybackMessage::TogglePlay, "go boxed", label, false, sign) }
-            { go(PlaybackMessage::Step(1), "go", "Forward one step", false, GlyphKind::IconNext) }
+            { button(PlaybackMessage::Step(-1), "go", "Back one step", at_start, GlyphKind::IconPrev) }
+            { button(PlaybackMessage::TogglePlay, "go boxed", label, false, play_glyph) }
+            { button(PlaybackMessage::Step(1), "go", "Forward one step", false, GlyphKind::IconNext) }
         </>
     }
 }
 
 /// Speed while the run plays. Each press takes the next one.
-fn speed(session: &Shown, act: &Callback<SessionMessage>) -> Html {
-    let place = session.view.speed;
-    let (name, next) = match WATCHED_SPEEDS.iter().position(|(speed, _)| *speed == place) {
+fn speed_button(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+    let index = session.view.speed;
+    let (name, next) = match WATCHED_SPEEDS.iter().position(|(speed, _)| *speed == index) {
         Some(at) => (WATCHED_SPEEDS[at].1, WATCHED_SPEEDS[(at + 1) % WATCHED_SPEEDS.len()].0),
         None => ("…×", WATCHED_SPEEDS[1].0),
     };
@@ -68,20 +68,20 @@ fn speed(session: &Shown, act: &Callback<SessionMessage>) -> Html {
 }
 
 /// The marks of the story on a line. Those ahead have no words.
-pub fn story(view: &WatchView, act: &Callback<SessionMessage>) -> Html {
+pub fn story_timeline(view: &WatchView, act: &Callback<SessionMessage>) -> Html {
     let original = view.original.as_ref();
-    let mark = |(place, mark): (usize, &MilestoneView)| {
+    let mark = |(index, mark): (usize, &MilestoneView)| {
         let class = classes!("mark", mark.is_past.then_some("past"), mark.is_current.then_some("here"));
         let label = if mark.is_past { mark.label.clone() } else { "what comes next".to_owned() };
         html! {
             <li key={mark.event} {class}>
                 <button type="button" aria-label={label.clone()} title={label} aria-current={mark.is_current.then_some("step")}
                     onclick={emit(act, PlaybackMessage::Seek(mark.event))}>
-                    if mark.is_past && !mark.is_current && mark.event > 0 { { sized(mark.glyph, 16, "") } } else { <i></i> }
+                    if mark.is_past && !mark.is_current && mark.event > 0 { { sized_icon(mark.glyph, 16, "") } } else { <i></i> }
                 </button>
                 <span aria-hidden="true">{ mark.label.clone() }</span>
                 // What was not taken leaves the line at the last mark that both runs share.
-                if let Some(original) = original.filter(|original| original.last_shared_index == place) {
+                if let Some(original) = original.filter(|original| original.last_shared_index == index) {
                     <button type="button" class="as-it-was" title="Show the run as it was"
                         onclick={emit(act, BranchMessage::Switch(original.branch))}>{ original.label.clone() }</button>
                 }
@@ -96,23 +96,23 @@ pub fn story(view: &WatchView, act: &Callback<SessionMessage>) -> Html {
 }
 
 /// Menu of the changes that concern the whole run.
-fn what_if(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+fn what_if_menu(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     let list = |(name, choices): (&'static str, Vec<TouchChoice>)| {
         html! {
             <li key={name}>
                 <b>{ name }</b>
                 <ul>
                     for choice in choices.iter() {
-                        <li><button type="button" disabled={choice.refusal.is_some()} title={choice.refusal.clone()} onclick={chosen(act, choice)}>{ sized(choice.icon, 16, "") }<span>{ choice.name.clone() }</span></button></li>
+                        <li><button type="button" disabled={choice.refusal.is_some()} title={choice.refusal.clone()} onclick={on_choose(act, choice)}>{ sized_icon(choice.icon, 16, "") }<span>{ choice.name.clone() }</span></button></li>
                     }
                 </ul>
             </li>
         }
     };
     html! {
-        <details key="what-if" class="reason what-if" onkeydown={|event: KeyboardEvent| if event.key() == "Escape" { menu::close_around(&event) }}>
+        <details key="what-if" class="reason what-if" onkeydown={|event: KeyboardEvent| if event.key() == "Escape" { menu::close_enclosing(&event) }}>
             <summary class="wide boxed">{ "What if…?" }</summary>
-            <ul class="what-if-list" onclick={|event: MouseEvent| menu::close_around(&event)}>{ for session.what_if_choices().into_iter().map(list) }</ul>
+            <ul class="what-if-list" onclick={|event: MouseEvent| menu::close_enclosing(&event)}>{ for session.what_if_choices().into_iter().map(list) }</ul>
         </details>
     }
 }

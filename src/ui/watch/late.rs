@@ -13,7 +13,7 @@ use crate::ui::widgets::icon::icon;
 const SLIDER_ID: &str = "late-step";
 
 /// The strip. It is a component because it takes the focus and keeps the mark.
-pub struct Late;
+pub struct TooLateStrip;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -23,12 +23,12 @@ pub struct Props {
     pub act: Callback<SessionMessage>,
 }
 
-impl Component for Late {
+impl Component for TooLateStrip {
     type Message = ();
     type Properties = Props;
 
-    fn create(_: &Context<Self>) -> Late {
-        Late
+    fn create(_: &Context<Self>) -> TooLateStrip {
+        TooLateStrip
     }
 
     fn changed(&mut self, ctx: &Context<Self>, before: &Props) -> bool {
@@ -43,7 +43,7 @@ impl Component for Late {
             focus_slider();
         }
         if ctx.props().view.is_solved {
-            browser::keep_lab_marks(browser::lab_marks() | TOO_LATE_BADGE);
+            browser::store_lab_badges(browser::stored_lab_badges() | TOO_LATE_BADGE);
         }
     }
 
@@ -63,10 +63,10 @@ impl Component for Late {
             let step = browser::field_number(&event);
             PlaybackMessage::Seek(step.unwrap_or(now)).into()
         });
-        let choice = |(place, (name, message)): (usize, &(String, SessionMessage))| {
+        let choice = |(index, (name, message)): (usize, &(String, SessionMessage))| {
             html! {
-                <button key={name.clone()} type="button" class={if place == 0 { "primary" } else { "boxed" }}
-                    aria-keyshortcuts={(place + 1).to_string()} onclick={emit(act, message.clone())}>{ name.clone() }</button>
+                <button key={name.clone()} type="button" class={if index == 0 { "primary" } else { "boxed" }}
+                    aria-keyshortcuts={(index + 1).to_string()} onclick={emit(act, message.clone())}>{ name.clone() }</button>
             }
         };
         html! {
@@ -94,13 +94,13 @@ fn focus_slider() {
 
 /// Message for a key. The two of a presenter's remote control are enough to guess and to go on.
 fn key_message(view: &TooLateView, event: &KeyboardEvent, is_room: bool) -> Option<SessionMessage> {
-    let choice = |place: usize| view.choices.get(place).map(|(_, message)| message.clone());
+    let choice = |index: usize| view.choices.get(index).map(|(_, message)| message.clone());
     match event.key().as_str() {
         _ if event.alt_key() || event.ctrl_key() || event.meta_key() => None,
         "Enter" => event.target_dyn_into::<HtmlInputElement>().and_then(|_| choice(0)),
         "PageDown" if is_room => choice(0),
         "PageUp" if is_room => Some(PlaybackMessage::Step(-1).into()),
-        _ if !browser::single_keys() => None,
+        _ if !browser::uses_single_keys() => None,
         "/" => Some(LabMessage::Search(view.choices.clone()).into()),
         digit => choice(digit.parse::<usize>().ok()?.checked_sub(1)?),
     }
@@ -110,7 +110,7 @@ fn key_message(view: &TooLateView, event: &KeyboardEvent, is_room: bool) -> Opti
 fn curve(view: &TooLateView) -> Html {
     let (first, last) = view.event_range;
     let corners: String =
-        view.violation_percents.iter().map(|(event, share)| format!(" {event} {}", 100 - share)).collect();
+        view.violation_percents.iter().map(|(event, percent)| format!(" {event} {}", 100 - percent)).collect();
     html! {
         <>
             <small aria-hidden="true"><span>{ "all" }</span><span>{ "half" }</span><span>{ "none" }</span></small>

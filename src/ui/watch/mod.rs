@@ -6,10 +6,10 @@ mod picture;
 mod sentence;
 mod touch;
 
-pub use foot::{story, transport};
-pub use picture::{picture, places};
-pub use sentence::sentence;
-pub use touch::choices;
+pub use foot::{story_timeline, transport};
+pub use picture::{button_rects, set_picture_options};
+pub use sentence::sentence_heading;
+pub use touch::touch_menu;
 
 use yew::prelude::*;
 
@@ -18,22 +18,22 @@ use crate::session::{
     LabMessage, Panel, PanelMessage, PlaybackMessage, SelectionMessage, Session, SessionMessage, Shown, SuggestionView,
     SummaryView, TouchChoice, ViewMessage, WatchView, WriteMessage, equivalent_program,
 };
-use crate::ui::entrance::Watched;
+use crate::ui::entrance::WatchParts;
 use crate::ui::layout::code::listing;
 use crate::ui::layout::header::emit;
-use crate::ui::widgets::icon::{icon, sized};
+use crate::ui::widgets::icon::{icon, sized_icon};
 
 /// Styles of what explains a run that is watched.
 pub const STYLES: &str = include_str!("../../../static/watch.css");
 
 /// The parts of the page for a run that is watched; none while something else is asked or taught.
-pub fn watched(session: &Session, act: &Callback<SessionMessage>) -> Option<Watched> {
+pub fn watch_parts(session: &Session, act: &Callback<SessionMessage>) -> Option<WatchParts> {
     let view = session.watch_view()?;
-    Some(Watched {
+    Some(WatchParts {
         heading: heading(session, &view, act),
-        over: over(session, &view, act),
-        foot: foot::foot(session, &view, act),
-        spoken: view.sentence,
+        overlay: overlay(session, &view, act),
+        footer: foot::footer(session, &view, act),
+        announcement: view.sentence,
     })
 }
 
@@ -52,19 +52,19 @@ fn heading(session: &Shown, view: &WatchView, act: &Callback<SessionMessage>) ->
                     rules => format!(" without {} rules", rules.len()),
                 } }
             </p>
-            { sentence(session, view.sentence.clone(), act) }
+            { sentence_heading(session, view.sentence.clone(), act) }
         </div>
     }
 }
 
 /// What stands in the picture: the idea at the start, the ways on, and the choices for what is touched.
-fn over(session: &Session, view: &WatchView, act: &Callback<SessionMessage>) -> Html {
-    let way = |(place, way): (usize, &SuggestionView)| {
-        let class = classes!("way", (place == 0 && view.suggestions.len() > 1).then_some("primary"));
+fn overlay(session: &Session, view: &WatchView, act: &Callback<SessionMessage>) -> Html {
+    let continuation = |(index, continuation): (usize, &SuggestionView)| {
+        let class = classes!("way", (index == 0 && view.suggestions.len() > 1).then_some("primary"));
         html! {
-            <button key={place} type="button" id={picture::way_id(place)} {class} onclick={chosen(act, &way.choice)}>
-                { sized(way.choice.icon, 18, "") }
-                <span>{ way.choice.name.clone() }if view.suggestions.len() > 1 { <small>{ way.description.clone() }</small> }</span>
+            <button key={index} type="button" id={picture::continue_button_id(index)} {class} onclick={on_choose(act, &continuation.choice)}>
+                { sized_icon(continuation.choice.icon, 18, "") }
+                <span>{ continuation.choice.name.clone() }if view.suggestions.len() > 1 { <small>{ continuation.description.clone() }</small> }</span>
             </button>
         }
     };
@@ -77,7 +77,7 @@ fn over(session: &Session, view: &WatchView, act: &Callback<SessionMessage>) -> 
                     for rule in session.run.entry.card.variants.iter().filter(|rule| session.has_variant(rule.id)) {
                         <p class="left-out"><span class="unseen">{ "Left out: " }</span><s>{ rule.rule }</s>{ rule.instead }</p>
                     }
-                    <button type="button" class="primary" onclick={play}>{ sized(GlyphKind::IconPlay, 18, "") }{ "Play" }</button>
+                    <button type="button" class="primary" onclick={play}>{ sized_icon(GlyphKind::IconPlay, 18, "") }{ "Play" }</button>
                 </div>
             }
             <ul class="unseen" aria-label="The processes now">
@@ -87,15 +87,15 @@ fn over(session: &Session, view: &WatchView, act: &Callback<SessionMessage>) -> 
                 { self::summary(session, summary, act) }
             }
             if let Some(late) = session.too_late_view() {
-                <late::Late key="late" view={late} is_room={session.view.presenting.is_some()} act={act.clone()} />
+                <late::TooLateStrip key="late" view={late} is_room={session.view.presenting.is_some()} act={act.clone()} />
             }
             if session.view.looks.code {
-                { code(session, act) }
+                { pseudocode_pane(session, act) }
             }
             if let Some(touched) = session.touch_view() {
-                { touch::choices(&touched, act) }
+                { touch::touch_menu(&touched, act) }
             } else {
-                { for view.suggestions.iter().enumerate().map(way) }
+                { for view.suggestions.iter().enumerate().map(continuation) }
             }
         </>
     }
@@ -117,8 +117,8 @@ fn summary(session: &Shown, summary: &SummaryView, act: &Callback<SessionMessage
                 if let Some((name, message)) = &summary.next {
                     <button type="button" class="primary" onclick={emit(act, message.clone())}>{ format!("Next: {name}") }</button>
                 }
-                if let Some(way) = next_run {
-                    <button type="button" class="boxed" onclick={chosen(act, &way.choice)}>{ format!("One more run: {}", way.choice.name) }</button>
+                if let Some(continuation) = next_run {
+                    <button type="button" class="boxed" onclick={on_choose(act, &continuation.choice)}>{ format!("One more run: {}", continuation.choice.name) }</button>
                 }
                 if let Some(kind) = summary.laboratory {
                     <button type="button" class="boxed" onclick={emit(act, LabMessage::Show(kind))}>{ format!("Laboratory: {}", kind.title()) }</button>
@@ -129,7 +129,7 @@ fn summary(session: &Shown, summary: &SummaryView, act: &Callback<SessionMessage
 }
 
 /// The pseudocode beside the run, with the lines of this step lit.
-pub fn code(session: &Shown, act: &Callback<SessionMessage>) -> Html {
+pub fn pseudocode_pane(session: &Shown, act: &Callback<SessionMessage>) -> Html {
     let who = session.recording().row(session.event_for_code()).and_then(|row| row.at_process());
     let title = who.map_or("What each process does".to_owned(), |process| format!("What {process} just did"));
     html! {
@@ -147,7 +147,7 @@ pub fn code(session: &Shown, act: &Callback<SessionMessage>) -> Html {
 }
 
 /// Does what is chosen, puts the choices away, and lets the run go on to what comes of it.
-fn chosen(act: &Callback<SessionMessage>, choice: &TouchChoice) -> Callback<MouseEvent> {
+fn on_choose(act: &Callback<SessionMessage>, choice: &TouchChoice) -> Callback<MouseEvent> {
     let (act, choice) = (act.clone(), choice.clone());
     Callback::from(move |_: MouseEvent| {
         act.emit(choice.message.clone());

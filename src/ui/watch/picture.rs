@@ -7,47 +7,49 @@ use crate::session::Shown;
 use crate::ui::browser::browser;
 
 /// The choices for what is touched.
-pub const TOUCHED_ID: &str = "touched";
+pub const TOUCH_MENU_ID: &str = "touched";
 
 /// Width that the buttons right of now need, px.
-const ACTS: f32 = 296.0;
+const BUTTONS_WIDTH: f32 = 296.0;
 /// Media query for windows without room for buttons in the picture. `static/entrance.css` has the same.
-const SMALL: &str = "(max-width: 900px)";
+const SMALL_WINDOW_QUERY: &str = "(max-width: 900px)";
 /// Height of the buttons under now on a phone, px.
-const ACTS_ON_A_PHONE: f32 = 84.0;
+const PHONE_BUTTONS_HEIGHT: f32 = 84.0;
 
 /// The element of a way on, by its place from 0.
-pub fn way_id(place: usize) -> String {
-    format!("way-{}", place + 1)
+pub fn continue_button_id(index: usize) -> String {
+    format!("way-{}", index + 1)
 }
 
 /// Makes the picture one that is watched, with room for its buttons.
-pub fn picture(session: &Shown, options: &mut Options) {
+pub fn set_picture_options(session: &Shown, options: &mut Options) {
     session.add_watch_options(options);
-    let acts = match options.screen {
-        Screen::Phone => ACTS_ON_A_PHONE,
+    let button_space = match options.screen {
+        Screen::Phone => PHONE_BUTTONS_HEIGHT,
         Screen::Room => 0.0,
-        Screen::Laptop if browser::matches(SMALL) => 0.0,
-        Screen::Laptop | Screen::Card => ACTS,
+        Screen::Laptop if browser::matches_media(SMALL_WINDOW_QUERY) => 0.0,
+        Screen::Laptop | Screen::Card => BUTTONS_WIDTH,
     };
-    options.now_panel.iter_mut().for_each(|now| now.buttons_width = acts);
+    options.now_panel.iter_mut().for_each(|now| now.buttons_width = button_space);
 }
 
 /// Places of the ways on.
-pub fn places(session: &Shown, layout: &Layout, (width, height): (f32, f32)) -> Vec<(String, Rect)> {
-    let ways = session.suggestions();
-    if ways.is_empty() {
+pub fn button_rects(session: &Shown, layout: &Layout, (width, height): (f32, f32)) -> Vec<(String, Rect)> {
+    let continuations = session.suggestions();
+    if continuations.is_empty() {
         return Vec::new();
     }
     if layout.is_vertical() {
-        let share = (width - 32.0 + 8.0) / ways.len() as f32;
-        let place = |n: usize| Rect::new(16.0 + n as f32 * share, height - ACTS_ON_A_PHONE + 8.0, share - 8.0, 60.0);
-        return (0..ways.len()).map(|n| (way_id(n), place(n))).collect();
+        let slot_width = (width - 32.0 + 8.0) / continuations.len() as f32;
+        let rect = |n: usize| {
+            Rect::new(16.0 + n as f32 * slot_width, height - PHONE_BUTTONS_HEIGHT + 8.0, slot_width - 8.0, 60.0)
+        };
+        return (0..continuations.len()).map(|n| (continue_button_id(n), rect(n))).collect();
     }
-    let lane = ways.iter().find_map(|way| way.process).unwrap_or(ProcessId(0));
-    let buttons = layout.buttons(lane, ways.len());
+    let lane = continuations.iter().find_map(|way| way.process).unwrap_or(ProcessId(0));
+    let buttons = layout.buttons(lane, continuations.len());
     // Several of them say in a line more what they do.
-    let more = if ways.len() > 1 { 14.0 } else { 0.0 };
-    let taller = |button: Rect| Rect::centred(button.centre(), button.w, button.h + more);
-    buttons.into_iter().enumerate().map(|(n, button)| (way_id(n), taller(button))).collect()
+    let extra_height = if continuations.len() > 1 { 14.0 } else { 0.0 };
+    let taller = |button: Rect| Rect::centred(button.centre(), button.w, button.h + extra_height);
+    buttons.into_iter().enumerate().map(|(n, button)| (continue_button_id(n), taller(button))).collect()
 }

@@ -11,24 +11,24 @@ use crate::ui::explore::fetch_glossary;
 
 thread_local! {
     /// Whether the glossary was asked for. Sentences do without one that does not come.
-    static ASKED: Cell<bool> = const { Cell::new(false) };
+    static GLOSSARY_REQUESTED: Cell<bool> = const { Cell::new(false) };
 }
 
-pub fn sentence(session: &Shown, text: String, act: &Callback<SessionMessage>) -> Html {
+pub fn sentence_heading(session: &Shown, text: String, act: &Callback<SessionMessage>) -> Html {
     let glossary = session.view.glossary;
-    if !ASKED.replace(true) && glossary.concepts().next().is_none() {
+    if !GLOSSARY_REQUESTED.replace(true) && glossary.concepts().next().is_none() {
         fetch_glossary(act.clone());
     }
     let piece = |(words, concept): Piece<'_>| match concept.filter(|_| session.view.presenting.is_none()) {
         Some(concept) => html! {
-            <dfn tabindex="0" aria-description={concept.meaning} onkeydown={close}>{ words.to_owned() }</dfn>
+            <dfn tabindex="0" aria-description={concept.meaning} onkeydown={blur_on_escape}>{ words.to_owned() }</dfn>
         },
         None => html! { { words.to_owned() } },
     };
     html! { <h1>{ for glossary.terms(&text).into_iter().map(piece) }</h1> }
 }
 
-fn close(event: KeyboardEvent) {
+fn blur_on_escape(event: KeyboardEvent) {
     if let Some(term) = event.target_dyn_into::<HtmlElement>().filter(|_| event.key() == "Escape") {
         // Else the meaning stays until the focus goes on.
         let _ = term.blur();

@@ -3,16 +3,16 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::{chosen, picture};
+use super::{on_choose, picture};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{RequestValue, SelectionMessage, SessionMessage, TouchView};
 use crate::ui::layout::header::emit;
-use crate::ui::widgets::icon::{icon, sized};
+use crate::ui::widgets::icon::{icon, sized_icon};
 
-pub fn choices(touched: &TouchView, act: &Callback<SessionMessage>) -> Html {
+pub fn touch_menu(touched: &TouchView, act: &Callback<SessionMessage>) -> Html {
     let close = emit(act, SelectionMessage::Select(Default::default()));
     html! {
-        <div key="touched" id={picture::TOUCHED_ID} class="touched" role="group" aria-label={format!("{}: what to do", touched.name)}>
+        <div key="touched" id={picture::TOUCH_MENU_ID} class="touched" role="group" aria-label={format!("{}: what to do", touched.name)}>
             <p><b>{ touched.name.clone() }</b><span>{ touched.description.clone() }</span>
                 <button type="button" aria-label="Close" onclick={close}>{ icon(GlyphKind::IconClose) }</button>
             </p>
@@ -20,14 +20,14 @@ pub fn choices(touched: &TouchView, act: &Callback<SessionMessage>) -> Html {
                 <ul>
                     for choice in group.iter() {
                         <li>
-                            <button type="button" disabled={choice.refusal.is_some()} title={choice.refusal.clone()} onclick={chosen(act, choice)}
-                                onpointerenter={tell(act, choice.preview())} onpointerleave={tell(act, SelectionMessage::Preview(None))}
-                                onfocus={tell(act, choice.preview())} onblur={tell(act, SelectionMessage::Preview(None))}>
-                                { sized(choice.icon, 18, "") }
+                            <button type="button" disabled={choice.refusal.is_some()} title={choice.refusal.clone()} onclick={on_choose(act, choice)}
+                                onpointerenter={send_on_event(act, choice.preview())} onpointerleave={send_on_event(act, SelectionMessage::Preview(None))}
+                                onfocus={send_on_event(act, choice.preview())} onblur={send_on_event(act, SelectionMessage::Preview(None))}>
+                                { sized_icon(choice.icon, 18, "") }
                                 <span>{ choice.name.clone() }if let Some(effect) = choice.refusal.as_ref().or(choice.effect.as_ref()) { <small>{ effect.clone() }</small> }</span>
                                 if let Some(key) = &choice.key { <kbd class="kbd">{ key.clone() }</kbd> }
                             </button>
-                            if let Some(value) = &choice.value { { field(value, act) } }
+                            if let Some(value) = &choice.value { { value_field(value, act) } }
                         </li>
                     }
                 </ul>
@@ -36,12 +36,12 @@ pub fn choices(touched: &TouchView, act: &Callback<SessionMessage>) -> Html {
     }
 }
 
-fn tell<Event: 'static>(act: &Callback<SessionMessage>, message: SelectionMessage) -> Callback<Event> {
+fn send_on_event<Event: 'static>(act: &Callback<SessionMessage>, message: SelectionMessage) -> Callback<Event> {
     act.reform(move |_| message.clone().into())
 }
 
 /// Field for the value of a request. The button beside it says what will be asked.
-fn field(value: &RequestValue, act: &Callback<SessionMessage>) -> Html {
+fn value_field(value: &RequestValue, act: &Callback<SessionMessage>) -> Html {
     let offer = value.offer;
     let typed = act.filter_reform(move |event: InputEvent| {
         let typed = event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()?;

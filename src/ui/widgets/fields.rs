@@ -6,7 +6,7 @@ use yew::prelude::*;
 use crate::session::{FieldControl, FieldId, FieldView, GroupView, SelectionMessage, SessionMessage};
 use crate::ui::browser::browser;
 use crate::ui::layout::header::emit;
-use crate::ui::layout::side::verb_button;
+use crate::ui::layout::side::action_button;
 
 /// A group that folds, with `inside` under its fields.
 pub fn group(view: &GroupView, act: &Callback<SessionMessage>, open: bool, inside: Html) -> Html {
@@ -18,9 +18,9 @@ pub fn group(view: &GroupView, act: &Callback<SessionMessage>, open: bool, insid
             { inside }
             if !view.acts.is_empty() {
                 <div class="verbs">
-                    for verb in view.acts.iter() { { verb_button(verb, act) } }
+                    for action in view.acts.iter() { { action_button(action, act) } }
                 </div>
-                if let Some(why) = view.acts.iter().find_map(|verb| verb.refused.clone()) { <p class="hint">{ why }</p> }
+                if let Some(why) = view.acts.iter().find_map(|action| action.refused.clone()) { <p class="hint">{ why }</p> }
             }
         </details>
     }

@@ -13,21 +13,22 @@ use crate::scene::draw::theme::{Hue, Tone};
 
 /// A mark of 16 px in the colour of the text around it.
 pub fn icon(kind: GlyphKind) -> Html {
-    sized(kind, 16, "")
+    sized_icon(kind, 16, "")
 }
 
 /// A mark in the hue of its family.
-pub fn hued(kind: GlyphKind, hue: Hue) -> Html {
-    sized(kind, 16, hue_class(hue))
+pub fn coloured_icon(kind: GlyphKind, hue: Hue) -> Html {
+    sized_icon(kind, 16, hue_class(hue))
 }
 
-pub fn sized(kind: GlyphKind, size: u32, class: &'static str) -> Html {
+pub fn sized_icon(kind: GlyphKind, size: u32, class: &'static str) -> Html {
     // Every act draws some fifty of them, and they never change.
-    DRAWN.with_borrow_mut(|drawn| drawn.get_or_insert_with((kind, size, class), || draw(kind, size, class)).clone())
+    ICON_CACHE
+        .with_borrow_mut(|drawn| drawn.get_or_insert_with((kind, size, class), || draw(kind, size, class)).clone())
 }
 
 thread_local! {
-    static DRAWN: RefCell<Map<(GlyphKind, u32, &'static str), Html>> = RefCell::default();
+    static ICON_CACHE: RefCell<Map<(GlyphKind, u32, &'static str), Html>> = RefCell::default();
 }
 
 fn draw(kind: GlyphKind, size: u32, class: &'static str) -> Html {
@@ -37,8 +38,8 @@ fn draw(kind: GlyphKind, size: u32, class: &'static str) -> Html {
             for layer in kind.layers() {
                 <path
                     d={path_data(&layer.path)}
-                    fill={layer.fill.map_or("none", paint)}
-                    stroke={layer.edge.map_or("none", |edge| paint(edge.ink))}
+                    fill={layer.fill.map_or("none", ink_colour)}
+                    stroke={layer.edge.map_or("none", |edge| ink_colour(edge.ink))}
                     stroke-width={svg_number(layer.edge.map_or(0.0, |edge| edge.width))}
                     stroke-linecap="round"
                     stroke-linejoin="round"
@@ -60,7 +61,7 @@ fn hue_class(hue: Hue) -> &'static str {
 }
 
 /// Marks take the colour of the text round them; what is hollow shows the ground.
-fn paint(ink: GlyphInk) -> &'static str {
+fn ink_colour(ink: GlyphInk) -> &'static str {
     match ink {
         GlyphInk::Current => "currentColor",
         GlyphInk::Ground => "var(--surface-canvas)",
@@ -73,45 +74,45 @@ fn paint(ink: GlyphInk) -> &'static str {
 }
 
 /// A small picture as an element in the page's own colours.
-pub fn picture(list: &DisplayList) -> Html {
+pub fn inline_svg(list: &DisplayList) -> Html {
     let (width, height) = (svg_number(list.width), svg_number(list.height));
     html! {
         <svg class="ic" width={width.clone()} height={height.clone()} viewBox={format!("0 0 {width} {height}")} aria-hidden="true">
-            { items(&mut list.items.iter()) }
+            { draw_items(&mut list.items.iter()) }
         </svg>
     }
 }
 
 /// The items up to the end of their group.
-fn items(rest: &mut std::slice::Iter<'_, DrawItem>) -> Html {
+fn draw_items(rest: &mut std::slice::Iter<'_, DrawItem>) -> Html {
     let mut drawn = Vec::new();
     while let Some(item) = rest.next() {
         drawn.push(match item {
-            DrawItem::Line { from, to, stroke } => shape(&Path::open(&[*from, *to]), None, Some(stroke)),
-            DrawItem::Polyline { points, stroke } => shape(&Path::open(points), None, Some(stroke)),
-            DrawItem::Path { path, fill, stroke } => shape(path, *fill, stroke.as_ref()),
+            DrawItem::Line { from, to, stroke } => draw_shape(&Path::open(&[*from, *to]), None, Some(stroke)),
+            DrawItem::Polyline { points, stroke } => draw_shape(&Path::open(points), None, Some(stroke)),
+            DrawItem::Path { path, fill, stroke } => draw_shape(path, *fill, stroke.as_ref()),
             DrawItem::Circle { centre, radius, fill, stroke } => {
-                shape(&Path::circle(*centre, *radius), *fill, stroke.as_ref())
+                draw_shape(&Path::circle(*centre, *radius), *fill, stroke.as_ref())
             }
-            DrawItem::Rect { rect, fill, stroke, .. } => shape(&Path::boxes(&[*rect]), *fill, stroke.as_ref()),
-            DrawItem::Boxes { rects, fill, .. } => shape(&Path::boxes(rects), Some(*fill), None),
+            DrawItem::Rect { rect, fill, stroke, .. } => draw_shape(&Path::boxes(&[*rect]), *fill, stroke.as_ref()),
+            DrawItem::Boxes { rects, fill, .. } => draw_shape(&Path::boxes(rects), Some(*fill), None),
             DrawItem::Arc { centre, radius, start, sweep, stroke } => {
-                shape(&Path::arc(*centre, *radius, *start, *sweep), None, Some(stroke))
+                draw_shape(&Path::arc(*centre, *radius, *start, *sweep), None, Some(stroke))
             }
-            DrawItem::Glyph(glyph) => placed(glyph),
+            DrawItem::Glyph(glyph) => draw_glyph(glyph),
             DrawItem::Text(text) => html! {
-                <text x={svg_number(text.at.x)} y={svg_number(text.at.y)} font-size={svg_number(text.face.size)} fill={tone(text.tone)}
+                <text x={svg_number(text.at.x)} y={svg_number(text.at.y)} font-size={svg_number(text.face.size)} fill={tone_colour(text.tone)}
                     text-anchor="middle">{ text.text.clone() }</text>
             },
-            DrawItem::Push(ItemGroup::Opacity(opacity)) => html! { <g opacity={svg_number(*opacity)}>{ items(rest) }</g> },
+            DrawItem::Push(ItemGroup::Opacity(opacity)) => html! { <g opacity={svg_number(*opacity)}>{ draw_items(rest) }</g> },
             DrawItem::Push(ItemGroup::Shift(by)) => {
-                html! { <g transform={format!("translate({} {})", svg_number(by.x), svg_number(by.y))}>{ items(rest) }</g> }
+                html! { <g transform={format!("translate({} {})", svg_number(by.x), svg_number(by.y))}>{ draw_items(rest) }</g> }
             }
             // An element of its own shows nothing outside its box.
-            DrawItem::Push(ItemGroup::Clip(room)) => {
-                let [x, y, width, height] = [room.x, room.y, room.w, room.h].map(svg_number);
+            DrawItem::Push(ItemGroup::Clip(clip)) => {
+                let [x, y, width, height] = [clip.x, clip.y, clip.w, clip.h].map(svg_number);
                 let view = format!("{x} {y} {width} {height}");
-                html! { <svg {x} {y} {width} {height} viewBox={view}>{ items(rest) }</svg> }
+                html! { <svg {x} {y} {width} {height} viewBox={view}>{ draw_items(rest) }</svg> }
             }
             DrawItem::Pop => break,
         });
@@ -119,40 +120,40 @@ fn items(rest: &mut std::slice::Iter<'_, DrawItem>) -> Html {
     drawn.into_iter().collect()
 }
 
-fn tone(tone: Tone) -> String {
+fn tone_colour(tone: Tone) -> String {
     format!("var({})", tone.property())
 }
 
 /// A hatch is so small here that lines of its own drawing stand for it.
-fn shape(path: &Path, fill: Option<Fill>, stroke: Option<&Stroke>) -> Html {
+fn draw_shape(path: &Path, fill: Option<Fill>, stroke: Option<&Stroke>) -> Html {
     let dash = stroke
         .and_then(|stroke| stroke.dash.pattern())
         .map(|[on, off]| format!("{} {}", svg_number(on), svg_number(off)));
     let solid = match fill {
-        Some(Fill::Solid(fill)) => tone(fill),
+        Some(Fill::Solid(fill)) => tone_colour(fill),
         _ => "none".to_owned(),
     };
     html! {
         <>
             if let Some(Fill::Hatch(hatch, ink)) = fill {
-                <path d={path_data(&hatch.over(&path.bounds()))} fill="none" stroke={tone(ink)} stroke-width={svg_number(hatch.weight())} />
+                <path d={path_data(&hatch.over(&path.bounds()))} fill="none" stroke={tone_colour(ink)} stroke-width={svg_number(hatch.weight())} />
             }
-            <path d={path_data(path)} fill={solid} stroke={stroke.map_or("none".to_owned(), |stroke| tone(stroke.tone))}
+            <path d={path_data(path)} fill={solid} stroke={stroke.map_or("none".to_owned(), |stroke| tone_colour(stroke.tone))}
                 stroke-width={svg_number(stroke.map_or(0.0, |stroke| stroke.width))} stroke-dasharray={dash} />
         </>
     }
 }
 
-fn placed(glyph: &Glyph) -> Html {
+fn draw_glyph(glyph: &Glyph) -> Html {
     let scale = svg_number(glyph.size / GLYPH_SIZE);
-    let (x, y, turn) = (svg_number(glyph.centre.x), svg_number(glyph.centre.y), svg_number(glyph.turn * 360.0));
+    let (x, y, degrees) = (svg_number(glyph.centre.x), svg_number(glyph.centre.y), svg_number(glyph.turn * 360.0));
     let flip = if glyph.flip { "-" } else { "" };
     html! {
-        <g transform={format!("translate({x} {y}) rotate({turn}) scale({scale} {flip}{scale})")}>
+        <g transform={format!("translate({x} {y}) rotate({degrees}) scale({scale} {flip}{scale})")}>
             for layer in glyph.layers() {
                 <path d={path_data(&layer.path)}
-                    fill={layer.fill.map_or("none".to_owned(), |ink| tone(ink.tone(glyph.tone, glyph.ground)))}
-                    stroke={layer.edge.map_or("none".to_owned(), |edge| tone(edge.ink.tone(glyph.tone, glyph.ground)))}
+                    fill={layer.fill.map_or("none".to_owned(), |ink| tone_colour(ink.tone(glyph.tone, glyph.ground)))}
+                    stroke={layer.edge.map_or("none".to_owned(), |edge| tone_colour(edge.ink.tone(glyph.tone, glyph.ground)))}
                     stroke-width={svg_number(layer.edge.map_or(0.0, |edge| edge.width))}
                     stroke-linecap="round" stroke-linejoin="round" />
             }

@@ -6,9 +6,9 @@ use crate::session::{SPEEDS, SessionMessage, Shown};
 use crate::ui::app::SharedSession;
 
 /// Greatest speed at which the words beside the pictures can be read, events a second.
-const LEGIBLE: f32 = 50.0;
+const MAX_LEGIBLE_SPEED: f32 = 50.0;
 /// Time between two updates of the words at a higher speed, ms.
-const WORDS_MS: f64 = 120.0;
+const TEXT_UPDATE_MS: f64 = 120.0;
 
 /// Function that draws a part of the page.
 pub type DrawFn = fn(&Shown, &Callback<SessionMessage>) -> Html;
@@ -22,13 +22,13 @@ pub struct Props {
     act: Callback<SessionMessage>,
     draw: DrawFn,
     /// Counter that goes up whenever the words may have changed.
-    words_version: u32,
+    text_version: u32,
 }
 
 /// The session is the same one always, and the callback a new one each time that does the same.
 impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {
-        self.words_version == other.words_version
+        self.text_version == other.text_version
     }
 }
 
@@ -46,9 +46,9 @@ impl Component for Memo {
     }
 }
 
-/// Part of the page that `draw` makes of the session. It is drawn again only when `words_version` has changed.
-pub fn memo(session: &SharedSession, act: &Callback<SessionMessage>, words_version: u32, draw: DrawFn) -> Html {
-    html! { <Memo session={session.clone()} act={act.clone()} {draw} {words_version} /> }
+/// Part of the page that `draw` makes of the session. It is drawn again only when `text_version` has changed.
+pub fn memo(session: &SharedSession, act: &Callback<SessionMessage>, text_version: u32, draw: DrawFn) -> Html {
+    html! { <Memo session={session.clone()} act={act.clone()} {draw} {text_version} /> }
 }
 
 /// Does an act only change how much of the run the diagram shows, and which part of it? No word stands on that.
@@ -56,7 +56,7 @@ pub fn is_diagram_only(message: &SessionMessage) -> bool {
     matches!(message, SessionMessage::Diagram(_))
 }
 
-/// Whether the words may skip this frame. `since`: time since their last update, ms.
-pub fn is_too_fast_to_read(session: &Shown, since: f64) -> bool {
-    session.playback.playing && SPEEDS[session.view.speed] > LEGIBLE && since < WORDS_MS
+/// Whether the words may skip this frame. `elapsed_ms`: time since their last update, ms.
+pub fn is_too_fast_to_read(session: &Shown, elapsed_ms: f64) -> bool {
+    session.playback.playing && SPEEDS[session.view.speed] > MAX_LEGIBLE_SPEED && elapsed_ms < TEXT_UPDATE_MS
 }

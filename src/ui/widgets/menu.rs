@@ -4,7 +4,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlElement};
 
 /// Closes the menu in which this has happened. The keyboard goes back to its button.
-pub fn close_around(event: &Event) {
+pub fn close_enclosing(event: &Event) {
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     let Some(menu) = target.and_then(|target| target.closest("details").ok().flatten()) else { return };
     // Fails only for a name that no attribute can have.

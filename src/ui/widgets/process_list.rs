@@ -5,12 +5,12 @@ use yew::prelude::*;
 use crate::model::ProcessId;
 
 /// Greatest number of characters of all process names together that fit on buttons.
-const LETTERS: usize = 28;
+const MAX_BUTTON_CHARS: usize = 28;
 
 /// Is there to be a list, because buttons for all processes would take too much room?
-pub fn is_needed(count: u16, most: u16) -> bool {
+pub fn is_needed(count: u16, max_buttons: u16) -> bool {
     let letters = |process: ProcessId| process.to_string().chars().count();
-    count > most || ProcessId::all(count).map(letters).sum::<usize>() > LETTERS
+    count > max_buttons || ProcessId::all(count).map(letters).sum::<usize>() > MAX_BUTTON_CHARS
 }
 
 /// A component, so that a step does not compare hundreds of options with themselves.

@@ -6,9 +6,9 @@ use web_sys::{HtmlElement, MouseEvent};
 use crate::session::{PanelMessage, SelectionMessage, SessionMessage};
 
 /// Least distance from the edges of the window, px.
-const EDGE: f64 = 8.0;
+const EDGE_MARGIN: f64 = 8.0;
 /// Offset from the pointer, px.
-const BESIDE: (f64, f64) = (14.0, 18.0);
+const POINTER_OFFSET: (f64, f64) = (14.0, 18.0);
 
 /// Shows this text where the pointer is, or nothing at all: what is not shown is not there to be read either.
 pub fn show(tooltip: &HtmlElement, text: &str, event: Option<&MouseEvent>) {
@@ -22,16 +22,20 @@ pub fn show(tooltip: &HtmlElement, text: &str, event: Option<&MouseEvent>) {
     let width = inner(window.as_ref().and_then(|window| window.inner_width().ok()));
     let height = inner(window.as_ref().and_then(|window| window.inner_height().ok()));
     let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));
-    let (wide, high) = (f64::from(tooltip.offset_width()), f64::from(tooltip.offset_height()));
-    let left = if x > 0.6 * width { x - BESIDE.0 - wide } else { x + BESIDE.0 };
-    let top = if y + BESIDE.1 + high + EDGE > height { y - BESIDE.1 - high } else { y + BESIDE.1 };
-    let left = left.min(width - wide - EDGE).max(EDGE);
-    set("transform", &format!("translate({left}px, {}px)", top.max(EDGE)));
+    let (tooltip_width, tooltip_height) = (f64::from(tooltip.offset_width()), f64::from(tooltip.offset_height()));
+    let left = if x > 0.6 * width { x - POINTER_OFFSET.0 - tooltip_width } else { x + POINTER_OFFSET.0 };
+    let top = if y + POINTER_OFFSET.1 + tooltip_height + EDGE_MARGIN > height {
+        y - POINTER_OFFSET.1 - tooltip_height
+    } else {
+        y + POINTER_OFFSET.1
+    };
+    let left = left.min(width - tooltip_width - EDGE_MARGIN).max(EDGE_MARGIN);
+    set("transform", &format!("translate({left}px, {}px)", top.max(EDGE_MARGIN)));
     set("visibility", "visible");
 }
 
 /// Whether the mark under the pointer stays where it is after this message.
-pub fn outlives(message: &SessionMessage) -> bool {
+pub fn stays_after(message: &SessionMessage) -> bool {
     matches!(
         message,
         SessionMessage::Select(SelectionMessage::Select(_))

@@ -28,18 +28,18 @@ pub fn prepare(task: &str) -> bool {
 
 /// In a worker: searches for `millis` milliseconds. Returns the progress as JSON; empty if there is nothing to do.
 pub fn work(millis: f64) -> String {
-    let progress = RUNNING.with_borrow_mut(|running| Some(running.as_mut()?.work(millis, browser::now)));
+    let progress = RUNNING.with_borrow_mut(|running| Some(running.as_mut()?.work(millis, browser::now_ms)));
     progress.and_then(|progress| serde_json::to_string(&progress).ok()).unwrap_or_default()
 }
 
 /// Runs one search. To drop it is to stop it.
 pub struct CheckRunner {
-    pub number: u32,
+    pub check_number: u32,
     _search: Rc<Search>,
 }
 
 struct Search {
-    number: u32,
+    check_number: u32,
     task: String,
     act: Callback<SessionMessage>,
     worker: RefCell<Option<WebWorker>>,
@@ -52,7 +52,7 @@ impl CheckRunner {
     pub fn start(check: &CheckJob, act: Callback<SessionMessage>) -> CheckRunner {
         let (number, task) = (check.number, check.task.to_text());
         let search = Rc::new(Search {
-            number,
+            check_number: number,
             task,
             act,
             worker: RefCell::default(),
@@ -63,11 +63,11 @@ impl CheckRunner {
         match worker {
             Some(worker) => {
                 *search.worker.borrow_mut() = Some(worker);
-                search.ask();
+                search.request_work();
             }
             None => search.work_in_page(),
         }
-        CheckRunner { number, _search: search }
+        CheckRunner { check_number: number, _search: search }
     }
 }
 
@@ -81,51 +81,51 @@ impl Search {
         })
     }
 
-    fn ask(&self) {
+    fn request_work(&self) {
         if let Some(worker) = &*self.worker.borrow() {
-            worker.ask(&[REPORT_MS]);
+            worker.post_task(&[REPORT_MS]);
         }
     }
 
     fn receive(self: &Rc<Self>, answer: Option<String>) {
         let progress: Option<CheckProgress> = answer.and_then(|text| serde_json::from_str(&text).ok());
         let Some(progress) = progress else { return self.work_in_page() };
-        let over = progress.over;
-        self.act.emit(SessionMessage::Check(CheckMessage::News(self.number, progress)));
-        if !over {
-            self.ask();
+        let is_over = progress.over;
+        self.act.emit(SessionMessage::Check(CheckMessage::News(self.check_number, progress)));
+        if !is_over {
+            self.request_work();
         }
     }
 
     /// Starts again without a worker. It is dropped in a later task, because the caller may be its callback.
     fn work_in_page(self: &Rc<Self>) {
-        self.later(|search| {
+        self.defer(|search| {
             search.worker.borrow_mut().take();
             match CheckTask::begin(&search.task) {
                 Ok(running) => {
                     search.in_page.borrow_mut().0 = Some(running);
-                    search.slice();
+                    search.run_slice();
                 }
-                Err(_) => search.act.emit(SessionMessage::Check(CheckMessage::Failed(search.number))),
+                Err(_) => search.act.emit(SessionMessage::Check(CheckMessage::Failed(search.check_number))),
             }
         });
     }
 
-    fn slice(self: Rc<Self>) {
+    fn run_slice(self: Rc<Self>) {
         let Some(mut running) = self.in_page.borrow_mut().0.take() else { return };
-        let progress = running.work(SLICE_MS, browser::now);
+        let progress = running.work(SLICE_MS, browser::now_ms);
         self.in_page.borrow_mut().0 = Some(running);
         if !progress.over {
-            self.later(Search::slice);
-            if browser::now() - self.reported_at.get() < REPORT_MS {
+            self.defer(Search::run_slice);
+            if browser::now_ms() - self.reported_at.get() < REPORT_MS {
                 return;
             }
         }
-        self.reported_at.set(browser::now());
-        self.act.emit(SessionMessage::Check(CheckMessage::News(self.number, progress)));
+        self.reported_at.set(browser::now_ms());
+        self.act.emit(SessionMessage::Check(CheckMessage::News(self.check_number, progress)));
     }
 
-    fn later(self: &Rc<Self>, work: impl FnOnce(Rc<Search>) + 'static) {
+    fn defer(self: &Rc<Self>, work: impl FnOnce(Rc<Search>) + 'static) {
         let search: Weak<Search> = Rc::downgrade(self);
         let timer = Timeout::new(0, move || {
             if let Some(search) = search.upgrade() {

@@ -13,7 +13,7 @@ use crate::session::{OpenMessage, PanelMessage, RunMessage, SessionMessage};
 use crate::ui::api::check_api;
 use crate::ui::app::SharedSession;
 use crate::ui::browser::browser;
-use crate::ui::browser::files::Files;
+use crate::ui::browser::files::PendingFiles;
 use crate::ui::browser::texts;
 use crate::ui::room::notes;
 use crate::ui::tools;
@@ -21,18 +21,18 @@ use crate::ui::tools;
 /// Jobs that are under way. Dropping one stops it.
 #[derive(Default)]
 pub struct BackgroundJobs {
-    work: Work,
+    tool_jobs: ToolJobs,
     /// The next slice of the run that is being opened, and how many milliseconds all of them have taken.
-    slice: Option<Timeout>,
+    slice_timer: Option<Timeout>,
     spent_ms: Rc<Cell<f64>>,
     /// Text of the notice, and the timer that removes it.
     notice: Option<(String, Timeout)>,
-    files: Files,
+    files: PendingFiles,
 }
 
 /// The sweep and the search that are under way.
 #[derive(Default)]
-pub struct Work {
+pub struct ToolJobs {
     sweep_runner: Option<SweepRunner>,
     check_runner: Option<CheckRunner>,
     /// Number of changes to the person's programs and lectures that the browser has kept.
@@ -50,20 +50,20 @@ impl BackgroundJobs {
     /// Starts what the session wants, and stops what it does not want any more.
     pub fn sync(&mut self, session: &SharedSession, act: Callback<SessionMessage>) {
         if let Some(tools) = tools::loaded() {
-            (tools.work)(&mut self.work, session, &act);
+            (tools.sync_jobs)(&mut self.tool_jobs, session, &act);
         }
-        let wanted = session.borrow();
-        let notice = wanted.feedback.notice.as_ref().filter(|notice| !notice.bad).map(|notice| &notice.text);
+        let state = session.borrow();
+        let notice = state.feedback.notice.as_ref().filter(|notice| !notice.bad).map(|notice| &notice.text);
         if self.notice.as_ref().map(|(text, _)| text) != notice {
             let act = act.clone();
             let timer = move || Timeout::new(NOTICE_MS, move || act.emit(SessionMessage::Panel(PanelMessage::Dismiss)));
             self.notice = notice.map(|text| (text.clone(), timer()));
         }
-        self.files.fetch(&wanted, &act);
-        if wanted.run.opening.is_some() {
-            self.slice = Some(self.next_slice(session.clone(), act.clone()));
+        self.files.fetch_wanted(&state, &act);
+        if state.run.opening.is_some() {
+            self.slice_timer = Some(self.next_slice(session.clone(), act.clone()));
         } else {
-            self.slice = None;
+            self.slice_timer = None;
             self.spent_ms.set(0.0);
         }
     }
@@ -73,51 +73,51 @@ impl BackgroundJobs {
     fn next_slice(&self, session: SharedSession, act: Callback<SessionMessage>) -> Timeout {
         let spent_ms = self.spent_ms.clone();
         Timeout::new(0, move || {
-            let (before, began) = (spent_ms.get(), browser::now());
-            let mut worked = 0.0;
-            while session.borrow().run.opening.is_some() && worked < SLICE_MS {
-                session.borrow_mut().update(RunMessage::Opening(OpenMessage::Go((before + worked) as u32)));
-                worked = browser::now() - began;
+            let (before, began) = (spent_ms.get(), browser::now_ms());
+            let mut worked_ms = 0.0;
+            while session.borrow().run.opening.is_some() && worked_ms < SLICE_MS {
+                session.borrow_mut().update(RunMessage::Opening(OpenMessage::Go((before + worked_ms) as u32)));
+                worked_ms = browser::now_ms() - began;
             }
-            spent_ms.set(before + worked);
+            spent_ms.set(before + worked_ms);
             act.emit(SessionMessage::Run(RunMessage::Opening(OpenMessage::Go(spent_ms.get() as u32))));
         })
     }
 }
 
 /// Loads whatever a lecture may need, and says whether the room's network matters from now on.
-fn load_all(act: Callback<SessionMessage>) {
+fn prefetch_for_lecture(act: Callback<SessionMessage>) {
     wasm_bindgen_futures::spawn_local(async move {
-        let said = match texts::keep_all().await {
+        let notice = match texts::prefetch_all().await {
             true => "Ready without network.",
             false => "Not all has been loaded: keep the network until you have tried your lecture.",
         };
-        act.emit(PanelMessage::Say(said.to_owned()).into());
+        act.emit(PanelMessage::Say(notice.to_owned()).into());
     });
 }
 
 /// Starts the sweep and the search that the session wants, and stops what it does not want any more.
-pub fn work(work: &mut Work, session: &SharedSession, act: &Callback<SessionMessage>) {
+pub fn sync_tool_jobs(jobs: &mut ToolJobs, session: &SharedSession, act: &Callback<SessionMessage>) {
     check_api::notify(session);
-    let wanted = session.borrow();
-    let (programs, lectures) = (&wanted.workspace.writing.saved, &wanted.workspace.lectures);
-    if std::mem::replace(&mut work.stored_changes.0, programs.revision) != programs.revision {
-        browser::keep_programs(&programs.to_json());
+    let state = session.borrow();
+    let (programs, lectures) = (&state.workspace.writing.saved, &state.workspace.lectures);
+    if std::mem::replace(&mut jobs.stored_changes.0, programs.revision) != programs.revision {
+        browser::store_programs(&programs.to_json());
     }
-    if std::mem::replace(&mut work.stored_changes.1, lectures.revision) != lectures.revision {
-        browser::keep_lectures(&lectures.own_to_json());
+    if std::mem::replace(&mut jobs.stored_changes.1, lectures.revision) != lectures.revision {
+        browser::store_lectures(&lectures.own_to_json());
     }
-    notes::follow(&wanted);
-    let is_presenting = wanted.view.presenting.is_some();
-    if !std::mem::replace(&mut work.is_presenting, is_presenting) && is_presenting {
-        load_all(act.clone());
+    notes::sync_window(&state);
+    let is_presenting = state.view.presenting.is_some();
+    if !std::mem::replace(&mut jobs.is_presenting, is_presenting) && is_presenting {
+        prefetch_for_lecture(act.clone());
     }
-    let search = wanted.workspace.checks.last.as_ref().filter(|check| check.running);
-    if work.check_runner.as_ref().map(|check_runner| check_runner.number) != search.map(|check| check.number) {
-        work.check_runner = search.map(|check| CheckRunner::start(check, act.clone()));
+    let search = state.workspace.checks.last.as_ref().filter(|check| check.running);
+    if jobs.check_runner.as_ref().map(|check_runner| check_runner.check_number) != search.map(|check| check.number) {
+        jobs.check_runner = search.map(|check| CheckRunner::start(check, act.clone()));
     }
-    let sweep = wanted.workspace.sweeps.last.as_ref().filter(|sweep| sweep.running);
-    if work.sweep_runner.as_ref().map(|sweep_runner| sweep_runner.number) != sweep.map(|sweep| sweep.number) {
-        work.sweep_runner = sweep.map(|sweep| SweepRunner::start(sweep, session.clone(), act.clone()));
+    let sweep = state.workspace.sweeps.last.as_ref().filter(|sweep| sweep.running);
+    if jobs.sweep_runner.as_ref().map(|sweep_runner| sweep_runner.sweep_number) != sweep.map(|sweep| sweep.number) {
+        jobs.sweep_runner = sweep.map(|sweep| SweepRunner::start(sweep, session.clone(), act.clone()));
     }
 }

@@ -20,7 +20,7 @@ use crate::ui::browser::browser;
 /// Time that a worker's batch of seeds should take, ms: short enough to show progress, long enough to cost little.
 const BATCH_MS: f64 = 60.0;
 /// No worker is given more seeds than this at a time.
-const LARGEST_BATCH: u32 = 200;
+const MAX_BATCH_SIZE: u32 = 200;
 /// Length of a slice of work in the page's own thread, ms: half a frame.
 const SLICE_MS: f64 = 8.0;
 /// Number of events after which a slice checks whether its time is up.
@@ -47,16 +47,16 @@ pub fn run(first: u32, count: u32) -> String {
 
 /// Runs one sweep. To drop it is to stop it.
 pub struct SweepRunner {
-    pub number: u32,
+    pub sweep_number: u32,
     _pool: Rc<Pool>,
 }
 
 struct Pool {
-    number: u32,
+    sweep_number: u32,
     job: SweepPlan,
-    last: u32,
+    last_seed: u32,
     next_seed: Cell<u32>,
-    workers: Cell<u32>,
+    worker_count: Cell<u32>,
     session: SharedSession,
     act: Callback<SessionMessage>,
     members: RefCell<Vec<PoolWorker>>,
@@ -73,32 +73,42 @@ struct PoolWorker {
 #[derive(Default)]
 struct WorkInPage {
     /// Seeds that workers had finished before the workers failed.
-    done: Set<u32>,
+    done_seeds: Set<u32>,
     run: Option<SeedRun>,
     timer: Option<Timeout>,
 }
 
 impl SweepRunner {
     pub fn start(sweep: &SweepJob, session: SharedSession, act: Callback<SessionMessage>) -> SweepRunner {
-        let (number, job, last) = (sweep.number, sweep.job.clone(), sweep.wanted);
+        let (number, job, last_seed) = (sweep.number, sweep.job.clone(), sweep.wanted);
         let (next_seed, workers, members, in_page) =
             (Cell::new(1), Cell::new(0), RefCell::default(), RefCell::default());
-        let pool = Rc::new(Pool { number, job, last, next_seed, workers, session, act, members, in_page });
-        for _ in 0..browser::cores().min(last) {
+        let pool = Rc::new(Pool {
+            sweep_number: number,
+            job,
+            last_seed,
+            next_seed,
+            worker_count: workers,
+            session,
+            act,
+            members,
+            in_page,
+        });
+        for _ in 0..browser::worker_count().min(last_seed) {
             match pool.start_worker() {
                 Some(member) => pool.members.borrow_mut().push(member),
                 None => break,
             }
         }
         let workers = pool.members.borrow().len();
-        pool.workers.set(workers as u32);
+        pool.worker_count.set(workers as u32);
         if workers == 0 {
             pool.work_in_page();
         } else {
             pool.send(SweepMessage::Workers { number, workers: workers as u32 });
-            (0..workers).for_each(|member| pool.ask(member));
+            (0..workers).for_each(|member| pool.assign_batch(member));
         }
-        SweepRunner { number, _pool: pool }
+        SweepRunner { sweep_number: number, _pool: pool }
     }
 }
 
@@ -121,49 +131,49 @@ impl Pool {
     }
 
     /// Gives a worker its next seeds, if any are left.
-    fn ask(&self, index: usize) {
+    fn assign_batch(&self, index: usize) {
         let first = self.next_seed.get();
         let mut members = self.members.borrow_mut();
-        let Some(member) = members.get_mut(index).filter(|_| first <= self.last) else { return };
+        let Some(member) = members.get_mut(index).filter(|_| first <= self.last_seed) else { return };
         // The last seeds are shared out, so that nobody waits for one worker at the end.
-        let share = (self.last - first + 1).div_ceil(self.workers.get().max(1));
+        let share = (self.last_seed - first + 1).div_ceil(self.worker_count.get().max(1));
         let count = member.batch_size.min(share);
         self.next_seed.set(first + count);
-        member.worker.ask(&[first.into(), count.into()]);
+        member.worker.post_task(&[first.into(), count.into()]);
     }
 
-    /// Takes a worker's answer. `worked`: time that it took, ms.
-    fn receive(self: &Rc<Self>, index: usize, answer: &str, worked: Option<f64>) {
+    /// Takes a worker's answer. `worked_ms`: time that it took, ms.
+    fn receive(self: &Rc<Self>, index: usize, answer: &str, worked_ms: Option<f64>) {
         let rows: Option<Vec<Vec<u64>>> = serde_json::from_str(answer).ok();
         let outcomes = rows.and_then(|rows| rows.iter().map(|row| RunOutcome::of_row(row)).collect::<Option<Vec<_>>>());
         let Some(outcomes) = outcomes.filter(|outcomes| !outcomes.is_empty()) else { return self.work_in_page() };
         if let Some(member) = self.members.borrow_mut().get_mut(index) {
             // Eight times as many at a time is as far as one measurement is trusted.
-            let wanted = f64::from(member.batch_size) * (BATCH_MS / worked.unwrap_or(BATCH_MS).max(0.1)).min(8.0);
-            member.batch_size = (wanted as u32).clamp(1, LARGEST_BATCH);
+            let wanted = f64::from(member.batch_size) * (BATCH_MS / worked_ms.unwrap_or(BATCH_MS).max(0.1)).min(8.0);
+            member.batch_size = (wanted as u32).clamp(1, MAX_BATCH_SIZE);
         }
-        self.ask(index);
-        self.send(SweepMessage::Came { number: self.number, outcomes });
+        self.assign_batch(index);
+        self.send(SweepMessage::Came { number: self.sweep_number, outcomes });
     }
 
     /// Goes on without workers. They are dropped in a later task, because the caller may be one of their callbacks.
     fn work_in_page(self: &Rc<Self>) {
         if let Some(sweep) = &self.session.borrow().workspace.sweeps.last {
-            self.in_page.borrow_mut().done = sweep.outcomes.iter().map(|outcome| outcome.seed as u32).collect();
+            self.in_page.borrow_mut().done_seeds = sweep.outcomes.iter().map(|outcome| outcome.seed as u32).collect();
         }
         self.next_seed.set(1);
         let pool = Rc::downgrade(self);
-        self.later(
+        self.defer(
             move |pool| {
                 pool.members.borrow_mut().clear();
-                pool.send(SweepMessage::Workers { number: pool.number, workers: 0 });
-                pool.slice();
+                pool.send(SweepMessage::Workers { number: pool.sweep_number, workers: 0 });
+                pool.run_slice();
             },
             pool,
         );
     }
 
-    fn later(&self, work: impl FnOnce(Rc<Pool>) + 'static, pool: Weak<Pool>) {
+    fn defer(&self, work: impl FnOnce(Rc<Pool>) + 'static, pool: Weak<Pool>) {
         let timer = Timeout::new(0, move || {
             if let Some(pool) = pool.upgrade() {
                 work(pool);
@@ -173,38 +183,38 @@ impl Pool {
     }
 
     /// Does one slice of the sweep in the page's thread, and schedules the next.
-    fn slice(self: Rc<Self>) {
-        let until = browser::now() + SLICE_MS;
+    fn run_slice(self: Rc<Self>) {
+        let until = browser::now_ms() + SLICE_MS;
         let mut outcomes = Vec::new();
         let mut run = self.in_page.borrow_mut().run.take();
-        while browser::now() < until {
+        while browser::now_ms() < until {
             match run.take().or_else(|| self.next_run()) {
                 None => break,
-                Some(mut going) => {
-                    if going.advance(EVENTS_BETWEEN_CLOCK_READS) {
-                        outcomes.push(going.outcome());
+                Some(mut current) => {
+                    if current.advance(EVENTS_BETWEEN_CLOCK_READS) {
+                        outcomes.push(current.outcome());
                     } else {
-                        run = Some(going);
+                        run = Some(current);
                     }
                 }
             }
         }
-        let more = run.is_some() || self.next_seed.get() <= self.last;
+        let more = run.is_some() || self.next_seed.get() <= self.last_seed;
         self.in_page.borrow_mut().run = run;
         if !outcomes.is_empty() {
-            self.send(SweepMessage::Came { number: self.number, outcomes });
+            self.send(SweepMessage::Came { number: self.sweep_number, outcomes });
         }
         if more {
-            self.later(Pool::slice, Rc::downgrade(&self));
+            self.defer(Pool::run_slice, Rc::downgrade(&self));
         }
     }
 
     fn next_run(&self) -> Option<SeedRun> {
         let mut next_seed = self.next_seed.get();
-        while self.in_page.borrow().done.contains(&next_seed) {
+        while self.in_page.borrow().done_seeds.contains(&next_seed) {
             next_seed += 1;
         }
         self.next_seed.set(next_seed.saturating_add(1));
-        (next_seed <= self.last).then(|| self.job.start(next_seed.into()))
+        (next_seed <= self.last_seed).then(|| self.job.start(next_seed.into()))
     }
 }

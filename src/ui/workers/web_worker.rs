@@ -22,17 +22,17 @@ impl WebWorker {
         let failure = Closure::new(move |_: JsValue| on_answer(Array::new()));
         worker.set_onmessage(Some(answer.as_ref().unchecked_ref()));
         worker.set_onerror(Some(failure.as_ref().unchecked_ref()));
-        let all = Array::of2(&browser::program()?.into(), &wasm_bindgen::module());
+        let all = Array::of2(&browser::script_url()?.into(), &wasm_bindgen::module());
         arguments.iter().for_each(|argument| _ = all.push(argument));
         worker.post_message(&all).ok()?;
         Some(WebWorker { worker, _answer: answer, _failure: failure })
     }
 
     /// Sends the worker its next task, in numbers.
-    pub fn ask(&self, numbers: &[f64]) {
-        let asked: Array = numbers.iter().map(|number| JsValue::from(*number)).collect();
+    pub fn post_task(&self, numbers: &[f64]) {
+        let message: Array = numbers.iter().map(|number| JsValue::from(*number)).collect();
         // It fails only for what cannot be copied; these are numbers.
-        let _ = self.worker.post_message(&asked);
+        let _ = self.worker.post_message(&message);
     }
 }
 

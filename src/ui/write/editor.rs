@@ -34,13 +34,13 @@ impl PartialEq for Props {
 
 pub struct Editor {
     viewport: NodeRef,
-    area: NodeRef,
+    text_area: NodeRef,
     /// The text as it stands in the field.
     text: String,
     /// What was typed waits to be read.
     read_timer: Option<Timeout>,
     /// Line that was brought into sight last.
-    shown: Option<u16>,
+    revealed_line: Option<u16>,
 }
 
 pub enum Message {
@@ -56,7 +56,13 @@ impl Component for Editor {
 
     fn create(ctx: &Context<Self>) -> Self {
         let text = ctx.props().view.text.clone();
-        Editor { viewport: NodeRef::default(), area: NodeRef::default(), text, read_timer: None, shown: None }
+        Editor {
+            viewport: NodeRef::default(),
+            text_area: NodeRef::default(),
+            text,
+            read_timer: None,
+            revealed_line: None,
+        }
     }
 
     fn changed(&mut self, ctx: &Context<Self>, before: &Props) -> bool {
@@ -71,7 +77,7 @@ impl Component for Editor {
     fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {
         match message {
             Message::Typed => {
-                if let Some(area) = self.area.cast::<HtmlTextAreaElement>() {
+                if let Some(area) = self.text_area.cast::<HtmlTextAreaElement>() {
                     self.text = area.value();
                 }
                 let link = ctx.link().clone();
@@ -85,7 +91,7 @@ impl Component for Editor {
                 false
             }
             Message::Key(event) => {
-                self.key(ctx, &event);
+                self.handle_key(ctx, &event);
                 false
             }
         }
@@ -93,12 +99,13 @@ impl Component for Editor {
 
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
         let first = ctx.props().view.lines.iter().find(|view| view.tone == LineTone::Highlighted).map(|view| view.line);
-        let Some(viewport) = self.viewport.cast::<Element>().filter(|_| first != self.shown && !self.has_caret())
+        let Some(viewport) =
+            self.viewport.cast::<Element>().filter(|_| first != self.revealed_line && !self.has_caret())
         else {
             return;
         };
-        self.shown = first;
-        browser::reveal_lit_line(&viewport, 0.5);
+        self.revealed_line = first;
+        browser::reveal_highlighted_line(&viewport, 0.5);
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
@@ -107,13 +114,13 @@ impl Component for Editor {
         let marked = |line: u16| shift.to_old(line).and_then(|old| view.lines.iter().find(|mark| mark.line == old));
         // An empty line at the end can be written into, too.
         let lines =
-            self.text.split('\n').zip(1..).map(|(text, line)| self.line(ctx, (line, text), marked(line), &shift));
+            self.text.split('\n').zip(1..).map(|(text, line)| self.draw_line(ctx, (line, text), marked(line), &shift));
         let label = format!("Program, {} lines. Escape leaves it.", self.text.lines().count());
         html! {
             <div class="script-room" ref={self.viewport.clone()}>
                 <div class="script-page">
                     <ol>{ for lines }</ol>
-                    <textarea id={PROGRAM_ID} ref={self.area.clone()} aria-label={label} spellcheck="false" autocomplete="off"
+                    <textarea id={PROGRAM_ID} ref={self.text_area.clone()} aria-label={label} spellcheck="false" autocomplete="off"
                         autocapitalize="off" wrap="off" value={self.text.clone()} oninput={link.callback(|_: InputEvent| Message::Typed)}
                         onkeydown={link.callback(Message::Key)} onblur={link.callback(|_: FocusEvent| Message::Read)} />
                 </div>
@@ -124,10 +131,16 @@ impl Component for Editor {
 
 impl Editor {
     /// A line behind the text field: its number, which leads to its events, its words in colour, and what it left.
-    fn line(&self, ctx: &Context<Self>, (line, text): (u16, &str), mark: Option<&LineView>, shift: &LineShift) -> Html {
+    fn draw_line(
+        &self,
+        ctx: &Context<Self>,
+        (line, text): (u16, &str),
+        line_view: Option<&LineView>,
+        shift: &LineShift,
+    ) -> Html {
         let (view, act) = (&ctx.props().view, &ctx.props().act);
-        let wrong = view.mistake_locations.iter().find(|place| shift.to_old(line) == Some(place.line));
-        let class = match (wrong, mark.map(|mark| mark.tone)) {
+        let mistake = view.mistake_locations.iter().find(|location| shift.to_old(line) == Some(location.line));
+        let class = match (mistake, line_view.map(|line_view| line_view.tone)) {
             (Some(_), _) => "is-wrong",
             (None, Some(LineTone::Highlighted)) => "is-lit",
             (None, Some(LineTone::Violated)) => "is-broken",
@@ -144,17 +157,17 @@ impl Editor {
                 HighlightKind::Phase => html! { <span class="is-phase">{ piece }</span> },
             }
         };
-        let wave = wrong.map(|place| {
-            let before = usize::from(place.column).saturating_sub(1);
-            let letters = text.chars().skip(before).take(usize::from(place.length.max(1)));
+        let underline = mistake.map(|location| {
+            let before = usize::from(location.column).saturating_sub(1);
+            let letters = text.chars().skip(before).take(usize::from(location.length.max(1)));
             let (indent, word) = (" ".repeat(before), letters.collect::<String>());
             html! { <s>{ indent }<u>{ word }</u></s> }
         });
-        let value = mark.map(|mark| {
+        let value = line_view.map(|line_view| {
             html! {
-                <output class={(text.chars().count() + mark.value.chars().count() > VISIBLE_COLUMNS).then_some("is-behind")} title={mark.value.clone()}>
-                    <span>{ mark.value.clone() }</span>
-                    for number in mark.numbers.iter() { <em>{ number.to_string() }</em> }
+                <output class={(text.chars().count() + line_view.value.chars().count() > VISIBLE_COLUMNS).then_some("is-behind")} title={line_view.value.clone()}>
+                    <span>{ line_view.value.clone() }</span>
+                    for number in line_view.numbers.iter() { <em>{ number.to_string() }</em> }
                 </output>
             }
         });
@@ -162,7 +175,7 @@ impl Editor {
             <li {class}>
                 <button type="button" tabindex="-1" aria-label={format!("Events of line {line}")} title="The events that went through this line"
                     onclick={emit(act, WriteMessage::SelectLine(line))}>{ line.to_string() }</button>
-                <code aria-hidden="true">{ for view.coloured_words.pieces(text).into_iter().map(piece) }{ wave }</code>
+                <code aria-hidden="true">{ for view.coloured_words.pieces(text).into_iter().map(piece) }{ underline }</code>
                 { value }
             </li>
         }
@@ -172,44 +185,44 @@ impl Editor {
         browser::focused().is_some_and(|element| element.id() == PROGRAM_ID)
     }
 
-    fn key(&mut self, ctx: &Context<Self>, event: &KeyboardEvent) {
-        let Some(area) = self.area.cast::<HtmlTextAreaElement>() else { return };
-        let held = event.ctrl_key() || event.meta_key();
-        let place = |place: Result<Option<u32>, _>| place.ok().flatten().unwrap_or_default();
-        let (from, to) = (place(area.selection_start()), place(area.selection_end()));
+    fn handle_key(&mut self, ctx: &Context<Self>, event: &KeyboardEvent) {
+        let Some(area) = self.text_area.cast::<HtmlTextAreaElement>() else { return };
+        let has_command_key = event.ctrl_key() || event.meta_key();
+        let offset = |offset: Result<Option<u32>, _>| offset.ok().flatten().unwrap_or_default();
+        let (from, to) = (offset(area.selection_start()), offset(area.selection_end()));
         let text = area.value();
-        let before = beginning(&text, from);
+        let before = utf16_prefix(&text, from);
         let line = before.rsplit('\n').next().unwrap_or_default();
-        let tell = |message: WriteMessage| ctx.props().act.emit(message.into());
+        let send = |message: WriteMessage| ctx.props().act.emit(message.into());
         match event.key().as_str() {
             "Escape" => {
                 // Fails for no element that is on the page.
                 let _ = area.blur();
-                tell(WriteMessage::DeselectLine);
+                send(WriteMessage::DeselectLine);
             }
-            "Enter" if held => {
+            "Enter" if has_command_key => {
                 let number = before.matches('\n').count() + 1;
-                tell(WriteMessage::SelectLine(u16::try_from(number).unwrap_or(u16::MAX)));
+                send(WriteMessage::SelectLine(u16::try_from(number).unwrap_or(u16::MAX)));
             }
-            "." if held => {
+            "." if has_command_key => {
                 Component::update(self, ctx, Message::Read);
-                tell(WriteMessage::ApplyCorrection);
+                send(WriteMessage::ApplyCorrection);
             }
             "Enter" if !event.shift_key() => {
                 let indent: String = line.chars().take_while(|letter| *letter == ' ').collect();
                 let inner = if line.trim_end().ends_with(':') { INDENT } else { "" };
-                insert(&area, &format!("\n{indent}{inner}"));
+                replace_selection(&area, &format!("\n{indent}{inner}"));
             }
             "Tab" if event.shift_key() => {
                 let spaces = line.chars().take_while(|letter| *letter == ' ').count().min(INDENT.len()) as u32;
                 let start = from - line.encode_utf16().count() as u32;
                 if spaces > 0 && area.set_selection_range(start, start + spaces).is_ok() {
-                    insert(&area, "");
-                    let back = |place: u32| place.saturating_sub(spaces).max(start);
+                    replace_selection(&area, "");
+                    let back = |offset: u32| offset.saturating_sub(spaces).max(start);
                     let _ = area.set_selection_range(back(from), back(to));
                 }
             }
-            "Tab" => insert(&area, INDENT),
+            "Tab" => replace_selection(&area, INDENT),
             _ => return,
         }
         event.prevent_default();
@@ -218,7 +231,7 @@ impl Editor {
 }
 
 /// First letters of a text, as many as a browser counts.
-fn beginning(text: &str, units: u32) -> &str {
+fn utf16_prefix(text: &str, units: u32) -> &str {
     let mut left = units as usize;
     let end = text.char_indices().find(|(_, letter)| {
         let is_end = left == 0;
@@ -229,11 +242,12 @@ fn beginning(text: &str, units: u32) -> &str {
 }
 
 /// Writes in the place of what is selected, in a way that the browser can undo.
-fn insert(area: &HtmlTextAreaElement, text: &str) {
+fn replace_selection(area: &HtmlTextAreaElement, text: &str) {
     let page = area.owner_document();
     let command = if text.is_empty() { "delete" } else { "insertText" };
-    let done =
-        page.and_then(|page| browser::call(&page, "execCommand", &[&command.into(), &false.into(), &text.into()]).ok());
+    let done = page.and_then(|page| {
+        browser::call_method(&page, "execCommand", &[&command.into(), &false.into(), &text.into()]).ok()
+    });
     if done.and_then(|done| done.as_bool()) != Some(true) {
         // Without that command the text changes all the same, and the field tells so itself.
         let _ = area.set_range_text(text);

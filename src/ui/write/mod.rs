@@ -5,7 +5,7 @@ mod reference;
 mod run;
 mod start;
 
-pub use run::{picture, places, watched};
+pub use run::{button_rects, set_picture_options, watch_parts};
 
 use yew::prelude::*;
 
@@ -20,12 +20,12 @@ use editor::Editor;
 const STYLES: &str = include_str!("../../../static/write.css");
 
 /// The program with what acts on it; none while the page shows something else.
-pub fn program(app: &App, act: &Callback<SessionMessage>) -> Option<Html> {
+pub fn program_editor(app: &App, act: &Callback<SessionMessage>) -> Option<Html> {
     let session = app.session.borrow();
-    let view = run::view(&session)?;
-    sheets::adopt(STYLES);
-    let foot = foot(&view, act);
-    let mistake = view.mistake.as_ref().map(|mistake| strip(mistake, act));
+    let view = run::visible_write_view(&session)?;
+    sheets::adopt_styles(STYLES);
+    let foot = footer(&view, act);
+    let mistake = view.mistake.as_ref().map(|mistake| mistake_strip(mistake, act));
     Some(html! {
         <section key="script" class="script" aria-label="Program">
             <Editor {view} act={act.clone()} />
@@ -36,7 +36,7 @@ pub fn program(app: &App, act: &Callback<SessionMessage>) -> Option<Html> {
 }
 
 /// The first mistake, under the program, with a button that mends it if it is known how.
-fn strip(mistake: &MistakeView, act: &Callback<SessionMessage>) -> Html {
+fn mistake_strip(mistake: &MistakeView, act: &Callback<SessionMessage>) -> Html {
     html! {
         <p>
             <b>{ format!("Line {}", mistake.line) }</b><span>{ mistake.sentence.clone() }</span>
@@ -47,7 +47,7 @@ fn strip(mistake: &MistakeView, act: &Callback<SessionMessage>) -> Html {
     }
 }
 
-fn foot(view: &WriteView, act: &Callback<SessionMessage>) -> Html {
+fn footer(view: &WriteView, act: &Callback<SessionMessage>) -> Html {
     html! {
         <div class="script-foot">
             if !view.is_choosing { <button type="button" class="wide" onclick={emit(act, WriteMessage::ToggleList)}>{ "Programs" }</button> }

@@ -38,15 +38,15 @@ fn section(text: &'static str) -> Html {
         if example.is_some() || !rows.is_empty() {
             <h2>{ title }</h2>
             if let Some(example) = example { <pre>{ example }</pre> }
-            for (form, meaning) in rows { <p><span>{ with_code(form) }</span><span>{ with_code(meaning) }</span></p> }
+            for (form, meaning) in rows { <p><span>{ render_code_spans(form) }</span><span>{ render_code_spans(meaning) }</span></p> }
         }
     }
 }
 
-fn with_code(text: &str) -> Html {
-    let piece = |(place, piece): (usize, &str)| {
+fn render_code_spans(text: &str) -> Html {
+    let piece = |(index, piece): (usize, &str)| {
         let piece = piece.replace("\\|", "|");
-        html! { if place % 2 == 1 { <code>{ piece }</code> } else { { piece } } }
+        html! { if index % 2 == 1 { <code>{ piece }</code> } else { { piece } } }
     };
     text.split('`').enumerate().map(piece).collect()
 }

@@ -11,59 +11,60 @@ use crate::session::{
     WriteMessage, WriteView,
 };
 use crate::ui::browser::browser;
-use crate::ui::entrance::Watched;
+use crate::ui::entrance::WatchParts;
 use crate::ui::layout::header::emit;
 use crate::ui::layout::property::status_icon;
-use crate::ui::panels::check::thousands;
+use crate::ui::panels::check::format_thousands;
 use crate::ui::watch;
 
 /// Size of the button that asks something of a process, and its distance from the lane, px.
-const WIDTH: f32 = 184.0;
-const HEIGHT: f32 = 36.0;
-const ABOVE: f32 = 18.0;
+const BUTTON_WIDTH: f32 = 184.0;
+const BUTTON_HEIGHT: f32 = 36.0;
+const BUTTON_LANE_GAP: f32 = 18.0;
 
 /// The page *Write*. In front of a room, and in another page, there is only room for the run.
-pub fn view(session: &Session) -> Option<WriteView> {
+pub fn visible_write_view(session: &Session) -> Option<WriteView> {
     session.write_view().filter(|_| session.view.presenting.is_none() && !browser::is_embedded())
 }
 
 /// The parts of the page for a run that is watched, whether it has a program beside it or not.
-pub fn watched(session: &Session, act: &Callback<SessionMessage>) -> Option<Watched> {
-    let watched = watch::watched(session, act)?;
-    let Some(view) = view(session) else { return Some(watched) };
+pub fn watch_parts(session: &Session, act: &Callback<SessionMessage>) -> Option<WatchParts> {
+    let watched = watch::watch_parts(session, act)?;
+    let Some(view) = visible_write_view(session) else { return Some(watched) };
     let heading = match &view.heading {
-        Some(own) => heading(session, own, &watched.spoken, act),
+        Some(write_heading) => heading(session, write_heading, &watched.announcement, act),
         None => watched.heading,
     };
     if view.is_choosing {
-        return Some(Watched {
+        return Some(WatchParts {
             heading,
-            over: start::list(session, act),
-            foot: start::foot(session, act),
-            spoken: String::new(),
+            overlay: start::program_list(session, act),
+            footer: start::footer(session, act),
+            announcement: String::new(),
         });
     }
-    let spoken = view.heading.as_ref().and_then(|own| own.sentence.clone()).unwrap_or(watched.spoken);
-    let foot = html! { <>{ promises(session, &view, act) }{ watched.foot }</> };
-    Some(Watched { heading, over: watched.over, foot, spoken })
+    let spoken =
+        view.heading.as_ref().and_then(|write_heading| write_heading.sentence.clone()).unwrap_or(watched.announcement);
+    let foot = html! { <>{ properties_row(session, &view, act) }{ watched.footer }</> };
+    Some(WatchParts { heading, overlay: watched.overlay, footer: foot, announcement: spoken })
 }
 
-fn heading(session: &Shown, own: &WriteHeading, told: &str, act: &Callback<SessionMessage>) -> Html {
+fn heading(session: &Shown, write_heading: &WriteHeading, step_sentence: &str, act: &Callback<SessionMessage>) -> Html {
     let card = emit(act, PanelMessage::Show(Panel::Card));
     html! {
         <div class="ask">
             <p>
-                if own.shows_algorithm { <button type="button" class="card-link" onclick={card}>{ session.card().name.to_owned() }</button> }
-                { own.context_line.clone() }
+                if write_heading.shows_algorithm { <button type="button" class="card-link" onclick={card}>{ session.card().name.to_owned() }</button> }
+                { write_heading.context_line.clone() }
             </p>
-            <h1 key="sentence">{ own.sentence.clone().unwrap_or_else(|| told.to_owned()) }</h1>
+            <h1 key="sentence">{ write_heading.sentence.clone().unwrap_or_else(|| step_sentence.to_owned()) }</h1>
         </div>
     }
 }
 
 /// What the program promises, and the search for a run that breaks it.
-fn promises(session: &Session, view: &WriteView, act: &Callback<SessionMessage>) -> Html {
-    let promise = |(place, view): (u8, crate::session::PropertyView)| {
+fn properties_row(session: &Session, view: &WriteView, act: &Callback<SessionMessage>) -> Html {
+    let promise = |(index, view): (u8, crate::session::PropertyView)| {
         let word = match view.state {
             StatusTone::Holds | StatusTone::Reached => "holds",
             StatusTone::Open => "not yet",
@@ -73,9 +74,9 @@ fn promises(session: &Session, view: &WriteView, act: &Callback<SessionMessage>)
         let is_broken = view.state == StatusTone::Broken;
         let inside = html! { <>{ status_icon(view.state) }<span>{ view.name.clone() }</span><span class="unseen">{ format!(": {word}") }</span></> };
         html! {
-            <li key={place} class={is_broken.then_some("is-broken")} title={format!("{} {}", view.promise, view.sentence)}>
+            <li key={index} class={is_broken.then_some("is-broken")} title={format!("{} {}", view.promise, view.sentence)}>
                 if is_broken {
-                    <button type="button" onclick={emit(act, WriteMessage::Explain(place))}>{ inside }</button>
+                    <button type="button" onclick={emit(act, WriteMessage::Explain(index))}>{ inside }</button>
                 } else {
                     { inside }
                 }
@@ -85,12 +86,12 @@ fn promises(session: &Session, view: &WriteView, act: &Callback<SessionMessage>)
     html! {
         <div class="promises">
             <ul aria-label="Properties">{ for session.program_properties().into_iter().map(promise) }</ul>
-            { search(view, session.recording().plan().network.fifo, act) }
+            { bug_search(view, session.recording().plan().network.fifo, act) }
         </div>
     }
 }
 
-fn search(view: &WriteView, keeps_order: bool, act: &Callback<SessionMessage>) -> Html {
+fn bug_search(view: &WriteView, is_fifo: bool, act: &Callback<SessionMessage>) -> Html {
     let button = |message: SessionMessage, name: &'static str| {
         html! { <button type="button" class="boxed" disabled={view.mistake.is_some()} onclick={emit(act, message)}>{ name }</button> }
     };
@@ -103,17 +104,17 @@ fn search(view: &WriteView, keeps_order: bool, act: &Callback<SessionMessage>) -
                 { match view.search {
                     BugSearch::Idle => find("", "Find a bug"),
                     BugSearch::Running(states) => html! {
-                        <><span>{ format!("Searching: {} states", thousands(states)) }</span>{ button(CheckMessage::Cancel.into(), "Stop") }</>
+                        <><span>{ format!("Searching: {} states", format_thousands(states)) }</span>{ button(CheckMessage::Cancel.into(), "Stop") }</>
                     },
                     BugSearch::NotFound { states, is_exhaustive: true } => html! {
                         <>
-                            <span>{ format!("Not broken {}: all {} states tried.", view.search_bounds, thousands(states)) }</span>
+                            <span>{ format!("Not broken {}: all {} states tried.", view.search_bounds, format_thousands(states)) }</span>
                             { find("crashes=1,recoveries=1", "Allow a crash") }{ find("drops=1", "Allow a lost message") }
-                            if keeps_order { { button(WriteMessage::AllowOvertaking.into(), "Allow overtaking") } }
+                            if is_fifo { { button(WriteMessage::AllowOvertaking.into(), "Allow overtaking") } }
                         </>
                     },
                     BugSearch::NotFound { states, .. } => html! {
-                        <><span>{ format!("Not broken in {} states.", thousands(states)) }</span>{ find("", "Search again") }</>
+                        <><span>{ format!("Not broken in {} states.", format_thousands(states)) }</span>{ find("", "Search again") }</>
                     },
                     BugSearch::Failed => html! { <><span>{ "The search could not go on." }</span>{ find("", "Search again") }</> },
                 } }
@@ -123,8 +124,8 @@ fn search(view: &WriteView, keeps_order: bool, act: &Callback<SessionMessage>) -
 }
 
 /// Makes the picture one that is watched. Events of a line, or those that explain a violation, have numbers.
-pub fn picture(session: &Shown, options: &mut Options) {
-    watch::picture(session, options);
+pub fn set_picture_options(session: &Shown, options: &mut Options) {
+    watch::set_picture_options(session, options);
     if session.recording().plan().program.is_some() {
         if let Some(now) = options.now_panel.as_mut().filter(|_| options.screen == Screen::Laptop) {
             // The button stands over its lane, and the values have all the room on it.
@@ -139,13 +140,18 @@ pub fn picture(session: &Shown, options: &mut Options) {
 }
 
 /// Places of the buttons in the picture.
-pub fn places(session: &Shown, layout: &Layout, size: (f32, f32)) -> Vec<(String, Rect)> {
-    let mut places = watch::places(session, layout, size);
+pub fn button_rects(session: &Shown, layout: &Layout, size: (f32, f32)) -> Vec<(String, Rect)> {
+    let mut rects = watch::button_rects(session, layout, size);
     if session.recording().plan().program.is_some() && !layout.is_vertical() {
-        for (_, place) in &mut places {
-            let lane = place.y + place.h / 2.0;
-            *place = Rect::new(place.right() - WIDTH, lane - HEIGHT - ABOVE, WIDTH, HEIGHT);
+        for (_, rect) in &mut rects {
+            let lane = rect.y + rect.h / 2.0;
+            *rect = Rect::new(
+                rect.right() - BUTTON_WIDTH,
+                lane - BUTTON_HEIGHT - BUTTON_LANE_GAP,
+                BUTTON_WIDTH,
+                BUTTON_HEIGHT,
+            );
         }
     }
-    places
+    rects
 }

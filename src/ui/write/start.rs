@@ -9,38 +9,38 @@ use crate::session::{
 };
 use crate::ui::browser::browser;
 use crate::ui::layout::header::emit;
-use crate::ui::widgets::icon::{icon, picture};
+use crate::ui::widgets::icon::{icon, inline_svg};
 
 /// Size of the small run, px. The row stretches it to its own width.
-const SIZE: (f32, f32) = (725.0, 112.0);
+const PREVIEW_SIZE: (f32, f32) = (725.0, 112.0);
 
-pub fn list(session: &Session, act: &Callback<SessionMessage>) -> Html {
-    let (open, kept) = (session.card().name, &session.workspace.writing.saved);
-    let example = |(place, example): (usize, &ExampleProgram)| {
-        let is_open = kept.open_name.is_none() && example.name() == open;
+pub fn program_list(session: &Session, act: &Callback<SessionMessage>) -> Html {
+    let (open_name, stored) = (session.card().name, &session.workspace.writing.saved);
+    let example = |(index, example): (usize, &ExampleProgram)| {
+        let is_open = stored.open_name.is_none() && example.name() == open_name;
         html! {
-            <li key={place} class={is_open.then_some("is-open")}>
-                <button type="button" aria-current={is_open.then_some("true")} onclick={emit(act, WriteMessage::OpenExample(place))}>
+            <li key={index} class={is_open.then_some("is-open")}>
+                <button type="button" aria-current={is_open.then_some("true")} onclick={emit(act, WriteMessage::OpenExample(index))}>
                     <b>{ example.name() }</b><span>{ example.chapter }</span><span>{ format!("{} lines", example.line_count()) }</span>
                 </button>
-                if is_open { { picture(&session.run_thumbnail(SIZE.0, SIZE.1)) } }
+                if is_open { { inline_svg(&session.run_thumbnail(PREVIEW_SIZE.0, PREVIEW_SIZE.1)) } }
             </li>
         }
     };
-    let own = |(place, program): (usize, &SavedProgram)| {
+    let own_program = |(index, program): (usize, &SavedProgram)| {
         let name = program.name.clone();
         html! {
             <li key={format!("own {name}")}>
-                <button type="button" onclick={emit(act, WriteMessage::Open(place))}><b>{ name.clone() }</b><span>{ "yours" }</span></button>
-                <button type="button" class="delete" aria-label={format!("Delete {name}")} title="Delete" onclick={emit(act, WriteMessage::Delete(place))}>{ icon(GlyphKind::IconClose) }</button>
+                <button type="button" onclick={emit(act, WriteMessage::Open(index))}><b>{ name.clone() }</b><span>{ "yours" }</span></button>
+                <button type="button" class="delete" aria-label={format!("Delete {name}")} title="Delete" onclick={emit(act, WriteMessage::Delete(index))}>{ icon(GlyphKind::IconClose) }</button>
             </li>
         }
     };
     html! {
         <div key="programs" class="programs">
-            if !kept.list.is_empty() {
+            if !stored.list.is_empty() {
                 <h2>{ "Your programs" }</h2>
-                <ul>{ for kept.list.iter().enumerate().map(own) }</ul>
+                <ul>{ for stored.list.iter().enumerate().map(own_program) }</ul>
                 <h2>{ "Examples" }</h2>
             }
             <ul>{ for EXAMPLE_PROGRAMS.iter().enumerate().map(example) }</ul>
@@ -48,7 +48,7 @@ pub fn list(session: &Session, act: &Callback<SessionMessage>) -> Html {
     }
 }
 
-pub fn foot(session: &Session, act: &Callback<SessionMessage>) -> Html {
+pub fn footer(session: &Session, act: &Callback<SessionMessage>) -> Html {
     let begin = {
         let act = act.clone();
         Callback::from(move |_: MouseEvent| {
